@@ -129,8 +129,8 @@ const runOf = (lab: Lab, script: string, untilUs: number): Session =>
 const experimentStartMs = (lab: Lab): number => lab.openAtMs + 1
 
 /**
- * The row that lists the acknowledged writes that were lost. If none was, but Alice's and Bob's final reads still
- * differ, it says that one of the two prices will have to be given up.
+ * The row that lists the acknowledged writes that were lost. If none was, but Alice and Bob still read different prices
+ * at the end, the row says that one of those prices must go.
  */
 const lostWritesRow = (session: Session, requestRows: readonly AtlasExperimentRow[]): AtlasExperimentRow => {
   const lostIds = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
@@ -151,7 +151,7 @@ const lostWritesRow = (session: Session, requestRows: readonly AtlasExperimentRo
 /** Runs the experiment in which the server n1 is partitioned from the others and later rejoins. */
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = toRunnableLab(preset.lab)
-  // `presetLab` stores the system's `waitMs` as the lab's `openAtMs`.
+  // A preset's lab opens after exactly `waitMs` (see `presetLab` in parse-atlas.ts).
   const waitMs = lab.openAtMs
   const cutMs = experimentStartMs(lab)
   // The key `e` runs `scriptOfPartitionExperiment`.
@@ -175,7 +175,7 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
     { phase: 'no cut', who: 'Alice' },
     { phase: 'no cut', who: 'Bob' },
   ]
-  // If Bob is the writer, this is his second write, because his first stored the starting price.
+  // Every preset's lab begins with a write by Bob (see `presetLab`), so a write by him here is his second.
   const writeAcknowledged = aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
   const script = requests.map(
     (request, index) =>

@@ -31,9 +31,9 @@ const presetSchema = z.strictObject({
   setting: z.string(),
   label: z.string(),
   says: z.string(),
-  /** Protocol options for this configuration. They override the `config` of the first role in `model.roles`. */
+  /** Protocol options that override the `config` of the first role in this preset's `model`, or else the system's. */
   set: z.record(z.string(), z.json()).default({}),
-  /** Replaces the system's `model` (its simulated servers and protocols) for this configuration. */
+  /** Replaces the system's `model` (its simulated servers and protocols) for this preset. */
   model: simulationSchema.optional(),
 })
 
@@ -125,12 +125,12 @@ const presetLab = (
 
 /**
  * Parses the atlas, and builds a lab for each preset (a configuration of a system). `common` holds the lab fields that
- * all systems share, `files` has one file per system, and `labValidator` checks each lab. Throws ContentError.
+ * all systems share, `files` has one file per system, and `labEvaluator` checks each lab. Throws ContentError.
  */
 export const parseAtlas = (
   common: TextFile,
   files: readonly TextFile[],
-  labValidator: LabValidator,
+  labEvaluator: LabValidator,
 ): readonly AtlasSystem[] => {
   const shared = validateYaml(parseYamlFile(common.file, common.text), sharedSchema)
   return files.map(({ file, text }) => {
@@ -143,7 +143,7 @@ export const parseAtlas = (
       presets: presets.map(({ id, set, model = defaultModel, ...preset }, index) => {
         const lab = { id: `atlas/${id}`, title: `${system.name}, ${preset.setting}`, ...presetLab(shared, model, set) }
         try {
-          labValidator.validate(lab)
+          labEvaluator.validate(lab)
         } catch (error) {
           throw error instanceof LabError ? new ContentError(yaml.locate(['presets', index]), error.message) : error
         }

@@ -21,7 +21,7 @@ export interface AtlasSystem {
   readonly about: string
   readonly duringPartition: string
   readonly withoutPartition: string
-  /** A description of each of the product's options that matters, by name. Unrelated to knobs and to `presets`. */
+  /** Descriptions of the real product's main options, by name. For display only: the simulation does not read them. */
   readonly settings: { readonly [name: string]: string }
   /** A way in which the system can go wrong. `says` describes the failure, and `source` cites a report of it. */
   readonly failure: { readonly says: string; readonly source: string }

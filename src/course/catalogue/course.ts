@@ -3,7 +3,7 @@ import type { CourseDefinition } from '../loading/course-file.ts'
 import type { Misconceptions } from '../quiz/misconceptions.ts'
 import type { BrokenRoute, Route } from '../route/route.ts'
 
-/** A page that learners may skip. Such pages are offered at the end of their lesson, under "Going deeper". */
+/** The index entry of a page that learners may skip. Its lesson offers it at the end, under "Going deeper". */
 export interface OptionalPage {
   readonly id: string
   readonly title: string
@@ -109,5 +109,8 @@ export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =
     ...lessons,
   ])
 
-/** The value of an exercise's `after` field if the exercise comes before the workshop's first lesson. */
+/**
+ * `ExerciseSummary.after` normally names a lesson. `workshop/chosen-course.ts` sets it to this for an exercise that
+ * precedes all of a workshop's lessons.
+ */
 export const NO_PRECEDING_LESSON = ''

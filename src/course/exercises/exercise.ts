@@ -59,8 +59,8 @@ export interface JudgeTestSolution extends TextFile {
 }
 
 /**
- * A machine with `runs: solution` in exercise.yaml runs the learner's file, not the reference solution.ts. Any other
- * value names a function in machines.ts. Users' exercises depend on this spelling.
+ * The value of a machine's `runs:` in exercise.yaml that means the learner's file, not the reference solution.ts. Any
+ * other value names a function in machines.ts. Users' exercises depend on this spelling.
  */
 export const LEARNER_CODE_KEYWORD = 'solution'
 

@@ -8,13 +8,15 @@ import type { SeededRandom } from './seeded-random.ts'
 // A conversation is a random run in which three phones write notes and message one another. The generated questions on
 // causal order are about such runs.
 
-/** The phones of a conversation, each named after its owner. */
+/** The three phones in the generated questions on causal order, each named after its owner. */
 export const CONVERSATION_NODE_IDS = ['alice', 'bob', 'carol'] as const
 
 export const LAMPORT_CITATION =
   'Lamport. Time, clocks, and the ordering of events in a distributed system. CACM 21(7), 1978'
 
-/** The lab for a conversation: three phones with skewed clocks. `loss` is the fraction of messages lost. */
+/**
+ * The lab of the questions on causal order: three phones with skewed clocks. `loss` is the fraction of messages lost.
+ */
 export const createConversationLab = (random: SeededRandom, loss: number): Lab =>
   toRunnableLab({
     id: 'generated/conversation',
@@ -55,7 +57,7 @@ export interface PairOfWrites {
   readonly causalPath: readonly string[]
 }
 
-/** All pairs of writes, concurrent or not. In a conversation, every `local` event is a write. */
+/** Every pair of writes (`local` events), with the causal path from the first to the second, if there is one. */
 export const pairsOfWritesIn = (events: readonly SpaceTimeEvent[]): readonly PairOfWrites[] =>
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []

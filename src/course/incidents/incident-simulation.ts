@@ -198,8 +198,8 @@ type Mitigation = OperatorAction & { readonly drains?: string }
  * What the learner can try without knowing the cause: take a db out of rotation, or undo a false lead that is still in
  * effect.
  *
- * An undo shows that a change is a false lead, but its absence shows nothing. The only change that can be the real
- * cause is the daily backup, which has no `undo` as a false lead either.
+ * A missing undo does not give the cause away. The only change that can be the cause is the daily backup, and its
+ * harmless twin in `FALSE_LEADS` has no undo either.
  */
 export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => {
   const wasApplied = (action: OperatorAction): boolean =>
@@ -215,8 +215,8 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
 }
 
 /**
- * Applies a mitigation, and simulates another `INCIDENT_ROUND_MS`. Only one db can be out of rotation at a time, so
- * draining a second db puts the first one back.
+ * Applies a mitigation, which unlike a remedy needs no diagnosis, and simulates another `INCIDENT_ROUND_MS`. Only one
+ * db can be out of rotation, so draining a second puts the first back.
  */
 export const applyMitigation = (simulation: IncidentSimulation, mitigation: Mitigation): IncidentSimulation => {
   const drainedDb = mitigation.drains ?? simulation.drainedDb

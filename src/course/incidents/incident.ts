@@ -81,9 +81,8 @@ const generateIncident = ({ id, seed, cause, variant }: IncidentParameters): Inc
 /**
  * The incident for a date. The days cycle through all causes.
  *
- * Each cycle has the first five causes, shuffled, and then the rest, shuffled, so a cause cannot recur within a few
- * days. Each cycle also moves every cause on to its next variant, so the same cause and variant recur only after more
- * than a month.
+ * The two halves of the list are shuffled separately, so that a cause that ends one cycle cannot begin the next. Each
+ * cycle gives every cause its next `variant` (another faulty db), so the same pair recurs only after more than a month.
  */
 const dailyIncident = (date: string): Incident => {
   const day = Date.parse(date) / DAY_MS

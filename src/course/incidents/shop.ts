@@ -100,7 +100,7 @@ export const REMEDIES = {
     script: 'set(retryBudget=on)',
     undo: { description: 'Remove backoff and budget', script: 'set(retryBudget=off)' },
   },
-  // Points the name `bank` back at the node `bank`.
+  // Undoes the fault `address(bank none)` of causes.ts, so that messages reach the bank again.
   refreshBankAddress: { description: "Look up the bank's address", script: 'address(bank bank)' },
 } as const satisfies { readonly [name: string]: OperatorAction }
 

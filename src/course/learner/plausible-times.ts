@@ -5,12 +5,10 @@ import type { ProgressEvent } from './progress-event.ts'
 export const MAX_FUTURE_DATING_MS = 60_000
 
 /**
- * Corrects the times of events that are dated in the future. Such an event would otherwise count as the latest one
- * until its date arrives. The journal is append-only, so each such event is moved to just after the events that precede
- * it in the journal.
+ * Re-dates events that are dated in the future, which would otherwise count as the latest until their date arrives. The
+ * journal is in the order in which things happened, so each gets a time just after the events before it.
  *
- * If the journal begins with such an event, the event is moved to a day before all others. A wrong answer that it
- * records is then already due for review.
+ * If the first event is in the future, it is dated a day before all others, so a wrong answer in it is due for review.
  */
 export const withPlausibleTimes = (events: readonly ProgressEvent[], nowMs: number): readonly ProgressEvent[] => {
   const limit = new Date(nowMs + MAX_FUTURE_DATING_MS).toISOString()

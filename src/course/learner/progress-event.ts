@@ -39,11 +39,15 @@ export type NewProgressEvent =
       /** The round of voting in a workshop: 1 before the discussion with a neighbour, 2 after it. */
       readonly vote?: number
     }
+  /** The learner has watched the run of a prediction. */
   | {
       readonly kind: 'observed'
       readonly lesson: string
       readonly prediction: string
-      /** A copy of `truth`, which the stored format requires. In old journals, the option that the learner reported. */
+      /**
+       * The stored format requires this field. New events repeat `truth`; old ones hold what the learner said they
+       * saw.
+       */
       readonly option: string
       /** The id of the option that really came true. Absent if the run does not decide between the options. */
       readonly truth?: string

@@ -22,6 +22,7 @@ export interface PredictionProgress {
    * after it.
    */
   readonly lastVoteRound?: number
+  /** How sure the learner was of `firstChoice`. */
   readonly certainty: Certainty
   /** When the first choice was made, as an ISO 8601 time. */
   readonly at: string
@@ -264,6 +265,9 @@ const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration =
   return counts
 }
 
-/** What the learner has done in the lesson with this id. The record is empty if they have done nothing in it. */
+/**
+ * What the learner has done in a lesson; an empty record if nothing. Progress outside lessons is filed the same way: a
+ * track's own quiz under the track's id (`answers`), and incidents under `INCIDENTS_LESSON_ID` (`incidents`).
+ */
 export const lessonProgress = (progress: Progress, lesson: string): LessonProgress =>
   progress.lessons.get(lesson) ?? emptyLessonProgress(lesson)

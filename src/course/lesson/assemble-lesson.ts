@@ -36,7 +36,7 @@ export interface LessonParts {
 }
 
 /** Checks the references between the parts of a lesson and joins them. Throws ContentError at the first error. */
-export const assembleLesson = (parts: LessonParts, files: LessonFiles, labValidator: LabValidator): Lesson => {
+export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvaluator: LabValidator): Lesson => {
   const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
   const pages = resolvePuzzlePage(parts.pages, puzzleLab, files).map(page => {
@@ -49,7 +49,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labValida
   validatePredictionOrder(pages, file)
   validateOptionalPages(pages, file)
   validateCorePages(frontMatter, pages, yaml.frontMatter)
-  labValidator.validate(lab, names => validateStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
+  labEvaluator.validate(lab, names => validateStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',

@@ -66,12 +66,12 @@ const runWithKeyPresses = (
   settings: KnobSettings,
 ): ResolvedRunDefinition => {
   const openingUs = lab.openAtMs * 1000
-  // Normally the keys are pressed `waitFraction` of the solution's duration apart, and the run is extended to match.
-  // Extending a run is costly if the lab has a workload, so in that case all presses must fit into the solution's
-  // duration.
+  // The run is extended by one gap for each key. That is too costly with a workload, so there the solution's duration
+  // is divided into slots instead: one for each key, and a spare one at the end.
   const hasWorkload = lab.workloads.length > 0
-  const parts = hasWorkload ? keys.length + 1 : 1
-  const gapUs = 1000 * Math.round((waitFraction * (goal.solution.untilUs - openingUs)) / parts / 1000)
+  const slotCount = hasWorkload ? keys.length + 1 : 1
+  const solutionDurationUs = goal.solution.untilUs - openingUs
+  const gapUs = 1000 * Math.round((waitFraction * solutionDurationUs) / slotCount / 1000)
   const presses = keys.map((key, index) => ({ key, atUs: openingUs + index * gapUs }))
   return {
     ...goal.solution,

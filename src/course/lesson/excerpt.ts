@@ -6,17 +6,17 @@ import type { Page } from './page.ts'
 import { type ProseBlock, paragraphBlock } from './prose.ts'
 
 /**
- * Whether a workshop or route shows the page at index `at`. `chosen` holds the indexes of the pages that it lists. A
- * prediction page and its answer page go together, so choosing either selects both.
+ * Whether a workshop or route shows the page at index `at`. A prediction page and its answer page go together, so
+ * listing either shows both.
  */
-export const isPageChosen = ({ task }: Page, at: number, chosen: readonly number[]): boolean =>
-  chosen.includes(at) ||
-  (task.kind === 'predict' && chosen.includes(at + 1)) ||
-  (task.kind === 'answer' && chosen.includes(at - 1))
+export const isPageChosen = ({ task }: Page, at: number, listedIndexes: readonly number[]): boolean =>
+  listedIndexes.includes(at) ||
+  (task.kind === 'predict' && listedIndexes.includes(at + 1)) ||
+  (task.kind === 'answer' && listedIndexes.includes(at - 1))
 
 /**
- * Returns a copy of the lesson in which the `promoted` pages are no longer optional, with a new estimate of `minutes`.
- * Promoting a page also promotes the unbroken sequence of optional pages that it belongs to.
+ * A copy of the lesson in which the `promoted` pages are no longer optional, with a new estimate of `minutes`.
+ * Consecutive optional pages are promoted together, because one may continue the run of another.
  *
  * The copy's pages are in file order. Call `inReadingOrder` to move the remaining optional pages to the end.
  */
@@ -35,20 +35,20 @@ const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
   text === undefined ? [] : [paragraphBlock(text)]
 
 /**
- * A copy of the lesson that shows only the selected pages, in the lesson's order, each with its `introduction` and
- * `closing`. A selected optional page joins the main path.
+ * A copy of the lesson that shows only the selected pages, in the lesson's order. Each page's text goes between the
+ * `introduction` and `closing` of its entry in `selection`. A selected optional page joins the main path.
  *
  * The other pages are kept and marked `skipped`, because a selected page may continue their run. The copy's `minutes`
- * still includes the skipped pages; use `timedPagesOf` to time only the selected pages.
+ * still includes them; `timedPagesOf` times only the selected pages.
  */
 export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPageRef[]): Lesson => {
   const entryFor = ({ id }: Page): ExcerptPageRef | undefined => selection.find(({ pageId }) => pageId === id)
   const promoted = promoteToMainPath(lesson, lesson.pages.filter(entryFor))
-  const chosen = promoted.pages.flatMap((page, at) => (entryFor(page) ? at : []))
+  const listedIndexes = promoted.pages.flatMap((page, at) => (entryFor(page) ? at : []))
   const pages = promoted.pages.map(
     (page, at): Page => ({
       ...page,
-      skipped: !isPageChosen(page, at, chosen),
+      skipped: !isPageChosen(page, at, listedIndexes),
       blocks: [
         ...paragraphIfAny(entryFor(page)?.introduction),
         ...page.blocks,

@@ -13,11 +13,11 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizQuestion[]
   /**
-   * Whether `excerptOf` has left out pages of the main path, for a route or a short workshop. Reading an excerpt does
-   * not finish the lesson, and the learner's place in it is saved separately.
+   * Whether pages of the main path were left out for a route, or for a workshop that netsplit planned. Reading an
+   * excerpt does not finish the lesson, and the learner's place in it is saved separately.
    *
-   * A lesson that a workshop file shortens is not an excerpt, because docs/workshop.md promises that it counts as
-   * finished after its last chosen page.
+   * If an instructor lists the pages in a workshop file instead, the lesson is not an excerpt, because docs/workshop.md
+   * promises that its last chosen page finishes it.
    */
   readonly isExcerpt?: boolean
   /**

@@ -233,8 +233,8 @@ const taskOf = (settings: PageSettings, file: string): PageTask => {
 }
 
 /**
- * What a page shows on the stage, according to its `show:` setting. Without that setting, a page with only prose or
- * questions keeps the list of `previous`, and any other page gets `DEFAULT_SHOW_LIST`.
+ * The entries of a page's `show:`. Without that setting, a page with only prose or questions shows the same as the
+ * previous page, and any other page gets `DEFAULT_SHOW_LIST`.
  */
 const showListOf = (settings: PageSettings, file: string, previous: PageDraft | undefined): readonly ShowEntry[] => {
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }

@@ -15,12 +15,12 @@ export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
 export const labDefinitionFromYaml = (
   yaml: YamlFile,
   { id, title }: LabIdentity,
-  labValidator: LabValidator,
+  labEvaluator: LabValidator,
 ): LabDefinition => {
   const { title: labTitle = title, about: _, ...definition } = validateYaml(yaml, labSchema)
   const lab = { ...definition, id, title: labTitle }
-  validateLab(lab, yaml, labValidator)
-  return lab.charts === undefined ? lab : { ...lab, charts: resolveClaimBars(lab, lab.charts, yaml, labValidator) }
+  validateLab(lab, yaml, labEvaluator)
+  return lab.charts === undefined ? lab : { ...lab, charts: resolveClaimBars(lab, lab.charts, yaml, labEvaluator) }
 }
 
 /** Sets the height of each bar that names a `claim` to what that claim measures, such as a median latency. */
@@ -28,21 +28,21 @@ const resolveClaimBars = (
   lab: LabDefinition,
   charts: readonly ChartDefinition[],
   yaml: YamlFile,
-  labValidator: LabValidator,
+  labEvaluator: LabValidator,
 ): readonly ChartDefinition[] =>
   charts.map((chart, at) => {
     if (chart.bars === undefined) return chart
     const bars = chart.bars.map(({ claim, ...bar }, index) => {
       if (claim === undefined) return bar
       const location = yaml.locate(['charts', at, 'bars', index, 'claim'])
-      return { ...bar, value: withErrorLocation(location, () => labValidator.statisticOfClaim(lab, claim, 'value')) }
+      return { ...bar, value: withErrorLocation(location, () => labEvaluator.statisticOfClaim(lab, claim, 'value')) }
     })
     return { ...chart, bars }
   })
 
-const validateLab = (lab: LabDefinition, yaml: YamlFile, labValidator: LabValidator): void => {
+const validateLab = (lab: LabDefinition, yaml: YamlFile, labEvaluator: LabValidator): void => {
   try {
-    labValidator.validate(lab)
+    labEvaluator.validate(lab)
   } catch (error) {
     if (error instanceof LabError) throw new ContentError(yaml.locate(error.path), error.message)
     throw error

@@ -5,8 +5,7 @@ import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
 
 /**
- * Checks the lesson's puzzle page. If that page lists no keyboard keys, it is given all the keys that the puzzle
- * allows.
+ * Returns all of `pages`. If the puzzle page lists no keyboard keys, it gets all that the puzzle allows.
  *
  * Throws ContentError if the lesson has a puzzle page without a `puzzle.yaml`, or the reverse. Also throws if the page
  * does not end the main path, has `start:` or `at:`, or lists an unavailable key.

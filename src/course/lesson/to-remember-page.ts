@@ -1,6 +1,6 @@
 import type { Page } from './page.ts'
 
-/** An author may mark the page "To remember" by either its title or its id. */
+/** Whether this is the page that sums up the lesson, usually titled "To remember". */
 export const isToRememberPage = ({ id, title }: Page): boolean => id === 'to-remember' || title === 'To remember'
 
 /** Whether the page says `show: nothing` itself, rather than inheriting an empty stage. */

@@ -48,11 +48,11 @@ export interface LessonUiChecks {
  */
 export const checkLesson = (
   files: LessonFiles,
-  labValidator: LabValidator & ClaimChecker,
+  labEvaluator: LabValidator & ClaimChecker,
   uiChecks: LessonUiChecks,
 ): LessonCheckResult => {
   const { reservedKeys, findPageProblems } = uiChecks
-  const lesson = catchContentError(() => loadLesson(files, labValidator))
+  const lesson = catchContentError(() => loadLesson(files, labEvaluator))
   if (lesson instanceof ContentError) return { lesson: null, errors: [lesson] }
   const lab = toRunnableLab(lesson.lab)
   const { yaml } = parseAndMigrateLabYaml(files.lab)
@@ -63,7 +63,7 @@ export const checkLesson = (
     ...lab.goals.flatMap(goal => goalErrors(lab, goal)),
     ...bypassableGoalErrors(lesson.pages, lab),
     ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
-    ...lab.claims.flatMap((claim, index) => claimErrors(labValidator.checkClaim(lab, claim), claim, index)),
+    ...lab.claims.flatMap((claim, index) => claimErrors(labEvaluator.checkClaim(lab, claim), claim, index)),
   ]
   return {
     lesson,
@@ -78,7 +78,7 @@ export const checkLesson = (
         ({ page, problem, line = page.line }) => new ContentError({ file: files.lesson.file, line }, problem),
       ),
       ...labErrors.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
-      ...checkPuzzle(lesson, files, labValidator, uiChecks),
+      ...checkPuzzle(lesson, files, labEvaluator, uiChecks),
     ],
   }
 }

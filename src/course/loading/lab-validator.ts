@@ -9,7 +9,7 @@ import { createInMemoryMemoize } from './memoize.ts'
 /** `resolveLab` with all built-in protocols. It does the work anew on each call, and throws LabError. */
 export const toRunnableLab = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
-/** Validates labs for the content parsers, and computes the numbers that lessons quote from the labs' claims. */
+/** Answers the content parsers' questions about a lab: whether it can run, and what its claims measure (slow). */
 export interface LabValidator {
   /**
    * Throws LabError if the lab cannot be run. Otherwise calls `checkWithNames` with the names of the lab's nodes, knobs
@@ -24,8 +24,9 @@ export interface LabValidator {
   statisticOfClaim(lab: LabDefinition, claimId: string, selector: string): number
 }
 
-/** `checkClaim` with a cache, which it shares with `statisticOfClaim`. */
+/** The part of `createLabEvaluator`'s result that the parsers do not need. */
 export interface ClaimChecker {
+  /** Simulates the claim and says whether it holds. A claim that a lesson has quoted is not simulated again. */
   checkClaim(lab: Lab, claim: Claim): ClaimResult
 }
 

@@ -130,12 +130,12 @@ export interface LoadCourseOptions {
  */
 export const loadCourseFolder = (
   folder: string,
-  labValidator: LabValidator,
+  labEvaluator: LabValidator,
   { memoize = noMemoize, bundled }: LoadCourseOptions = {},
 ): Course => {
   const course = readCourseFile(folder)
   const shared = readSharedContent(folder, bundled, memoize)
-  const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), labValidator, memoize)
+  const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), labEvaluator, memoize)
   const lessons = new Map<string, Lesson>()
   const quizzes = readTrackQuizzes(folder, course, shared)
   const tracks = course.tracks.map(track => ({
@@ -144,7 +144,7 @@ export const loadCourseFolder = (
       const id = `${track.id}/${name}`
       const files = readLessonFiles(id, join(folder, id))
       const texts = [files.lesson.text, files.lab.text, files.quiz.text, files.puzzle?.text ?? '']
-      const lesson = memoize(`Reading the lesson ${id}`, texts, () => loadLesson(files, labValidator))
+      const lesson = memoize(`Reading the lesson ${id}`, texts, () => loadLesson(files, labEvaluator))
       validateLessonReferences(lesson, files, shared)
       validateTrackQuizPages(lesson, join(folder, track.id))
       lessons.set(id, withLinksToAtlas(lesson, atlas))
@@ -174,7 +174,7 @@ export const loadCourseFolder = (
     gallery,
     misconceptions: shared.misconceptions,
   }
-  const labs = loadSandboxLabs(join(folder, 'labs'), labValidator, memoize)
+  const labs = loadSandboxLabs(join(folder, 'labs'), labEvaluator, memoize)
   return {
     index,
     bundled,
@@ -183,7 +183,7 @@ export const loadCourseFolder = (
     glossary: () => shared.glossary,
     trackQuizzes: () => quizzes,
     atlas: () => atlas,
-    legacyLabs: () => bundled?.legacyLabs() ?? readShippedLegacyLabs(join(folder, 'first-labs'), labValidator),
+    legacyLabs: () => bundled?.legacyLabs() ?? readShippedLegacyLabs(join(folder, 'first-labs'), labEvaluator),
     labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(lab => lab.name === name))],
   }
 }
@@ -204,14 +204,14 @@ export const readTrackQuizzes = (
     }),
   )
 
-const readAtlas = (folder: string, labValidator: LabValidator, memoize: Memoize): readonly AtlasSystem[] => {
+const readAtlas = (folder: string, labEvaluator: LabValidator, memoize: Memoize): readonly AtlasSystem[] => {
   const systems = join(folder, 'systems')
   if (!existsSync(systems)) return []
   const common = readContentFile(folder, 'lab.yaml')
   const names = fileNamesIn(systems, ['.yaml'])
   const files = names.map(name => readContentFile(systems, name))
   const texts = [common, ...files].map(({ text }) => text)
-  return memoize('Reading the atlas', texts, () => parseAtlas(common, files, labValidator))
+  return memoize('Reading the atlas', texts, () => parseAtlas(common, files, labEvaluator))
 }
 
 /** The names of the lab files in a folder, in the order in which `loadSandboxLabs` returns their labs. */
@@ -220,7 +220,7 @@ export const sandboxLabFiles = (folder: string): readonly string[] => fileNamesI
 /** Reads the sandbox labs in a folder. Each file has the format of lab.yaml, and must describe itself in `about`. */
 export const loadSandboxLabs = (
   folder: string,
-  labValidator: LabValidator,
+  labEvaluator: LabValidator,
   memoize: Memoize = noMemoize,
 ): readonly SandboxLab[] => {
   return sandboxLabFiles(folder).map(file => {
@@ -228,7 +228,7 @@ export const loadSandboxLabs = (
     const text = readContentFile(folder, file)
     return memoize(`Reading the lab ${name}`, [text.text], () => {
       const { about } = validateYaml(parseAndMigrateLabYaml(text).yaml, labSchema.required({ about: true }))
-      return { name, about, lab: loadLabDefinition(text, { id: name, title: name }, labValidator) }
+      return { name, about, lab: loadLabDefinition(text, { id: name, title: name }, labEvaluator) }
     })
   })
 }
@@ -300,8 +300,8 @@ export const validateLessonReferences = (
 }
 
 /**
- * Throws ContentError for a broken glossary link in a page's main text. One under "More" gets only a warning, from
- * `lessonWarnings`, because lessons that loaded in an earlier release must still load.
+ * Throws ContentError for a broken glossary link in a page's main text. Links under "More" were not checked in earlier
+ * releases, so `lessonWarnings` only warns of those, and existing lessons still load.
  */
 const validateGlossaryLinks = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
   for (const { blocks, line } of pages) {

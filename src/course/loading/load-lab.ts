@@ -13,14 +13,15 @@ export const parseAndMigrateLabYaml = ({ file, text }: TextFile): UnvalidatedLab
 }
 
 /**
- * The second half of `loadLabDefinition`: the validated definition, with any migration's report. Throws ContentError.
+ * Validates a parsed lab, and returns its definition with any migration's report. May simulate claims. Throws
+ * ContentError.
  */
 export const validateLabYaml = (
   { yaml, migration }: UnvalidatedLab,
   identity: LabIdentity,
-  labValidator: LabValidator,
+  labEvaluator: LabValidator,
 ): LoadedLabDefinition => ({
-  ...labDefinitionFromYaml(yaml, identity, labValidator),
+  ...labDefinitionFromYaml(yaml, identity, labEvaluator),
   ...(migration && { migration }),
 })
 
@@ -28,5 +29,5 @@ export const validateLabYaml = (
 export const loadLabDefinition = (
   text: TextFile,
   identity: LabIdentity,
-  labValidator: LabValidator,
-): LoadedLabDefinition => validateLabYaml(parseAndMigrateLabYaml(text), identity, labValidator)
+  labEvaluator: LabValidator,
+): LoadedLabDefinition => validateLabYaml(parseAndMigrateLabYaml(text), identity, labEvaluator)

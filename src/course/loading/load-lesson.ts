@@ -16,15 +16,15 @@ import { parseYamlFile, validateYaml, type YamlFile } from './yaml-file.ts'
 const lessonAdapterOf = (
   head: YamlFile,
   { lesson, lab, quiz }: LessonFiles,
-  labValidator: LabValidator,
+  labEvaluator: LabValidator,
 ): LessonAdapter => {
   if (isLegacyLesson(head, lesson.text))
-    return migrateLesson(head, parseYamlFile(lab.file, lab.text), parseYamlFile(quiz.file, quiz.text), labValidator)
+    return migrateLesson(head, parseYamlFile(lab.file, lab.text), parseYamlFile(quiz.file, quiz.text), labEvaluator)
   return {
     frontMatter: validateYaml(head, frontMatterSchema),
     lab: parseAndMigrateLabYaml(lab),
     quiz: parseYamlFile(quiz.file, quiz.text),
-    statisticOfClaim: labValidator.statisticOfClaim,
+    statisticOfClaim: labEvaluator.statisticOfClaim,
     parsePages,
     settingPrefix: setting => `${setting}:`,
     finishMigration: unchanged => unchanged,
@@ -35,13 +35,13 @@ const lessonAdapterOf = (
  * Loads a lesson in the current or the legacy format. At the first error, throws a ContentError that gives the file,
  * the line and how to fix it.
  */
-export const loadLesson = (files: LessonFiles, labValidator: LabValidator): Lesson => {
+export const loadLesson = (files: LessonFiles, labEvaluator: LabValidator): Lesson => {
   const { file } = files.lesson
   const { head, body, bodyLine } = splitFrontMatter(files.lesson)
-  const adapter = lessonAdapterOf(head, files, labValidator)
+  const adapter = lessonAdapterOf(head, files, labEvaluator)
   const { frontMatter, settingPrefix } = adapter
   validateLessonId(frontMatter, files.id, head)
-  const lab = validateLabYaml(adapter.lab, frontMatter, labValidator)
+  const lab = validateLabYaml(adapter.lab, frontMatter, labEvaluator)
   const quiz = parseQuiz(adapter.quiz, lab)
   const prose = interpolateClaims(body, file, bodyLine, (claim, statistic) =>
     adapter.statisticOfClaim(lab, claim, statistic),
@@ -50,10 +50,10 @@ export const loadLesson = (files: LessonFiles, labValidator: LabValidator): Less
     throw new ContentError(adapter.lab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
   const puzzleLab =
     files.puzzle &&
-    loadLabDefinition(files.puzzle, { id: puzzleLabId(frontMatter.id), title: frontMatter.title }, labValidator)
+    loadLabDefinition(files.puzzle, { id: puzzleLabId(frontMatter.id), title: frontMatter.title }, labEvaluator)
   const pages = adapter.parsePages(prose, file, bodyLine)
   const yaml = { frontMatter: head, quiz: adapter.quiz }
   return adapter.finishMigration(
-    assembleLesson({ frontMatter, pages, lab, puzzleLab, quiz, yaml, settingPrefix }, files, labValidator),
+    assembleLesson({ frontMatter, pages, lab, puzzleLab, quiz, yaml, settingPrefix }, files, labEvaluator),
   )
 }

@@ -15,10 +15,10 @@ export interface ShippedLegacyLab {
  * the current format, with an extra field `hash` by which those run codes identify the lab. Throws LabError if a lab
  * cannot be run.
  */
-export const readShippedLegacyLabs = (folder: string, labValidator: LabValidator): readonly ShippedLegacyLab[] =>
+export const readShippedLegacyLabs = (folder: string, labEvaluator: LabValidator): readonly ShippedLegacyLab[] =>
   fileNamesIn(folder, ['.yaml']).map(name => {
     const { file, text } = readContentFile(folder, name)
     const { hash, ...lab } = parseYamlFile(file, text).value as Pick<ShippedLegacyLab, 'hash'> & ShippedLegacyLab['lab']
-    labValidator.validate(lab)
+    labEvaluator.validate(lab)
     return { hash, lab }
   })

@@ -21,8 +21,8 @@ export const answersTo = (
     .sort(compareEventsByTime)
 
 /**
- * The answers from the learner's latest sitting of a quiz, oldest first. A sitting asks each question once, so it lasts
- * until a question repeats, even over several days.
+ * The learner's answers since they last started a quiz over, oldest first. A repeated question marks such a restart, so
+ * the answers may span several rounds and days.
  *
  * `quiz` is the quiz id that was saved with the answers, such as the id of a topic. It is undefined for questions asked
  * within a lesson.
@@ -32,11 +32,11 @@ export const answersOfLatestSitting = (
   quiz: string | undefined,
   progress: Progress,
 ): readonly AnswerEvent[] => {
-  const sitting = new Map<string, AnswerEvent>()
+  const sinceRestart = new Map<string, AnswerEvent>()
   for (const answer of answersTo(sets, progress).filter(event => event.quiz === quiz)) {
     const question = `${answer.lesson} ${answer.item}`
-    if (sitting.has(question)) sitting.clear()
-    sitting.set(question, answer)
+    if (sinceRestart.has(question)) sinceRestart.clear()
+    sinceRestart.set(question, answer)
   }
-  return [...sitting.values()]
+  return [...sinceRestart.values()]
 }

@@ -24,7 +24,7 @@ export type QuizAnswer =
 /** One option of a graded question: its text (`say`), and the explanation of why it is right or wrong (`why`). */
 export interface OptionFeedback {
   readonly say: string
-  /** Always true for a step of an `order` question. */
+  /** Whether the option is part of the right answer, as every step of an `order` question is. */
   readonly right: boolean
   /** For a step of an `order` question, whether the learner placed it correctly. */
   readonly chosen: boolean

@@ -35,7 +35,7 @@ export interface QuizTopic {
   readonly hasRounds?: boolean
 }
 
-/** A longer quiz on a track or the whole course is split into rounds. That of a lesson or a route never is. */
+/** A quiz on a track or the whole course is split into rounds if it has more questions than this. No other quiz is. */
 export const QUESTIONS_PER_ROUND = 10
 
 const questionCount = (sets: readonly QuestionSet[]): number =>
@@ -100,7 +100,7 @@ export const allQuizTopicIds = (course: CourseIndex): readonly string[] => [
   ...allLessons(course).map(lesson => lesson.id),
 ]
 
-/** A quiz without rounds asks a lesson's questions in this order of their latest answer's status. */
+/** A quiz without rounds sorts a lesson's questions by the status of the latest answer, in this order. */
 const ASKING_ORDER = ['confidently-wrong', 'unanswered', 'wrong', 'guessed', 'right'] as const
 
 const answerStatusOf = (progress: Progress, ownerId: string, questionId: string): (typeof ASKING_ORDER)[number] => {
@@ -110,7 +110,7 @@ const answerStatusOf = (progress: Progress, ownerId: string, questionId: string)
   return answer.certainty === CERTAINTY_SURE ? 'confidently-wrong' : 'wrong'
 }
 
-/** Ties are shuffled, with the set's id as the seed. */
+/** Sorts by `ASKING_ORDER`. Questions with the same status are shuffled, with the set's id as the seed. */
 const questionsInAskingOrder = (
   { id: ownerId, questionIds }: QuestionSet,
   progress: Progress,

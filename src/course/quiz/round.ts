@@ -16,8 +16,8 @@ interface Candidate {
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
   readonly attemptCount: number
   /**
-   * Whether this is a which-lesson question, which describes a situation and offers the titles of a track's lessons as
-   * answers. An example is "Which fallacy is behind it?" Always false unless the quiz is about that one track.
+   * A which-lesson question describes a situation and offers a track's lessons as answers: "Which fallacy is behind
+   * it?" Set only in the quiz on the question's own track, whose rounds have a quota of them.
    */
   readonly isWhichLessonQuestion: boolean
 }
@@ -47,7 +47,7 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
 /**
  * How many more questions a round needs in order to meet two quotas. One question can count towards both.
  * - Half of the round consists of which-lesson questions, if the track has enough of them.
- * - Each lesson that is the right answer to such a question gets at least one question of any kind.
+ * - Every lesson that answers one of the track's which-lesson questions gets at least one question of any kind.
  */
 const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], picked: readonly Candidate[]): number => {
   const uncovered = new Set(whichLessonQuestions.map(({ lesson }) => lesson))
@@ -83,8 +83,8 @@ const penaltiesOf = (
   const isMissed = candidate.status === 'missed'
   const isMissedBeyondHalf = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND
   const rank = RANKS[isMissedBeyondHalf ? 'missedBeyondHalf' : candidate.status]
-  // Do not spread a round with which-lesson questions evenly over the lessons. If each lesson came up once, the learner
-  // could answer the last which-lesson question by elimination.
+  // If the quiz has which-lesson questions, let lessons repeat freely, or the learner could find the last answer by
+  // elimination. The quota per lesson only sets a minimum, and questions of any kind meet it.
   const picksFromSameTrackAndLesson =
     whichLessonQuestions.length > 0
       ? []

@@ -16,9 +16,8 @@ export interface ScorableAnswer {
   readonly certainty: Certainty
 }
 
-/** The learner's score on the questions about one lesson's material, including those in its track's own quiz. */
+/** The learner's score on the questions that one lesson teaches, or on a track's questions that no lesson teaches. */
 export interface LessonScore {
-  /** The lesson's id, or the track's id for a track's own questions that no lesson teaches. */
   readonly id: string
   readonly title: string
   readonly asked: number
@@ -29,8 +28,7 @@ export interface LessonScore {
 }
 
 /**
- * Converts a saved answer from `answersTo`, which finds only hand-written questions: answers to generated ones are
- * saved under `pseudoLessonIdFor`. The stored field `lesson` holds the owner's id, which may be a track's.
+ * The answer must be to a hand-written question. Its `lesson` is the lesson or track whose quiz.yaml has the question.
  */
 export const toScorableAnswer = ({
   lesson,
@@ -119,11 +117,10 @@ export const latestLessonScores = (course: CourseIndex, progress: Progress): rea
 export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 
 /**
- * The lessons in a quiz's result (`quizScores`) that the learner seems to know without having started them. A lesson
- * qualifies if the learner has never answered any of its questions wrongly or by guessing.
+ * Takes the lessons in `quizScores` that the learner has not started, and whose questions they never got wrong or
+ * guessed. Returns each one's score over all quizzes so far.
  *
- * The returned scores cover all quizzes so far. A score may rest on a single answer, so compare its number of right
- * answers with `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising the learner to skip the lesson.
+ * A score may rest on a single answer, so check `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising a skip.
  */
 export const unstartedLessonsWithPerfectScore = (
   course: CourseIndex,

@@ -9,10 +9,7 @@ export interface ScheduledQuestion {
   readonly questionId: string
   /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
-  /**
-   * Whether, on the last day that the learner answered the question, their first wrong answer was marked as sure. False
-   * if no answer was wrong that day.
-   */
+  /** Whether the learner was sure but wrong in the latest attempt that counts (see `oneAttemptPerDay`). */
   readonly wasConfidentlyWrong: boolean
 }
 

@@ -17,7 +17,6 @@ export interface RouteStop {
   readonly shownPages: readonly ExcerptPageRef[]
 }
 
-/** A suggestion for what to do after a route. */
 export interface RouteRecommendation {
   readonly kind: 'route' | 'track' | 'lesson' | 'exercise'
   readonly id: string
@@ -63,10 +62,7 @@ export const pagesOfRoute = ({ stops }: Route): readonly RoutePageRef[] =>
 export const pageIndexInRoute = (route: Route, wanted: RoutePageRef | undefined): number =>
   pagesOfRoute(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
-/**
- * A copy of `lesson` as a route shows it. The copy has the title that the route gives it, and the pages that the route
- * omits are marked as skipped.
- */
+/** The lesson with the stop's title and pages. Unlike `lessonOnRoute`, it does not set `Lesson.route`. */
 export const excerptForStop = ({ title, shownPages }: RouteStop, lesson: Lesson): Lesson => ({
   ...excerptOf(lesson, shownPages),
   title,

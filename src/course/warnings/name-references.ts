@@ -6,14 +6,13 @@ import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
 /**
- * A place where a lab file names a fact, data key or story event. Unlike `LabNames`, these names are not all declared,
- * so their spelling is checked by simulating the lab.
+ * A name that a lab file uses but need not declare, unlike `LabNames`. Its spelling is checked by simulating the lab.
  */
 export interface NameReference {
   /**
    * - `fact`: the label of a value that a node reports, as used in a condition or measure.
-   * - `card`: the `x` of `{x}` in a card template.
-   * - `field`: the `x` of `{n1.x}` in a panel.
+   * - `card`: the `x` of `{x}` in a card template, which is a fact or a data key.
+   * - `field`: the `x` of `{n1.x}` in a panel, which is also a fact or a data key.
    * - `event`: a key of the lab file's `story` section.
    */
   readonly kind: 'fact' | 'card' | 'field' | 'event'
@@ -63,6 +62,7 @@ const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly Na
   ]
 }
 
+/** Every use of an undeclared name in the lab file, to compare with `ObservedNames`. */
 export const referencesToSpellCheck = (lab: Lab): readonly NameReference[] => [
   ...stringsIn(lab.definition).flatMap(([path, text]) => referencesIn(text, path, lab)),
   ...Object.keys(lab.story).map((name): NameReference => ({ kind: 'event', name, path: ['story', name] })),

@@ -94,7 +94,7 @@ export const nonProjectExercisesUpTo = (
   return coveredIds.flatMap(id => exercisesAfter(id, nonProjectExercises(course), course))
 }
 
-/** The numbers of the incidents that an activity's pages list under `incidents:`. */
+/** The incidents listed under `incidents:`. Empty for an `incident` activity, which has no pages. */
 export const incidentsIn = (activity: WorkshopActivity): readonly number[] =>
   'pages' in activity
     ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))

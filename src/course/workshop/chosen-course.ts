@@ -157,8 +157,8 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const courseExercises = courses.flatMap(owner => owner.exercises())
   const localExercises = readLocalExercises(path, lessons, courseExercises)
   const known = [...courseExercises, ...localExercises]
-  // The pages after one listed under `locked` need the same unlock code, up to the next listed page and across lessons,
-  // so that nobody can jump past it.
+  // So that nobody can jump past a locked page, later pages inherit its code until the next locked page, across
+  // lessons.
   let unlockCode: string | undefined
   const prescribedExercises: ExerciseSummary[] = []
   const chosen = lessons.flatMap((entry, index): Lesson | [] => {
@@ -184,8 +184,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
         return lesson.pages.indexOf(page)
       }),
     )
-    // Assign the unlock codes in the order of lesson.md. In reading order the optional pages come last, so they would
-    // all get the code of the lesson's last locked page.
+    // Pages inherit codes in file order, so assign them before `inReadingOrder` moves the optional pages to the end.
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageChosen(page, at, wanted)
       if (locked?.includes(at)) {
@@ -207,7 +206,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   return { ...workshop, index, exercises: () => known, localExerciseIds: localExercises.map(({ id }) => id) }
 }
 
-/** Reads a single lesson. Its folder can be anywhere, so its id comes from the file and not from the path. */
+/** Reads a single lesson. Its folder can be anywhere, so its id comes from `id:` in lesson.md, not from the path. */
 const readSingleLesson = (folder: string, course: Course): Course => {
   const files = readLessonFiles('', folder)
   const id = /^id: *["']?([\w/-]+)/m.exec(files.lesson.text)?.[1] ?? ''

@@ -17,10 +17,7 @@ export interface TimedPage {
   readonly isMeasured: boolean
 }
 
-/**
- * The progress events that the participants of an earlier workshop exported, one list for each person. Empty if there
- * was no such workshop.
- */
+/** What the participants of an earlier workshop exported. Empty if there was no such workshop. */
 export type PastWorkshopEvents = readonly (readonly ProgressEvent[])[]
 
 /**
@@ -37,7 +34,7 @@ export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number
   return sum(pages.map(weight)) * (lesson.minutes / sum(mainPath(lesson.pages).map(weight)))
 }
 
-/** The minutes that a learner working alone needs for a lesson. For a shortened lesson, only the shown pages count. */
+/** The minutes that a learner working alone needs for a lesson. If it `isExcerpt`, only the shown pages count. */
 export const selfStudyMinutes = (lesson: Lesson): number =>
   lesson.isExcerpt ? Math.round(estimatedMinutes(lesson, pagesCountedForNumbering(lesson))) : lesson.minutes
 

@@ -26,8 +26,8 @@ export interface WorkshopPlan {
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly schedule: readonly ScheduledActivity[]
   /**
-   * The activities that do not fit, including the rest of a lesson during which time runs out (`isPartialLesson`).
-   * Pages that are dropped to shorten a lesson are not listed; `selection` says which pages remain.
+   * The activities that do not fit, including the second part of a lesson that `takeWhatFits` split. Pages that
+   * `selectActivitiesWithinBudget` dropped from a lesson are not listed; `selection` says which remain.
    */
   readonly leftOut: readonly WorkshopActivity[]
   readonly spareMinutes: number
@@ -183,11 +183,11 @@ const pageCount = (activities: readonly WorkshopActivity[]): number =>
   sum(activities.map(activity => ('pages' in activity ? activity.pages.length : 0)))
 
 /**
- * Plans as much of `course` as fits into `minutes`. Fixed content is taken in order. Otherwise
- * `selectActivitiesWithinBudget` chooses what to keep.
+ * Plans as much of `course` as fits into `minutes`. If it `hasFixedContent`, its activities are taken in order.
+ * Otherwise `selectActivitiesWithinBudget` chooses among them.
  *
- * Spare time is filled with incidents and with exercises on the lessons covered, unless that choice dropped pages.
- * `fullIndex` lists every lesson, including those outside `course`.
+ * A plan without a `selection` fills spare time with incidents, and with exercises on the lessons covered. `fullIndex`
+ * lists every lesson, including those outside `course`.
  */
 export const planWorkshop = (
   course: ChosenCourse,
@@ -218,8 +218,8 @@ export const planWorkshop = (
     chosen.lessons.length === 0 ? [] : candidateActivitiesOf(narrowCourseToSelection(course, selection), pastWorkshop)
   const leftOut = without(candidates, taken)
   const keepsAllPages = pageCount(taken) === pageCount(candidates)
-  // Without a `selection`, participants open the whole course. So take the same activities from `candidates`, because
-  // `taken` numbers its exercises within the narrowed course.
+  // If all pages fit, the plan omits `selection` and participants open the whole course. The exercises in `taken` have
+  // the narrowed course's numbers, so use their counterparts in `candidates`.
   if (keepsAllPages) return planWithFillers({ taken: without(candidates, leftOut), leftOut })
   const corePageMinutes = minutesForCorePages(course, pastWorkshop)
   return {

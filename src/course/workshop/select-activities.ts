@@ -147,8 +147,8 @@ export const selectActivitiesWithinBudget = (
     // Stop here, because later lessons build on this one.
     return builder.selection
   }
-  // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages. A workshop with
-  // only one lesson completes that lesson before it gets an exercise.
+  // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages. If there is only
+  // one lesson, its remaining pages get the time first.
   const [shortest] = essential.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
   if (shortest !== undefined && lessons.length > 1) builder.selectExerciseIfItFits(shortest)
 

@@ -9,7 +9,7 @@ import type { Course } from '../loading/load.ts'
 
 /**
  * A lesson chosen for a workshop. It is included whole, with its puzzle, unless `isShortenedToCorePages` or `upToPage`
- * is set. If both are, it keeps the pages of either.
+ * is set. With both, it keeps every page up to `upToPage`, plus the core pages after it.
  */
 export interface SelectedLesson {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
@@ -57,8 +57,8 @@ export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelectio
 }
 
 /**
- * Keeps the pages up to `upToPage` and, with `isShortenedToCorePages`, the core pages too. The other pages and the
- * puzzle are skipped, and the kept ones are renumbered. If neither field is set, the lesson is returned whole.
+ * The lesson with the selected pages renumbered, and the others and the puzzle skipped. The result `isExcerpt` unless
+ * only the puzzle is skipped. A lesson that is selected whole is returned unchanged.
  */
 export const shortenLesson = (lesson: Lesson, { isShortenedToCorePages, upToPage }: SelectedLesson): Lesson => {
   if (!isShortenedToCorePages && upToPage === undefined) return lesson
@@ -78,7 +78,9 @@ const LESSON_RANGE = /^(\d{1,3})(?:-(\d{1,3}))?(c)?(?:p(\d{1,3}))?$/
 const EXERCISE = /^e(\d{1,3})$/
 
 /**
- * Parses a selection such as `1.3-5c`: lesson 1, and the core pages of lessons 3 to 5 (see `formatWorkshopSelection`).
+ * Returns the shortened lessons and the exercises that a selection names. Dots separate its items, so `1.3-5c` is
+ * lesson 1 and the core pages (`c`) of lessons 3 to 5. `formatWorkshopSelection` has the syntax.
+ *
  * Throws ContentError, quoting the whole command-line `argument`, if the selection does not match `course`.
  */
 export const resolveWorkshopSelection = (

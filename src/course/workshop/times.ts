@@ -2,7 +2,7 @@ import { compareEventsByTime } from '../learner/progress.ts'
 import { isSupportedEvent, type JournalRecord, type ProgressEvent } from '../learner/progress-event.ts'
 import { migrateProgressEvent } from '../migrations/progress/migrate-events.ts'
 
-/** The minutes that a workshop plan allows for activities that have no estimate of their own. */
+/** The fixed durations, minimums and allowances that a workshop plan uses. */
 export const ACTIVITY_MINUTES = {
   welcome: 5,
   // For discussing a prediction with a neighbour.

@@ -13,13 +13,13 @@ import { type DroppedTaskReasons, migrateTasks } from './tasks.ts'
 import type { DroppedKnobValuesAndKeys } from './unsupported-inputs.ts'
 
 /**
- * What was lost or changed when a lab was migrated from the legacy format. The first release's labs ship with their
- * reports in `lessons/first-labs/`, so the field names must match those files.
+ * What was lost or changed when a legacy lab was migrated. The legacy labs in `lessons/first-labs/` are stored with
+ * this report, so renaming a field means changing those files.
  */
 export interface LabMigrationReport {
   /** The knob values and key bindings that were dropped. */
   readonly unsupportedInputs: DroppedKnobValuesAndKeys
-  /** The notices for the author. */
+  /** Tells the lab's author what was dropped or changed. Unrelated to a trace's notes. */
   readonly notes: readonly MigrationNotice[]
 }
 
@@ -38,8 +38,8 @@ export interface UnvalidatedLab {
 export interface MigratedLab extends UnvalidatedLab {
   readonly migration: LabMigrationReport
   readonly legacyLab: LegacyLabDefinition
-  /** The goals, predictions and claims that were dropped because they need a removed feature, each with the reason. */
-  readonly droppedTasks: DroppedTaskReasons
+  /** The goals, predictions and claims that were dropped because they need a removed feature. */
+  readonly dropReasons: DroppedTaskReasons
 }
 
 /**
@@ -53,9 +53,8 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
   const placed = Object.values(nodesByPlace).flat()
   const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // The nodes that replace each place's name in the new `links`. A client that is `at` a node of the same place
-  // inherits that node's links, and is not listed. Otherwise a `between` entry from the place to itself would override
-  // the low-latency link (`local`) between the client and that node.
+  // The nodes that replace each place's name in the new `links`. If `eu` has n1, n2 and alice (`at: n1`), alice is left
+  // out. She inherits n1's links anyway, and a link from `eu` to `eu` would override her fast `local` link to n1.
   const endpoints = new Map(
     Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
@@ -160,6 +159,6 @@ export const migrateLab = (original: YamlFile): MigratedLab => {
     yaml,
     migration: { unsupportedInputs, notes: log.notices },
     legacyLab: lab,
-    droppedTasks: tasks.droppedTasks,
+    dropReasons: tasks.dropReasons,
   }
 }

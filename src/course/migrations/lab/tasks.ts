@@ -15,15 +15,15 @@ const optionalCondition = (condition: Json | undefined): string | undefined =>
   condition === undefined ? undefined : migrateCondition(condition)
 
 /**
- * Migrates a lab's tasks, which here means its predictions, goals and claims, into `fields` of the new lab file. Tasks
- * that use an unsupported knob value or key binding are dropped, and listed in `droppedTasks`.
+ * Returns the `fields` of the new lab file. A prediction, goal or claim that uses an unsupported knob value or key
+ * binding is dropped, and listed in `dropReasons`.
  */
 export const migrateTasks = (
   lab: LegacyLabDefinition,
   log: MigrationLog,
   unsupportedInputs: DroppedKnobValuesAndKeys,
-): { fields: object; droppedTasks: DroppedTaskReasons } => {
-  const droppedTasks: DroppedTaskReasons = new Map()
+): { fields: object; dropReasons: DroppedTaskReasons } => {
+  const dropReasons: DroppedTaskReasons = new Map()
   const dropIfUnsupported = (
     what: string,
     path: YamlKeyPath,
@@ -37,7 +37,7 @@ export const migrateTasks = (
       whyLegacyRunIsUnsupported(unsupportedInputs, run.knobs ?? {}, parseLegacyScript(run.do ?? '')) ??
       whyLegacyRunIsUnsupported(unsupportedInputs, {}, parseLegacyScript(impliedCommands.join(' ')))
     if (why === undefined) return false
-    droppedTasks.set(what, why)
+    dropReasons.set(what, why)
     log.addNotice('dropped', path, `the ${what} cannot be run: ${why}`)
     return true
   }
@@ -83,5 +83,5 @@ export const migrateTasks = (
     return [{ ...claim, expect, run: { ...migrateRun(run), over: mapValues(over, texts => texts.map(migrateScript)) } }]
   })
 
-  return { fields: { predictions, goals, claims }, droppedTasks }
+  return { fields: { predictions, goals, claims }, dropReasons }
 }

@@ -29,10 +29,10 @@ type LegacyQuestion = z.infer<typeof legacyQuestionSchema>
 const migrateQuestions = (
   questions: readonly LegacyQuestion[],
   log: MigrationLog,
-  { droppedTasks }: MigratedLab,
+  { dropReasons }: MigratedLab,
 ): readonly object[] =>
   log.migrateList(['items'], questions, (question, path) => {
-    const why = droppedTasks.get(`prediction ${question.prediction}`)
+    const why = dropReasons.get(`prediction ${question.prediction}`)
     if (why !== undefined) {
       log.addNotice('dropped', path, `the question "${question.stem}" cannot be run: ${why}`)
       return []
@@ -78,10 +78,10 @@ const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuesti
  * false. For such a claim, the wrapper returns "(not measured)" and adds an explanation for the learner to `remarks`.
  */
 const statisticOrPlaceholder =
-  (labValidator: LabValidator, { legacyLab }: MigratedLab, remarks: Set<string>) =>
+  (labEvaluator: LabValidator, { legacyLab }: MigratedLab, remarks: Set<string>) =>
   (lab: LabDefinition, claimId: string, statistic: string): number | string => {
     try {
-      return labValidator.statisticOfClaim(lab, claimId, statistic)
+      return labEvaluator.statisticOfClaim(lab, claimId, statistic)
     } catch (error) {
       const isKnown =
         legacyLab.claims.some(({ id }) => id === claimId) && /^(value|hits|seeds|percent|low|high)\b/.test(statistic)
@@ -105,15 +105,14 @@ const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
 }
 
 /**
- * Migrates a lesson in the legacy format. The lab and quiz are converted immediately. The pages are converted later,
- * when `loadLesson` calls the methods of the returned `LessonAdapter`. Whatever cannot be migrated is listed in the
- * first page's "More" section.
+ * Migrates a legacy lesson's lab and quiz at once, and its pages when `loadLesson` calls the adapter. Whatever cannot
+ * be migrated is listed in the first page's "More" section.
  */
 export const migrateLesson = (
   frontMatterYaml: YamlFile,
   labFile: YamlFile,
   quiz: YamlFile,
-  labValidator: LabValidator,
+  labEvaluator: LabValidator,
 ): LessonAdapter => {
   const { covers, ...written } = validateYaml(frontMatterYaml, legacyFrontMatterSchema)
   const frontMatter: FrontMatter = { ...written, teaches: [] }
@@ -130,7 +129,7 @@ export const migrateLesson = (
     frontMatter,
     lab,
     quiz: migrated,
-    statisticOfClaim: statisticOrPlaceholder(labValidator, lab, remarks),
+    statisticOfClaim: statisticOrPlaceholder(labEvaluator, lab, remarks),
     parsePages: (text, file, line) => migratePages(text, file, line, lab),
     settingPrefix: () => '> lab:',
     finishMigration: lesson =>

@@ -93,7 +93,7 @@ const READ: PageTask = { kind: 'read' }
 
 const migratePredictionTask = (
   { kind, taskIds: [id = ''] }: LegacyPage,
-  { legacyLab, droppedTasks }: MigratedLab,
+  { legacyLab, dropReasons }: MigratedLab,
 ): MigratedTask => {
   const {
     ask = '',
@@ -101,7 +101,7 @@ const migratePredictionTask = (
     run,
     watch: legacyView,
   } = legacyLab.predictions.find(prediction => prediction.id === id) ?? {}
-  const why = droppedTasks.get(`prediction ${id}`)
+  const why = dropReasons.get(`prediction ${id}`)
   if (why !== undefined) {
     const texts =
       kind === 'predict'
@@ -141,15 +141,15 @@ const keyboardKeyCandidatesOf = (
   ]
 }
 
-const migrateGoalTask = ({ taskIds }: LegacyPage, { legacyLab, droppedTasks }: MigratedLab): MigratedTask => {
+const migrateGoalTask = ({ taskIds }: LegacyPage, { legacyLab, dropReasons }: MigratedLab): MigratedTask => {
   const goals = taskIds.flatMap(id => legacyLab.goals.find(goal => goal.id === id) ?? [])
-  const ids = taskIds.filter(id => !droppedTasks.has(`goal ${id}`))
+  const ids = taskIds.filter(id => !dropReasons.has(`goal ${id}`))
   const runnable = goals.filter(({ id }) => ids.includes(id))
   return {
     task: ids.length === 0 ? READ : { kind: 'goal', goals: ids },
     blocks: goals
       .filter(goal => !runnable.includes(goal))
-      .map(({ id, say }) => paragraphBlock(`The goal "${say}" cannot be run: ${droppedTasks.get(`goal ${id}`)}.`)),
+      .map(({ id, say }) => paragraphBlock(`The goal "${say}" cannot be run: ${dropReasons.get(`goal ${id}`)}.`)),
     screenRows: sum(runnable.map(({ say }) => 1 + wrappedRowCount(say, 2))),
     knobSettings: setupOf(runnable[0]?.knobs),
     keyboardKeyCandidates: runnable.flatMap(goal => keyboardKeyCandidatesOf(goal, legacyLab)),

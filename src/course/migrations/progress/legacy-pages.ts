@@ -1,10 +1,10 @@
 /**
- * Where to resume a lesson if the learner's saved position is a legacy page. The table is keyed by lesson id and then
- * by the id of a current page. Each value lists the legacy pages that redirect to that current page, separated by
- * spaces. A legacy page is named by the first words of its id, so `quiz` matches `quiz-anything`.
+ * Where to resume a lesson if the learner's saved position is a legacy page. The keys are a lesson's id and then a
+ * current page's id. Each value lists legacy pages, separated by spaces, by the first words of their ids: `quiz`
+ * matches `quiz-anything`.
  *
- * A legacy page redirects to the current page with the same task or subject. A page without such a match redirects to
- * wherever its predecessor does. Redirects to the start of a lesson are not listed.
+ * Each legacy page is listed under the current page with the same task or subject, or else with the legacy page before
+ * it. Those that resume at the start of the lesson are not listed.
  */
 export const LEGACY_PAGES_BY_CURRENT_PAGE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'cap/availability': {

@@ -46,8 +46,7 @@ export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
 /**
  * The page at which to resume after a `position` event. A legacy page's id becomes that of the page that replaced it.
  *
- * This is separate from `migrateProgressEvent`, so that the time spent reading an old page is not attributed to its
- * replacement.
+ * `migrateProgressEvent` leaves page ids alone, or `minutesOnPages` would count an old page's time for its replacement.
  */
 export const migratedPageIdOf = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page
