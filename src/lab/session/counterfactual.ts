@@ -32,8 +32,9 @@ const comparisonKey = (event: TraceEvent | undefined): string | undefined =>
   )
 
 /**
- * Replays the session without `session.commands[commandIndex]`. The two runs differ only in what the command caused,
- * because each random sample is keyed by its purpose rather than drawn from a shared sequence.
+ * Replays the session without `session.commands[commandIndex]`, and finds where that run first differs from the
+ * original. The two differ only in what the command caused, because each random sample is keyed by its purpose rather
+ * than drawn from a shared sequence.
  */
 export const runWithoutCommand = (session: Session, commandIndex: number): Counterfactual => {
   const { lab, seed, nowUs, commands, initialSettings: settings } = session

@@ -60,19 +60,19 @@ const thinSnapshots = (snapshots: readonly Snapshot[], playbackIndex: number): r
 }
 
 const commandAfter = (previous: IssuedCommand | null, commands: readonly IssuedCommand[]): IssuedCommand | undefined =>
-  commands[previous === null ? 0 : previous.index + 1]
+  commands[previous === null ? 0 : previous.stackIndex + 1]
 
 /**
  * Whether a snapshot agrees with the learner's current `commands`. It must include exactly the commands that were
  * issued before the point at which it was taken. An undo or a new command can invalidate later snapshots.
  */
 const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }: Snapshot): boolean => {
-  if (lastIssued !== null && commands[lastIssued.index] !== lastIssued) return false
+  if (lastIssued !== null && commands[lastIssued.stackIndex] !== lastIssued) return false
   const next = commandAfter(lastIssued, commands)
   if (next === undefined) return true
-  // The snapshot's run has ended without `next`, which must be executed first, even if it was issued at the end time.
+  // A command runs before the run ends, even if issued at the end time. So a run that ended without `next` is stale.
   if (run.ended) return false
-  return next.atIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs
+  return next.atEventIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs
 }
 
 /**
@@ -105,8 +105,8 @@ const moveToReplayStart = (
 export interface SeekTarget {
   /** The simulated time, in microseconds. With `Infinity`, the seek stops when no events are left. */
   readonly us: number
-  /** The seek stops just before the trace event with this index. */
-  readonly index?: number
+  /** The seek stops once the run has had this many events. */
+  readonly eventCount?: number
   shouldStop?(run: RunState): boolean
 }
 
@@ -118,11 +118,11 @@ export interface SeekTarget {
 export const seekRun = (
   rewindable: RewindableRun,
   commands: readonly IssuedCommand[],
-  { index = Number.POSITIVE_INFINITY, shouldStop = () => false, ...target }: SeekTarget,
+  { eventCount: targetCount = Number.POSITIVE_INFINITY, shouldStop = () => false, ...target }: SeekTarget,
 ): RewindableRun => {
   const us = Math.max(0, target.us)
   const isBeforeTarget = (snapshot: Snapshot): boolean =>
-    snapshot.run.world.nowUs <= us && eventCountOf(snapshot) <= index
+    snapshot.run.world.nowUs <= us && eventCountOf(snapshot) <= targetCount
   const start = moveToReplayStart(rewindable, commands, isBeforeTarget)
   const events = [...start.events]
   const snapshots = [...start.snapshots]
@@ -131,9 +131,9 @@ export const seekRun = (
   // During playback, most frames fall between two events. Only the time changes, so the run needs no deep copy.
   const onlyTimeChanges = commandAfter(lastIssued, commands) === undefined && !isAnythingDue(start.run, untilUs)
   const run = onlyTimeChanges ? { ...start.run, world: { ...start.run.world } } : copyRun(start.run)
-  while (run.world.nextIndex < index && !shouldStop(run)) {
+  while (run.world.nextIndex < targetCount && !shouldStop(run)) {
     const nextCommand = commandAfter(lastIssued, commands)
-    if (nextCommand !== undefined && nextCommand.atIndex === run.world.nextIndex && nextCommand.atUs <= untilUs) {
+    if (nextCommand !== undefined && nextCommand.atEventIndex === run.world.nextIndex && nextCommand.atUs <= untilUs) {
       addCommand(run, nextCommand.command)
       lastIssued = nextCommand
     }
@@ -146,9 +146,9 @@ export const seekRun = (
     events.push(event)
     const eventCount = run.world.nextIndex
     // Take few snapshots, because copying a large run takes longer than replaying its events. Take more only when
-    // nearing the event `index` that is sought, to make stepping back from there cheap.
+    // nearing the target, to make stepping back from there cheap.
     const spacing =
-      index - eventCount < DENSE_SNAPSHOT_RANGE ? DENSE_SNAPSHOT_SPACING : sparseSnapshotSpacing(eventCount)
+      targetCount - eventCount < DENSE_SNAPSHOT_RANGE ? DENSE_SNAPSHOT_SPACING : sparseSnapshotSpacing(eventCount)
     if (eventCount % spacing === 0 && !snapshots.some(snapshot => eventCountOf(snapshot) === eventCount))
       snapshots.push({ run: copyRun(run), lastIssued })
   }

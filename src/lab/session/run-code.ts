@@ -151,7 +151,7 @@ const parseCommandsField = (text: string): readonly ScheduledCommand[] => {
   }
 }
 
-/** Parses a run code without loading its lab. Throws RunCodeError if the code is damaged or has a newer format. */
+/** Parses a run code without loading its lab. Throws InvalidRunCodeError if it is damaged or has a newer format. */
 export const parseRunCode = (text: string): ParsedRunCode => {
   const [lab, seedText, knobs, commands, end, labHash] = splitFields(text)
   const seed = Number(seedText)
@@ -173,7 +173,7 @@ export const parseRunCode = (text: string): ParsedRunCode => {
 export const labChangedNotice = (code: ParsedRunCode, lab: Lab): string | null =>
   code.labHash === lab.hash() ? null : 'The lab has changed since this code was made, so the run may differ.'
 
-/** Throws RunCodeError if the run code mentions a node, keyboard key, knob or knob value that the lab lacks. */
+/** Throws InvalidRunCodeError if the run code mentions a node, keyboard key, knob or knob value that the lab lacks. */
 export const validateRunCodeForLab = (code: ParsedRunCode, lab: Lab): void => {
   const settings = Object.entries(code.settings).map(([knob, value]) => `${knob}=${value}`)
   try {

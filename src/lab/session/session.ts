@@ -43,9 +43,9 @@ import {
 // `runLab` (run/run-lab.ts) calls the same `stepRun` in a loop until the run ends.
 
 /**
- * A run of a lab that the learner can rewind and add commands to; unrelated to a client's session. Immutable: every
- * method that changes something returns a new session. The lab, the seed, the knob settings and the commands determine
- * the run, and the playback position says how far it has been played.
+ * A run of a lab that the learner can rewind and add commands to: a `RewindableRun` plus an `UndoStack`. Immutable:
+ * every method that changes something returns a new session. The lab, the seed, the knob settings and the commands
+ * determine the run, and the playback position says how far it has been played.
  */
 export class Session extends RunView {
   readonly #rewindable: RewindableRun
@@ -93,7 +93,7 @@ export class Session extends RunView {
 
   /** Moves the playback position to just after the first `to.eventCount` events, or to the time `to.us`. */
   seek(to: { readonly eventCount: number } | { readonly us: number }): Session {
-    return this.#goTo('us' in to ? to : { us: Number.POSITIVE_INFINITY, index: to.eventCount })
+    return this.#goTo('us' in to ? to : { us: Number.POSITIVE_INFINITY, eventCount: to.eventCount })
   }
 
   /**
@@ -107,7 +107,7 @@ export class Session extends RunView {
     const { events = Number.POSITIVE_INFINITY, isAt = () => false } = stop
     const shouldStop = (run: RunState): boolean =>
       run.world.nextIndex > this.eventCount && run.event !== null && isAt(run.event, new RunView(run))
-    return this.#goTo({ us, index: this.eventCount + events, shouldStop })
+    return this.#goTo({ us, eventCount: this.eventCount + events, shouldStop })
   }
 
   /**
@@ -118,7 +118,7 @@ export class Session extends RunView {
     const { nowUs, eventCount } = this
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
     const previous = this.#rewindable.lastIssued
-    const undoStack = undoStackEndingWith({ command, atUs: nowUs, atIndex: eventCount, previous })
+    const undoStack = undoStackEndingWith({ command, atUs: nowUs, atEventIndex: eventCount, previous })
     return this.#goTo({ us: nowUs, shouldStop: run => isCommandDoneOrAwaitingCondition(run, command) }, undoStack)
   }
 

@@ -1,15 +1,14 @@
 import type { ScheduledCommand } from '../language/command.ts'
 
-/**
- * A command that the learner issued during a run, at time `atUs` and just before the event with the index `atIndex`.
- */
+/** A command that the learner issued at `atUs`, just before the event with the index `atEventIndex`. */
 export interface IssuedCommand {
   readonly command: ScheduledCommand
   readonly atUs: number
-  readonly atIndex: number
+  readonly atEventIndex: number
+  /** The entry below this one. */
   readonly previous: IssuedCommand | null
-  /** The command's position on the undo stack, counting from 0 at the bottom. */
-  readonly index: number
+  /** 0 at the bottom. */
+  readonly stackIndex: number
 }
 
 /**
@@ -33,8 +32,8 @@ export const commandsUpTo = (last: IssuedCommand | null): readonly IssuedCommand
 }
 
 /** Returns an undo stack that has `issued` on top of `issued.previous`, and nothing to redo. */
-export const undoStackEndingWith = (issued: Omit<IssuedCommand, 'index'>): UndoStack => ({
-  last: { ...issued, index: issued.previous === null ? 0 : issued.previous.index + 1 },
+export const undoStackEndingWith = (issued: Omit<IssuedCommand, 'stackIndex'>): UndoStack => ({
+  last: { ...issued, stackIndex: issued.previous === null ? 0 : issued.previous.stackIndex + 1 },
   undone: [],
 })
 
