@@ -38,8 +38,8 @@ const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition
  * A hash of the parts of a lab that can alter a trace. A run code carries the hash, to detect that the lab has changed
  * since the code was made.
  *
- * One digest would do instead of four, and the labels of keys and knobs alter no trace. Keep both as they are, because
- * a different hash makes existing run codes warn that their labs have changed.
+ * The hash needlessly has four digests and includes the labels of keys and knobs. Do not tidy that, or existing run
+ * codes will warn that their labs have changed.
  */
 export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): string => {
   const { nodes, roles, addresses, workloads, values, untilMs, deadlineMs, network, groups, keys, script } = definition

@@ -218,11 +218,11 @@ export interface Goal {
   readonly parts: readonly GoalPart[]
   readonly when: Condition
   readonly requiredSettings: KnobSettings
-  /** `lesson check` fails if the goal can be reached with any of these left alone. The lab file calls them `needs`. */
+  /** `lesson check` verifies that the learner must change each of these knobs to reach the goal (YAML: `needs`). */
   readonly knobsThatMustChange: readonly string[]
   /**
-   * If true, `lesson check` fails if a learner can reach the goal without thinking: by setting each offered knob to its
-   * last value, or by pressing each offered key once. The lab file calls this `tradeoff`.
+   * Whether the goal must take a trade-off (YAML: `tradeoff`). If so, `lesson check` fails if it can be reached by
+   * turning everything on (`settingsAtLastListedValues`), or by pressing each offered key once.
    */
   readonly mustResistShortcuts: boolean
   /** The text that is shown when the goal is reached. Its author must word it to fit every way of reaching the goal. */
@@ -287,8 +287,8 @@ export interface Claim {
   /** How many consecutive seeds each of the `variants` is simulated with, starting at that variant's `seed`. */
   readonly seedCount: number
   /**
-   * If set, the claim is checked over every interleaving of the requests and their messages, instead of over seeds.
-   * `expectedFrequency` then says in how many of them this finding must occur, and `measure` is ignored.
+   * The finding to look for in every interleaving of the requests and their messages; null to check over seeds. If set,
+   * `expectedFrequency` counts interleavings, and `seedCount`, `expect` and `measure` are ignored.
    */
   readonly findingInAllInterleavings: FindingName | null
   /** The condition that is tested at the end of each run. Null if only `measure` is checked. */

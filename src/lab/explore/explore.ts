@@ -86,8 +86,9 @@ export interface ExplorationResult {
    */
   readonly depth: number
   /**
-   * The work begins with `fault-free` runs, and then goes on `searching` the states. It is `replaying` while the
-   * simulator confirms a suspected counterexample.
+   * - `fault-free`: `findRunByTryingSeeds` simulates runs without faults, in case one already shows the finding.
+   * - `searching`: the model checker visits states.
+   * - `replaying`: the simulator confirms a suspected counterexample.
    */
   readonly phase: 'fault-free' | 'searching' | 'replaying'
   /** Whether the result is conclusive: within the bounds, no counterexample exists, or none shorter than `found`. */
@@ -152,8 +153,8 @@ function* reproduce(
       yield
       if (commands === null) continue
       wasReplayed = true
-      // A finding with a grace period, such as a lost write, is reported only if the run outlasts that period. So also
-      // try a longer run, in which the first request's client makes a late read.
+      // A finding with a grace period, such as a lost write, needs a run that outlasts that period.
+      // `shrinkIfReproduced` derives a run's end from its last command, so also try the run with a late read.
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shrinkIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)

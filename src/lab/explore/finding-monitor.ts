@@ -17,7 +17,10 @@ interface MonitorState {
   readonly isFound: boolean
 }
 
-/** Detectors need timestamps. Each logical time has two, so that a client's event never ties with any other kind. */
+/**
+ * Detectors order events by timestamp. Logical time t becomes 2t for an invocation or response, and 2t + 1 for other
+ * events, so that the two kinds never tie.
+ */
 const US_PER_LOGICAL_TIME = 2
 /** The timestamp of an invocation or a response. */
 const clientEventUs = (logicalTime: number): number => US_PER_LOGICAL_TIME * logicalTime
@@ -120,8 +123,8 @@ export class FindingMonitor {
   /** Undefined if the finding is reported as soon as it occurs. */
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
-   * True if the finding depends on whether an event, such as an election, came before or after an invocation. If false,
-   * consecutive invocations share one logical time, as do consecutive responses, so more paths merge into one state.
+   * Whether each invocation and response gets its own logical time (see `#nextLogicalTime`). A detector needs that to
+   * place another event, such as an election, between two invocations.
    */
   readonly #keepsExactOrder: boolean
 

@@ -41,10 +41,7 @@ export interface LocalTransition {
   readonly cause: TraceCause
   readonly effects: readonly TraceEffect[]
   readonly completions: readonly { readonly op: RequestId; readonly result: OperationCompletion }[]
-  /**
-   * Whether the node began or ceased to act as leader, primary or lease holder, or changed its term or scope as one.
-   * Detectors watch for this.
-   */
+  /** Whether `NodeView.authority` changed, as when the node becomes leader. Detectors watch for this. */
   readonly changesAuthority: boolean
 }
 
@@ -66,8 +63,8 @@ export class LocalTransitionCache {
   #transitionCount = 0
   readonly #views: (NodeView | undefined)[][]
   /**
-   * The cached transitions that are computed for the search's start time, indexed by node, local state id and input id.
-   * Nodes that ignore their clock use these at any time, which saves building a string key.
+   * Transitions with the clock at the search's start, by node, local state id and input id. A node that ignores its
+   * clock always uses this table, which is faster than the string-keyed `#transitionsAtLaterTimes`.
    */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
   /** The cached transitions for times after the search's start. The key includes the time. */

@@ -12,14 +12,14 @@ const MAX_GRACE_PERIOD_TRANSITIONS = 5000
  * Whether the state shows the finding that is searched for. Some findings, such as a lost write, count only if they
  * outlast a grace period (`GRACE_PERIOD_BY_FINDING`).
  *
- * Outlasting it proves nothing in a search that withholds messages, because the message that would repair the anomaly
- * may never arrive. Such a search counts only findings that the detector has already made final.
+ * Only the delay-bounded search withholds messages. If it may do so, only findings that are already final count,
+ * because the message that would repair the anomaly may never arrive.
  */
-export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayBounded = false): boolean => {
+export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayBoundedSearch = false): boolean => {
   const { monitor } = space
   if (monitor.isFound(state[MONITOR_SLOT] as number)) return true
   const { gracePeriod } = monitor
-  if (gracePeriod === undefined || (isDelayBounded && space.mayWithholdMessages)) return false
+  if (gracePeriod === undefined || (isDelayBoundedSearch && space.mayWithholdMessages)) return false
   return isFoundAtEnd(space, state, gracePeriod) && outlastsGracePeriod(space, state, gracePeriod)
 }
 

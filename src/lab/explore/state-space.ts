@@ -161,11 +161,10 @@ export class StateSpace {
 
   /**
    * Like `expand`, but visits fewer successors, so that the search gets deeper. Timers fire and clients make requests
-   * only when no message is in flight. A message must therefore either arrive promptly, or be withheld for the rest of
-   * the path.
+   * only when no message is in flight, so each message either arrives promptly or is withheld.
    *
-   * Withholding is the "delay" of delay-bounded search. It makes a path more costly (`transitionCost`), so that the
-   * path is explored later. Unlike a drop, it does not count as a fault.
+   * A withheld message leaves the state for good. It models a very slow message, the "delay" of delay-bounded search,
+   * so unlike a drop it is no fault. It raises the path's `transitionCost`, so that the path is explored later.
    *
    * Deliveries to different nodes are independent, so they are tried in one order only. The next node to receive is
    * always the receiver of the first message in `state`.
@@ -195,7 +194,7 @@ export class StateSpace {
         localTransitions.messages.at(state[index] as number).to === to
       )
         this.#expandMessage(state, firstMessage, index, visit)
-    // Only the first message may be withheld here. The others get their turn in later states.
+    // Withhold only the first message in `state`. Any other can be withheld later, once those before it are gone.
     if (this.mayWithholdMessages) {
       this.#visitSuccessor(state, KIND_WITHHOLD, visit, { removedMessageSlot: firstMessage })
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
@@ -386,8 +385,8 @@ export class StateSpace {
   }
 
   /**
-   * False if the anomaly has to last a while to count, as a lost write does. A message that the search leaves
-   * undelivered still arrives when the simulator replays the path, and might repair the anomaly in time.
+   * Whether the search may withhold messages. It may not if the finding needs its whole grace period, as a lost write
+   * does: the simulator's replay delivers a withheld message after all, which might repair the anomaly in time.
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor

@@ -42,11 +42,11 @@ export type SearchTransition =
   | { readonly type: 'heal' }
   /**
    * The delay-bounded search delays a message until the end of the path, by removing it from the state. These
-   * transitions need not name the message, because the simulator's replay holds back all that no `deliver` names.
-   * - `withhold` removes the first message in flight.
-   * - `isolate` cuts off the server that sent the first message in flight.
-   * - `withhold-isolated` removes the first message in flight, because its sender or receiver is isolated.
-   * - `end-isolation` follows once no message is in flight.
+   * transitions have no `message`, because the replay holds back every message without a `deliver` transition.
+   * - `withhold` removes the first message in the state vector.
+   * - `isolate` cuts off the server that sent that message.
+   * - `withhold-isolated` removes that message, because its sender or receiver is isolated.
+   * - `end-isolation` reconnects the server once no message is in flight.
    */
   | { readonly type: 'withhold' | 'isolate' | 'withhold-isolated' | 'end-isolation' }
 
@@ -100,7 +100,7 @@ export interface TransitionTables {
   readonly partitions: readonly PartitionChoice[]
 }
 
-/** The index of the node at which an encoded transition happens, or -1 if it has none, as with `cut` and `heal`. */
+/** Returns -1 if the encoded transition happens at no node, as with `cut` and `heal`. */
 export const nodeOfTransition = (transition: number, { nodeIds, messages, clients }: TransitionTables): number => {
   const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
   const kind = transition % TRANSITION_KIND_COUNT

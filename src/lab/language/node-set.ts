@@ -130,8 +130,8 @@ const resolveEntry = (entry: string, context: NodeSetContext, namedNodes: readon
 }
 
 /**
- * Resolves a set to the distinct nodes that it selects now. If an entry selects no node, such as `leader` during an
- * election, only the first such entry is returned, as `missing`.
+ * Resolves a set to the distinct nodes that it selects now. Fails with `missing` at the first entry that selects no
+ * node, such as `leader` during an election.
  *
  * The entry `others` selects all servers except `namedNodes` (n1 in `cut(n1|others)`), and is never missing.
  */

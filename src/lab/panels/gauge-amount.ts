@@ -16,7 +16,7 @@ import { replaceWildcardWithNode } from './wildcard.ts'
  */
 export type AmountEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
-/** What an event adds to a gauge's running total, such as the size of the message delivered. */
+/** Computes what an event adds to a gauge's running total, such as the size of the message delivered. */
 export type AmountAddedByEvent = (event: TraceEvent, run: RunView) => number
 
 /** What it takes to turn a gauge's formula from the lab file into an `AmountEvaluator`. */

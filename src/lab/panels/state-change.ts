@@ -9,7 +9,7 @@ export interface DiagramStateChange {
   readonly to: string | undefined
 }
 
-/** Returns `latest` if `state` is still `latest.to`, and otherwise a new change from `latest.to` to `state`. */
+/** The most recent change of state, given that the diagram is now in `state`. */
 export const stateChangeAfter = (
   latest: DiagramStateChange | undefined,
   state: string | undefined,

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
 
-/** For a panel's row that a lab file repeats for several nodes. Returns `text` unchanged if `node` is undefined. */
+/** Turns `latency of *` into `latency of alice`, in a panel's row that is repeated for several nodes. */
 export const replaceWildcardWithNode = (text: string, node: NodeId | undefined): string =>
   node === undefined ? text : text.replaceAll('*', node)

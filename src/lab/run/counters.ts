@@ -10,7 +10,7 @@ export type CountsByNode = { [node: string]: number }
 export interface RunCounters {
   readonly sentMessages: CountsByNode
   readonly sentBytes: CountsByNode
-  /** By sender. An example is a request for votes. */
+  /** Messages such as requests for votes, by sender. */
   readonly electionMessages: CountsByNode
   /** By sender. */
   readonly lostMessages: CountsByNode

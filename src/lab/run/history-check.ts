@@ -26,8 +26,8 @@ const supportsHistory = (model: ObjectModel, history: History): boolean =>
 
 /**
  * Checks a whole history at once against a consistency model. `budget` limits the steps of the linearizability and
- * sequential checkers. If `evidence` is false, the linearizability checker saves time by not searching for the
- * operations that prove a violation.
+ * sequential checkers. If `findsCounterexample` is false, the linearizability checker saves time by not searching for
+ * the operations that prove a violation.
  *
  * The history is checked against the lab's object model, such as a register. If that model does not support all of the
  * operations, another one is inferred from the history.

@@ -157,8 +157,8 @@ export interface RunState {
   /** One state for each of `constants.detectors`. */
   detectorStates: unknown[]
   /**
-   * To save work, a detector is not shown events that only send messages and set timers until this time. Each detector
-   * sets its own time (see `EventSkippingDetector`).
+   * For each detector, the time before which it skips events that only send messages and set timers (see
+   * `EventSkippingDetector`).
    */
   readonly detectorSkipsUntilUs: number[]
   /**
@@ -191,8 +191,8 @@ export interface RunState {
  * Copies a run, so that the copy and the original can advance independently. Only the fields whose contents are mutated
  * need copying.
  *
- * `verdictCache` and `measureCache` are mutated but can be shared. A run only adds entries to a cache, and starts a new
- * cache instead of clearing an outdated one.
+ * `verdictCache` and `measureCache` can be shared, because a run starts a new cache as soon as anything that the
+ * entries depend on changes.
  */
 export const copyRun = (run: RunState): RunState => ({
   ...run,

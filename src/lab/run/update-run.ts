@@ -35,8 +35,8 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: 
     if (canSkip && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
     const detector = constants.detectors[i] as EventSkippingDetector
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // A node that is still down becomes a fault once the clock leaves 0. A detector must see the first event after 0 to
-    // notice that, so it starts no skipping at time 0.
+    // Being down is a fault only after time 0, when nodes start (`isNodeFaulty`). No event marks that change, so a
+    // detector may not skip events until it has seen one after 0.
     if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
   }
 }
@@ -51,7 +51,7 @@ export const recordEndOfRun = (run: RunState): void => {
     // `view.ended`, not from this timer's node or name.
     const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
     const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
-    // Do not mutate the array: `seekRun` skips `copyRun` if no event is due, so an older `Session` may hold it.
+    // Replace the array: `run` may be a shallow copy (see `seekRun`) that shares it with an older `Session`.
     run.detectorStates = run.constants.detectors.map((detector, i) =>
       detector.observe(run.detectorStates[i], event, view),
     )

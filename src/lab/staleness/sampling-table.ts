@@ -11,10 +11,7 @@ const INTERVAL_COUNT = 1 << INTERVAL_BITS
 const OFFSET_BITS = 32 - INTERVAL_BITS
 const INTERVAL_WIDTH = 1 << OFFSET_BITS
 
-/**
- * The largest relative error allowed for an interpolated sample. Each interval of the table is tested at three
- * points, and is computed exactly if any exceeds this error.
- */
+/** The largest relative error of interpolation. An interval that is further off is sampled exactly instead. */
 const MAX_INTERPOLATION_ERROR = 1e-4
 
 /**

@@ -3,7 +3,7 @@ import type { DurationDistributionMs, SimSpec } from '../../sim/spec.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
-/** A coordinator may also be a replica. */
+/** The nodes that coordinate a trial's write and its read. Either may also be a replica. */
 export interface StalenessTrialCoordinators {
   readonly writeCoordinator: NodeId
   readonly readCoordinator: NodeId

@@ -45,13 +45,13 @@ export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: strin
   'acked-write-lost': "{by}'s confirmed {write is|writes are} gone",
   'unacked-but-kept': "{by}'s {write counts|writes count} after all",
   'dirty-read': '{by} {reads|read} a value that is rolled back',
-  // `{by}` got the first OK, but its change may be the one that survives.
+  // Names no client: `{by}` is the one whose write was acknowledged first, and that write may be the one that survives.
   'lost-update': 'One change overwrites another unseen',
   'invariant-broken': '{nodes} {breaks|break} an invariant',
   'split-brain': '{nodes} both act as the one in charge',
   'two-leaders': '{nodes} both think they lead',
   diverged: '{nodes} hold different values',
-  // Other keys may still differ.
+  // Names the key, because other keys may still differ.
   converged: 'All machines agree on {key} again',
   'refused-at-live-node': '{node} {is|are} up, but {does|do} not serve {by}',
   'duplicate-applied': '{nodes} {does|do} the same work twice',

@@ -93,7 +93,7 @@ const narrateDelayedFault = (
   return withActionEntry(story, text, { atUs, index })
 }
 
-/** `history` holds the clients' operations up to and including this event. */
+/** The run's story with this event added. `history` must already include the event. */
 export const storyAfterEvent = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story =>
   withNetworkChange(
     narrateEvent(narrateDelayedFault(run, event), event, storyContextOf(run.constants, history)),

@@ -45,9 +45,8 @@ const spaceTimeEventsOfTraceEvent = (
     ({ message }) => showBackgroundTraffic || message === undefined || !isBackgroundTraffic(message.info),
   )
   if (cause.type === 'act') return shown
-  // A protocol labels a `SpaceTimeEvent` by calling `out.note` with `{ mark, stamp }`, where `mark` is its name. A
-  // label does not say which one it belongs to, so labels are paired with `shown` in order. A label that is left over
-  // gets a `SpaceTimeEvent` of the kind `local`.
+  // A protocol makes an `EventLabel` by calling `out.note` with `{ mark, stamp }`. The first label goes to the first of
+  // `shown`, and so on. Each extra label becomes a `local` event.
   const labelled = effects
     .flatMap(eventLabelsOf)
     .map((label, i): SpaceTimeEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))

@@ -272,7 +272,8 @@ const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewEntry): boolea
     )
 
 /**
- * Appends a sentence about a command or a fault. Braces in `text` are removed, because they would mark placeholders.
+ * Appends an entry of kind `action`: a sentence about a command or a fault. Braces in `text` are removed, because they
+ * would mark placeholders.
  */
 export const withActionEntry = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
   ...story,

@@ -7,8 +7,8 @@ import { runStalenessTrials, type WarsModel } from '../staleness/wars.ts'
 import { runSeedBatch, type SeedSweepResults } from './lab-runs.ts'
 
 /**
- * The work that a sweep repeats, as plain data that can be sent to a worker thread. It is either Monte Carlo `trials`
- * of a quorum store's staleness, or `runs` of a lab whose seeds count up from `inputs.seed`.
+ * The work that a worker thread repeats, as plain data: Monte Carlo trials of a quorum store's staleness, or the runs
+ * of a `SeedSweep`.
  */
 export type SweepJob =
   | { readonly kind: 'staleness-trials'; readonly model: WarsModel; readonly seed: number }

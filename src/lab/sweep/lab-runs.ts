@@ -146,7 +146,10 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): Prop
 
 export interface ProportionOfRunsWithFinding extends ProportionOfRuns {
   readonly finding: FindingName
-  /** Whether the finding violates linearizability, whatever the lab's protocol promises. The JSON fixes the name. */
+  /**
+   * Whether strong consistency rules the finding out, even if the lab's protocol does not promise it. The name is part
+   * of the JSON output of `netsplit sweep`.
+   */
   readonly breaksPromise: boolean
 }
 

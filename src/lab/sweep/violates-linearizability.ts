@@ -1,6 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 
-const IS_VIOLATION: { readonly [name in FindingName]: boolean } = {
+const IS_RULED_OUT: { readonly [name in FindingName]: boolean } = {
   'stale-read': true,
   'new-then-old': true,
   'acked-write-lost': true,
@@ -23,5 +23,8 @@ const IS_VIOLATION: { readonly [name in FindingName]: boolean } = {
   'false-suspicion': false,
 }
 
-/** Whether the finding is impossible in a correct, strongly consistent (linearizable) database. */
-export const violatesLinearizability = (finding: FindingName): boolean => IS_VIOLATION[finding]
+/**
+ * Whether a correct, strongly consistent database never shows this kind of finding. A run that shows one, such as
+ * `split-brain`, may still have a linearizable history.
+ */
+export const violatesLinearizability = (finding: FindingName): boolean => IS_RULED_OUT[finding]

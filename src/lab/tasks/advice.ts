@@ -26,8 +26,8 @@ interface SolutionPress {
 }
 
 /**
- * The key presses of the goal's solution, in order. Its other commands are skipped if `session` already has them. Null
- * if any remaining command is not a key press at a fixed time.
+ * The key presses of the goal's solution, in order. Null if the learner could not repeat the solution by keys alone: it
+ * has a press without a fixed time, or another command that `session` lacks.
  */
 const solutionPressesOf = ({ solution }: Goal, { commands }: Session): readonly SolutionPress[] | null => {
   const presses: SolutionPress[] = []

@@ -15,8 +15,8 @@ export const timedKeyPressesIn = (commands: readonly ScheduledCommand[]): readon
   )
 
 /**
- * The commands that the tutor issues for these key presses. The n-th is n µs late, because the tutor advances the clock
- * by 1 µs before each press, so that the checkers do not treat it as concurrent with the latest event.
+ * Schedules the presses as the tutor would. The tutor advances the clock by 1 µs before each press, so that the press
+ * is not concurrent with the latest event. The n-th press thus comes n µs after its `atUs`.
  */
 export const toStaggeredCommands = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
@@ -37,10 +37,7 @@ export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleM
  */
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
-/**
- * The run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings override the
- * learner's.
- */
+/** The scenario's own knob settings override the learner's. */
 export const scenarioRunWithSettings = ({ run }: PuzzleScenario, settings: KnobSettings): ResolvedRunDefinition => ({
   ...run,
   settings: { ...settings, ...run.settings },
@@ -66,12 +63,10 @@ export const firstFailingScenario = (
 const SIMULTANEOUS_US = 100
 
 /**
- * The author's explanation of the learner's mistake, if `moves` can be identified as one of the puzzle's listed wrong
- * attempts. Otherwise null.
+ * The author's explanation of the one entry of `wrongAttempts` that matches `moves`. Null if none or several match.
  *
- * An attempt matches if it has the same knob settings and sequence of keys as `moves`. If several match, only those
- * remain that also wait before the same key presses. The solution is a candidate too, so that a mistimed solution is
- * not taken for a listed mistake.
+ * An entry matches if it has the same knob settings and sequence of keys. A tie is broken by which presses follow a
+ * pause, of any length. The solution is a candidate too, so that a mistimed solution is not taken for a mistake.
  */
 export const explainKnownMistake = (
   lab: Lab,

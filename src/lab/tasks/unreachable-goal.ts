@@ -80,9 +80,7 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
   }
 }
 
-/**
- * Whether the condition is false now and is certain to stay false for the rest of the run. Returns false when unsure.
- */
+/** Whether the condition is false now and for the rest of the run. Returns false when unsure. */
 export const canNeverHoldAgain = (condition: Condition, context: ConditionContext): boolean =>
   isPermanently(false, condition, context)
 

@@ -51,7 +51,7 @@ const verticalLine = z
   })
   .refine(({ atMs, when }) => (atMs === undefined) !== (when === undefined), 'a rule has either atMs or when')
 
-/** Bars and marks on a time axis. Unrelated to the sequence diagram that the stage's footer calls "timeline". */
+/** A Gantt chart (`SpansShape`), not the sequence diagram that the stage's footer calls "timeline". */
 export const timelinePanelSchema = z.strictObject({
   kind: z.literal('timeline').describe('Rows of bars and marks that record the run as it plays.'),
   title: text.describe('The heading.'),

@@ -21,12 +21,12 @@ export interface SpanBar extends Label {
   readonly pointUs?: number | undefined
 }
 
+/** The values of a mark's `sign` in a lab file. The renderer draws each as a symbol, such as a tick for `ok`. */
 export const POINT_MARK_SIGNS = ['event', 'ok', 'bad', 'unknown', 'note'] as const
 
 /** A symbol for something that happens at one moment. Its label is shown where there is room. */
 export interface PointMark extends Label {
   readonly atUs: number
-  /** Which symbol to draw, such as a tick for `ok` or a cross for `bad`. */
   readonly sign: (typeof POINT_MARK_SIGNS)[number]
 }
 

@@ -26,7 +26,7 @@ export interface BranchRowElement {
   readonly label: Label
   /** An abandoned element, such as an orphaned block, is drawn hollow and faint. */
   readonly isAbandoned?: boolean | undefined
-  /** An element with a label above or below it is never collapsed into a count. */
+  /** A long row shows some elements only as a count, but never one with a label above or below it. */
   readonly labelAbove?: Label | undefined
   readonly labelBelow?: Label | undefined
 }

@@ -48,9 +48,8 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
   REPLY_PURPOSES[message.info.purpose] === info.purpose
 
 /**
- * Whether a message is part of this request's trace. Most messages name their client request in `info.op`, but some do
- * not, such as an acknowledgement that covers several requests. Such a message belongs if it answers one of the trace's
- * calls. It is then listed in `inFlight`, so that its later loss is recognised too.
+ * Whether a message is part of this request's trace. A message without `info.op`, such as an acknowledgement of several
+ * requests, belongs if it answers one of the trace's calls. After it is sent, `inFlight` identifies it.
  */
 const belongsTo = ({ op, inFlight, calls }: DistributedTrace, message: MessageRecord): boolean =>
   message.info.op === undefined

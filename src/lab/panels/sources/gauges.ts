@@ -14,7 +14,7 @@ import type { Gauge, GaugePart } from '../shapes/gauges.ts'
 
 type Definition = PanelDefinitionOf<'gauges'>
 type GaugeDefinition = Definition['gauges'][number]
-/** Sums over the events so far, such as the bytes delivered: one for each call of `addRunningTotal`. */
+/** The totals that the gauges need, such as the bytes delivered so far. `addRunningTotal` assigns the indexes. */
 type RunningTotals = readonly number[]
 /** Computes a value from the run each time that the panel is drawn. */
 type Evaluator<Value> = (run: RunView, pageContext: PanelPageContext, totals: RunningTotals) => Value

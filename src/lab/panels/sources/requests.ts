@@ -29,8 +29,8 @@ interface RequestsContext extends PanelPageContext {
 /** How many of the latest requests are drawn. Earlier ones are only counted. */
 const MAX_REQUESTS = 100
 /**
- * An anomalous operation, such as a stale read, is pinned (kept visible when space is short) while it is among the last
- * this many. So is the operation that contradicts it.
+ * While an anomalous operation, such as a stale read, is one of the last `PINNING_WINDOW_SIZE` operations, it and the
+ * operation that contradicts it stay visible even when space is short.
  */
 const PINNING_WINDOW_SIZE = 3
 /** The maximum combined length of the panel's title and its `oldValueRemark`, in characters. */

@@ -185,11 +185,8 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * The time that the axis must show of this request before it may break (`//`). Normally that is until the request and
- * all its calls have ended.
- *
- * For a long sequence of calls, it covers only the first few, which the panel draws. Their bars would otherwise be
- * tiny.
+ * How much of the request must be drawn to scale. Normally all of it; for a long sequence of calls, only the first few,
+ * which have rows. Their bars would otherwise be tiny.
  */
 const unbrokenDurationUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const rowsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
@@ -198,12 +195,11 @@ const unbrokenDurationUs = ({ operation: { invokedUs }, calls, omittedCallCount,
 }
 
 /**
- * The time axis, on which every request starts at 0. It is unbroken up to `deadlineUs` or the longest
- * `unbrokenDurationUs`, whichever is greater. A request that far outlasts this part, and outlasts `minAxisUs`, ends
- * after a break (`//`).
+ * The time axis, on which every request starts at 0. If a request goes on long after its last drawn call, the axis
+ * skips (`//`) to the request's end. It never skips the panel's limit line, at `limitUs`.
  */
-const axisOf = (requests: readonly TracedRequest[], deadlineUs: number, minAxisUs: number): TimeAxis => {
-  const unbrokenUs = Math.max(deadlineUs, ...requests.map(unbrokenDurationUs))
+const axisOf = (requests: readonly TracedRequest[], limitUs: number, minAxisUs: number): TimeAxis => {
+  const unbrokenUs = Math.max(limitUs, ...requests.map(unbrokenDurationUs))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
   const unitUs = requests.map(repeatedCallDurationUs).find(Boolean)
   if (totalUs > Math.max(minAxisUs, AXIS_BREAK_RATIO * unbrokenUs))
