@@ -142,6 +142,7 @@ export const durationRangeOption = (spec: {
   },
 })
 
+/** Declares a protocol's option that is true or false. */
 export const booleanOption = (spec: {
   readonly default: boolean
   readonly doc: string
@@ -162,6 +163,7 @@ export const enumOption = <const Word extends string>(
   accepts: value => words.some(word => word === value),
 })
 
+/** Declares a protocol's option that accepts any string. */
 export const textOption = <Text extends string = string>(spec: {
   readonly default: Text
   readonly doc: string

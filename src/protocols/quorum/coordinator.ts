@@ -232,9 +232,9 @@ export const receiveReplicaReply = (
 }
 
 /**
- * Counts the request's replicas that have `field` set. As in Riak, a fallback node counts once for each replica that it
- * stands in for, unless `distinctStandIns` is on. An isolated coordinator is the fallback for all other replicas, and
- * so reaches a sloppy quorum alone.
+ * Counts the request's replicas that have `field` set. By default, as in Riak, a fallback node counts once for each
+ * replica that it stands in for, so an isolated coordinator reaches a sloppy quorum alone. With `distinctStandIns`,
+ * each node counts once.
  */
 const countReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest, field: 'stored' | 'replied'): number => {
   const done = replicas.filter(progress => progress[field])
@@ -333,8 +333,8 @@ export const handleReplicaTimeout = (state: QuorumState, id: string, out: Quorum
 }
 
 /**
- * In a sloppy quorum, sends the request to a fallback node instead of a silent replica. In a strict quorum, the
- * coordinator itself keeps a missed write as a hint, which does not count towards W.
+ * In a sloppy quorum, sends the request to a fallback node instead of a silent replica. In a strict quorum with
+ * `hintedHandoff`, stores a write as a hint for that replica. This hint does not count towards W.
  */
 const standInForReplica = (
   state: QuorumState,

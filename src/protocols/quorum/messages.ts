@@ -14,7 +14,7 @@ import { describeCallOrReply, messageInfo, scalarTextOrEmpty } from '../shared/c
 import { itemDigest, type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
 type ReplicaRequest = {
-  /** The replica that the request is meant for. In a sloppy quorum, the receiver may be a fallback node instead. */
+  /** The intended replica. In a sloppy quorum, the receiver may be a fallback node that fills this replica's slot. */
   readonly slot: NodeId
   readonly key: string
 }
@@ -22,7 +22,7 @@ type ReplicaRequest = {
 /** Asks a node to store versions of a key. A fallback node keeps them as a hint for the intended replica. */
 export type ReplicaWriteRequest = ReplicaRequest & {
   readonly t: 'store'
-  /** One of: the `id` of the coordinator's `PendingRequest`, `BACKGROUND_REPAIR_ID`, or `handoffIdOf(item)`. */
+  /** The `id` of a `CoordinatedRequest`, or `BACKGROUND_REPAIR_ID`, or `handoffIdOf(item)`. */
   readonly id: string
   readonly item: VersionedItem
   /** The client's operation; null for background repair and hinted handoff. */
@@ -36,7 +36,10 @@ export const BACKGROUND_REPAIR_ID = 'repair'
 
 const HANDOFF_ID_PREFIX = 'hint '
 
-/** The `id` under which a hint is handed off. The digest lets the sender tell which versions have been acknowledged. */
+/**
+ * The `id` of the write request that delivers a hint. The acknowledgement echoes it, so the sender can tell whether the
+ * hint has changed since it was sent.
+ */
 export const handoffIdOf = (item: VersionedItem): string => HANDOFF_ID_PREFIX + itemDigest(item)
 
 /** Whether a write, or its acknowledgement, belongs to the delivery of a hint to its intended replica. */
@@ -45,7 +48,7 @@ export const isHandoff = ({ id }: ReplicaWriteRequest | ReplicaWriteReply): bool
 /** Asks a node for its versions of a key. */
 export type ReplicaReadRequest = ReplicaRequest & {
   readonly t: 'fetch'
-  /** The `id` of the coordinator's `PendingRequest`. Each attempt of the client's operation `op` has its own. */
+  /** The `id` of a `CoordinatedRequest`. Each attempt of the client's operation `op` has its own. */
   readonly id: string
   readonly op: RequestId
 }

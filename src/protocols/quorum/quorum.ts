@@ -129,10 +129,11 @@ const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: Q
 const handleStart = (state: QuorumState, restarted: boolean, now: number, out: QuorumOutbox): void => {
   const { disk, memory } = state
   const hasLostDisk = restarted && !disk.hasStarted
-  // A crash may have lost write counters that were not synced, and a reused dot would make a new write look like one
-  // that the replicas have already seen. So a restarted node takes a new incarnation id (`disk.actor`). Last write wins
-  // merges by timestamp instead of by dot, and takes a new id only after a disk loss.
-  if (hasLostDisk || (restarted && memory.config.conflict !== 'lww')) disk.actor = `${memory.self}~${now}`
+  const mergesByDot = memory.config.conflict !== 'lww'
+  // A disk loss resets all write counters, and a crash may lose their latest increments. A new incarnation id keeps
+  // dots from being reused, because a merge by dot would take the new write for one that it has already seen.
+  // `conflict: lww` merges by timestamp, so there a crash alone leaves the id unchanged.
+  if (hasLostDisk || (restarted && mergesByDot)) disk.actor = `${memory.self}~${now}`
   if (hasLostDisk) startDiskLossRecovery(state)
   disk.hasStarted = true
   out.sync()

@@ -9,7 +9,7 @@ import { type QuorumConfig, quorumOptions } from './config.ts'
 import type { QuorumMessage } from './messages.ts'
 
 /** Versions of a key that this node holds for an unreachable replica, until hinted handoff delivers them. */
-export type Hint = { readonly replica: NodeId; readonly key: string; readonly item: VersionedItem }
+export type HandoffHint = { readonly replica: NodeId; readonly key: string; readonly item: VersionedItem }
 
 /**
  * The state of a quorum node that survives a crash: its data, its hints, the counters that give each write a unique id,
@@ -17,8 +17,9 @@ export type Hint = { readonly replica: NodeId; readonly key: string; readonly it
  */
 export type QuorumDisk = {
   /**
-   * This node's incarnation id. Together with a counter it makes up a dot, the unique id of a write. The incarnation id
-   * changes when the counters may have been lost, so that no dot is issued twice (`handleStart` has an exception).
+   * The writer's name in this node's dots: its incarnation id. A dot, the id of a write, is this name and a counter.
+   * The name changes after a disk loss and, unless `conflict` is `lww`, after every crash, because counters may be
+   * lost.
    */
   actor: string
   /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
@@ -26,7 +27,7 @@ export type QuorumDisk = {
   // The counter of the last dot that this node issued for each key.
   writeCounters: { [key: string]: number }
   items: { [key: string]: VersionedItem }
-  hints: Hint[]
+  hints: HandoffHint[]
   /** While this node recovers from a lost disk, the nodes whose data it has copied so far. Otherwise absent. */
   recoveredFromNodes?: NodeId[]
   /**
@@ -50,7 +51,6 @@ export type ReplicaProgress = {
   item: VersionedItem | null
 }
 
-/** A request that this node coordinates. */
 export type PendingRequest = {
   readonly kind: 'read' | 'write'
   readonly id: string

@@ -77,7 +77,7 @@ export const handleElectionTimeout = (state: RaftState, now: number, out: RaftOu
   else startElection(state, now, out)
 }
 
-/** Asks whether this server could win an election, without incrementing its term (dissertation, section 9.6). */
+/** Asks whether this server could win an election, without raising its term (Ongaro's dissertation, section 9.6). */
 const startPreVote = (state: RaftState, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   memory.role = 'pre-candidate'

@@ -36,8 +36,9 @@ const followLeader = (state: RaftState, leaderId: NodeId, now: number, out: Raft
 }
 
 /**
- * Replaces the echoed `round` and `sentUs` in a reply to a message from an earlier term. The sender may since have
- * become leader of this server's term, and would otherwise use the echo to confirm reads and extend its lease.
+ * Replaces the echo of `round` and `sentUs` when this server rejects a message from an earlier term. The old leader may
+ * have been elected again in the current term. It would take a real echo for a fresh acknowledgement, and use it to
+ * confirm reads and extend its lease.
  */
 const zeroRoundAndSendTime = { round: 0, sentUs: 0 } as const
 
@@ -153,9 +154,10 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
   // entries following it and reply.
   if (termAt(disk, lastIncludedIndex) === lastIncludedTerm) discardThrough(disk, lastIncludedIndex)
   else {
-    // Figure 13, step 7: discard the entire log. The snapshot might not contain the uncommitted entries, so those are
-    // first deleted like conflicting ones.
+    // The snapshot may hold other entries in place of the uncommitted ones. `truncateFrom` stops counting those as
+    // durable, and forgets the clients' writes that wait for them.
     truncateFrom(state, memory.commitIndex + 1)
+    // Figure 13, step 7: discard the entire log.
     disk.log = []
     disk.lastDiscardedIndex = lastIncludedIndex
     disk.lastDiscardedTerm = lastIncludedTerm

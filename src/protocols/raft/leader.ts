@@ -153,8 +153,10 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   if (n <= memory.commitIndex) return
   if (termAt(disk, n) !== disk.currentTerm && breakRule !== 'commit-old-term') return
   const { commitIndex, noOpIndex } = memory
-  // If entries of earlier terms are committed along with an entry of the leader's own term, add a note for the story.
-  if (n >= noOpIndex && commitIndex + 1 < noOpIndex) {
+  // The no-op is the first entry of the leader's term.
+  const commitsOwnTerm = n >= noOpIndex
+  const commitsEarlierTerms = commitIndex + 1 < noOpIndex
+  if (commitsOwnTerm && commitsEarlierTerms) {
     const entries = formatEntries(disk, commitIndex + 1, noOpIndex - 1)
     const followersWithEntry = memory.peers.filter(id => (memory.progress[id] as FollowerProgress).matchIndex >= n)
     out.note('commits earlier entries', { by: followersWithEntry, own: formatEntries(disk, n, n), entries })
@@ -165,7 +167,7 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
 
 /**
  * Whether the leader has not heard from a majority for the minimum election timeout, and should step down
- * (dissertation, section 6.2).
+ * (Ongaro's dissertation, section 6.2).
  */
 export const hasLostQuorum = ({ memory }: RaftState, now: number): boolean =>
   now - highestReachedByMajority(memory, now, 'heardUs') >= minElectionTimeoutUs(memory.config)
@@ -244,7 +246,8 @@ export const receiveFollowerReply = (
   out: RaftOutbox,
 ): void => {
   const progress = state.memory.progress[from]
-  // A follower rejects a delayed message from an earlier term with its own current term and round 0.
+  // Round 0 marks the rejection of a message that this server sent in an earlier term. Such a reply carries the current
+  // term, so the check of terms has let it through.
   const answersEarlierTerm = reply.round === 0
   if (progress === undefined || answersEarlierTerm) return
   recordFollowerContact(progress, reply, now)

@@ -50,8 +50,8 @@ export const appendEntry = ({ disk, memory }: RaftState, entry: RaftEntry): void
 }
 
 /**
- * Raft's wrapper of `sendWhenDurable`, in which the injected bug `ack-before-sync` skips the wait. Raft paper, Figure
- * 2: persistent state is "updated on stable storage before responding to RPCs".
+ * Sends a message once the disk is synced. Raft paper, Figure 2: persistent state is "updated on stable storage before
+ * responding to RPCs". The injected bug `ack-before-sync` skips the wait.
  */
 export const sendRaftWhenDurable = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, message: RaftMessage): void => {
   if (memory.config.breakRule === 'ack-before-sync') out.send(to, message)
@@ -59,8 +59,9 @@ export const sendRaftWhenDurable = ({ memory }: RaftState, out: RaftOutbox, to: 
 }
 
 /**
- * The last durable index of the local log. A leader counts itself towards a majority only up to here (dissertation,
- * section 10.2.1). With `awaitSync` off, or the injected bug `ack-before-sync`, the whole log counts as durable.
+ * The last durable index of the local log. A leader counts itself towards a majority only up to here (Ongaro's
+ * dissertation, section 10.2.1). With `awaitSync` off, or the injected bug `ack-before-sync`, the whole log counts as
+ * durable.
  */
 export const durableIndex = ({ disk, memory }: RaftState): number =>
   memory.config.awaitSync && memory.config.breakRule !== 'ack-before-sync'
@@ -77,14 +78,14 @@ export const discardThrough = (disk: RaftDisk, index: number): void => {
 }
 
 /**
- * The first index in the log with the same term as the entry at `startIndex`. A follower reports it in a rejection, so
- * that the leader can skip back over the whole term (end of section 5.3).
+ * A follower reports this index in a rejection, so that the leader can skip back over the whole term (end of section
+ * 5.3).
  */
-export const firstIndexOfTerm = (disk: RaftDisk, startIndex: number): number => {
-  const term = termAt(disk, startIndex)
-  let index = startIndex
-  while (index - 1 > disk.lastDiscardedIndex && termAt(disk, index - 1) === term) index -= 1
-  return index
+export const firstIndexOfTerm = (disk: RaftDisk, index: number): number => {
+  const term = termAt(disk, index)
+  let first = index
+  while (first - 1 > disk.lastDiscardedIndex && termAt(disk, first - 1) === term) first -= 1
+  return first
 }
 
 /**

@@ -4,8 +4,8 @@ import type { ReplicationReply } from './messages.ts'
  * The leader's replication state for one follower: nextIndex and matchIndex (Figure 2), and one of etcd's three states
  * (`tracker/progress.go`). Only the functions in this file change it.
  *
- * Invariant: matchIndex < nextIndex. It relies on the leader's log reaching matchIndex. A lab can break that by
- * corrupting the leader's state, or by making a leader lose its disk and win the same term again.
+ * Invariant: matchIndex < nextIndex. The code does not enforce it against a lab's faults that corrupt the leader's
+ * state, or that make a leader lose its disk and win the same term again.
  */
 export type FollowerProgress = {
   /** The next entry to send. */

@@ -131,7 +131,8 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
   const { memory } = state
   switch (event.type) {
     case 'started':
-      // A leader's lease may still rely on this server refusing to vote (`hasLeaderStickiness`).
+      // A crash erases when the leader was last heard. Assume just now, because its lease may rely on this server
+      // refusing to vote.
       if (event.restarted) memory.leaderHeardUs = event.now
       armElectionTimer(state, out)
       break

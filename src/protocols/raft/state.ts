@@ -42,7 +42,7 @@ type PendingWrite = {
 
 /**
  * A read that waits for a majority to acknowledge heartbeat round `round`, and for `readIndex` to be applied
- * (dissertation, section 6.4). `to` gets the reply.
+ * (Ongaro's dissertation, section 6.4). `to` gets the reply.
  */
 export type PendingRead = {
   readonly call: Call
@@ -60,9 +60,8 @@ export type RaftMemory = {
   /** The leader of `currentTerm`, or null if it is unknown. */
   leaderId: NodeId | null
   /**
-   * When this server last heard from a leader, on its own clock, or null if it never has. A restart sets it too: a
-   * leader's lease may rely on an acknowledgement from just before the crash, which promised not to vote for anyone
-   * else for the minimum election timeout.
+   * When this server last heard from a leader or restarted, on its own clock; null if it has done neither. With
+   * `hasLeaderStickiness`, it refuses to vote for the minimum election timeout after this time. Leases rely on that.
    */
   leaderHeardUs: number | null
   commitIndex: number

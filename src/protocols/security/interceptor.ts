@@ -196,9 +196,9 @@ const receiveReply = ({ interceptions }: Memory, reply: SecureReplyMessage, out:
 }
 
 /**
- * Resends the latest request `times` times, under the id `op` of the learner's replay request. Normally the attacker
- * can only resend the recorded body. But if the service requires a connection and the attacker has the plaintext, each
- * copy is encrypted afresh on a new connection, so that its sequence number is valid.
+ * Resends the last intercepted request, as part of the learner's operation `op`. With `encryption: connection`, the
+ * service accepts each `record` number only once per connection. So an attacker that has the plaintext opens a new
+ * connection for each copy.
  */
 const replay = (memory: Memory, op: RequestId, times: number, out: Out): void => {
   const { lastRequest, config, counts } = memory

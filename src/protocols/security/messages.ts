@@ -13,11 +13,11 @@ import type { IdentityProofPayload } from '../shared/service-identity.ts'
  * Every node has one key pair, identified by the node's name. No node can sign as another, or decrypt a `Sealed` body
  * that is meant for another. A request is either encrypted on its own (as in JWE, RFC 7516), or sent over a connection
  * as in TLS 1.3 (RFC 8446, sections 2 and 5.3): a hello, a certificate with a proof, then encrypted and numbered
- * records. Only the numbering stops replays, so a request without a connection can be replayed, like TLS early data
- * (section 8).
+ * records. The numbering stops replays, but encryption alone does not, as with TLS early data (section 8). Without a
+ * connection, the server has to check the request's `nonce`.
  *
- * `conn` is the operation's id, which ties a request to its handshake and reply, and is not secret. A connection's id
- * is `session`. Both fields keep their names because users' traces show them.
+ * Despite its name, `conn` is the operation's id, which ties a request to its handshake and reply, and is not secret. A
+ * connection's id is `SecureRequestBody.session`.
  */
 export type SecureMessage =
   | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }
@@ -45,8 +45,8 @@ export type SecureReplyMessage = Extract<SecureMessage, { t: 'reply' }>
 export type AccessToken = { readonly user: string; readonly to: string; readonly untilUs: number }
 
 /**
- * A client's operation, with the fields that a server needs to authorise it and to detect a replay attack. The client
- * may sign it, and may encrypt the `SecureRequestBody` around it.
+ * A client's operation before any signing or encryption, with the fields that a server needs to authorise it and to
+ * detect a replay attack.
  */
 export type PlainRequest = {
   readonly op: RequestId

@@ -16,8 +16,9 @@ import {
 } from '../shared/retry-policy.ts'
 
 /**
- * Each dependency's circuit breaker is the `circuit` of a `RetryState`. The other fields are unused, but the shape must
- * stay, because a lab's `corrupt` and `flip` faults name parts of a node's state by their paths.
+ * Each dependency's circuit breaker is the `circuit` of a `RetryState`, whose other fields are unused. Users' labs and
+ * run codes may have faults with a path through `circuit`, and `former-state-names.ts` can rename a field but not
+ * remove a level.
  */
 export type BreakersByDependency = { [dependency: string]: RetryState }
 type Service = {
@@ -71,7 +72,7 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
   }))
 }
 
-/** The story's sentences for a breaker's notes. A note's `extra` is the dependency, one of the option `extras`. */
+/** The breakers' part of a service's `noteSentences`. `{extra}` is the dependency's name. */
 export const dependencyBreakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',
   'circuit closed': '{node} asks {extra} as usual again',

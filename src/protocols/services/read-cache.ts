@@ -28,8 +28,8 @@ export const cachedResult = (
 }
 
 /**
- * Answers a failed read with the last value seen, however stale, and notes that in the trace. Returns null if there is
- * no such value, if the `fallback` option is off, or if the call is a write.
+ * The result with which to answer a failed read: the last value seen, however stale. Adds a note to the trace. Returns
+ * null if there is no such value, if the `fallback` option is off, or if the call is a write.
  */
 export const serveFallback = (
   { config, lastReadValues }: ServiceMemory,

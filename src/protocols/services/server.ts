@@ -124,12 +124,13 @@ const expireKey = ({ disk }: ServerState, key: string, out: Out): void => {
 const executeAndReply = (state: ServerState, job: WorkQueueJob, out: Out): void => {
   const { disk } = state
   const { call } = job
-  const { session } = call
+  const { session: idempotencyKey } = call
   const output = executeAndNoteWrites(disk, call, out)
-  if (session !== null) {
-    cacheResponse(disk, session, output, MAX_CACHED_REPLIES)
-    armKeyExpiry(state, session.client, session.seq, out)
-    disk.expectedSeq[session.client] = Math.max(expectedSeqOf(state, session.client), session.seq + 1)
+  if (idempotencyKey !== null) {
+    const { client, seq } = idempotencyKey
+    cacheResponse(disk, idempotencyKey, output, MAX_CACHED_REPLIES)
+    armKeyExpiry(state, client, seq, out)
+    disk.expectedSeq[client] = Math.max(expectedSeqOf(state, client), seq + 1)
   }
   out.sync()
   reply(state, job, { outcome: 'ok', output }, out)

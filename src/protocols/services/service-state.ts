@@ -26,18 +26,15 @@ export type JobInProgress = {
    */
   readonly firstAttemptNumber: number
   downstreamAttemptCount: number
-  /**
-   * The request to a backend that the worker is waiting for. Null while the worker is processing or backing off. A
-   * successful reply does not clear it, so it stays set while the worker waits for dependencies.
-   */
+  /** The latest request to a backend, answered or not. Null while the worker is processing or backing off. */
   inFlight: InFlightAttempt | null
   /** The dependencies that have been called and have not replied yet. */
   pendingDependencies: readonly NodeId[]
   /** The dependencies that were skipped or timed out. The reply is sent without their contribution. */
   omittedDependencies: readonly NodeId[]
   /**
-   * The backend's successful result, or null if there is none yet. It is kept here until `pendingDependencies` is
-   * empty.
+   * The successful result from the backend (a node in the option `downstream`), or null if there is none yet. It waits
+   * here until the dependencies (the option `extras`) have replied or timed out.
    */
   downstreamResult: CallReply['result'] | null
 }

@@ -78,8 +78,8 @@ type Out = Outbox<ServiceMessage, ServiceTimer>
 
 /**
  * Replies to the caller, frees the worker and starts the next job. A null `jobResult` means that the outcome is
- * unknown, and the caller then gets no reply. With the `fallback` option, an unsuccessful read returns the last value
- * read instead.
+ * unknown, and the caller gets no reply. But with `fallback`, a read that has failed or has an unknown outcome is
+ * answered with the value that this service last read for the key, if any.
  */
 const finishJob = (
   memory: ServiceMemory,
@@ -220,7 +220,8 @@ const backendForNextAttempt = (
 
 /**
  * Sends the job's next attempt to a backend. The job ends at once if there is no backend, or if the bulkhead or the
- * circuit breaker blocks the attempt. The caller then gets a refusal, unless an earlier attempt may have taken effect.
+ * circuit breaker blocks the attempt. It fails if this was its first attempt. Otherwise its outcome is unknown, because
+ * an earlier attempt may have taken effect.
  */
 const callBackend = (memory: ServiceMemory, worker: string, progress: JobInProgress, now: number, out: Out): void => {
   const target = backendForNextAttempt(memory, progress)

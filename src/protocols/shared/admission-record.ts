@@ -45,7 +45,7 @@ export const withAcceptedAttempt = ({ accepted, refused }: AdmissionRecord, call
 
 /**
  * Returns a copy of the record that lists this attempt as refused, so that the server does not execute a later
- * duplicate. An attempt that was accepted and then failed stays in `accepted` too.
+ * duplicate. An accepted attempt may be refused later, once it is certain to have no effect. It is then in both lists.
  */
 export const withRefusedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted,

@@ -7,7 +7,7 @@ export type IdempotencyKey = { readonly client: NodeId; readonly seq: number }
 
 /**
  * The message that carries one attempt of a client's operation to a store. Every store accepts it, so that a lab can
- * swap the store and keep the clients (`client.ts`).
+ * swap the store and keep the clients (`protocols/clients/client.ts`).
  */
 export interface Call {
   readonly t: 'call'
@@ -28,7 +28,10 @@ export interface Call {
   readonly copies?: number
 }
 
-/** Wraps an operation that the lab has started directly on a server as a `Call`, as if a client had sent it. */
+/**
+ * The lab may address a `ClientRequest` directly to a server. This converts it to the `Call` that a client would have
+ * sent: a first attempt, without an idempotency key.
+ */
 export const clientRequestToCall = ({ id, kind, key, input }: ClientRequest): Call => ({
   t: 'call',
   op: id,

@@ -14,23 +14,24 @@ import type { Call, IdempotencyKey } from './call.ts'
  */
 export type KvMachineState = {
   values: { [key: string]: StoredValue }
-  sessions: { [client: string]: ClientSession }
+  sessions: { [client: string]: ResponseCache }
 }
 
 /** A value, with the operation and the log position that wrote it. Replaced, never mutated. */
 export type StoredValue = {
   readonly value: Json
   readonly op: RequestId
+  /** Raft's term, or the epoch in primary-backup. */
   readonly term: number
   readonly index: number
 }
 
 /**
- * The latest responses to one client, which may have several operations in flight, so that a retry is answered without
- * being applied twice. An `IdempotencyKey`'s `client` selects the session, and its `seq` the response.
+ * The latest responses to one client, kept so that a retry is answered without being applied twice. There are several,
+ * because a client may have several operations in flight. `Call.session` is the `IdempotencyKey` of one response.
  */
-export type ClientSession = {
-  /** The highest `seq` whose response has been evicted to make room, or 0 if none has. */
+export type ResponseCache = {
+  /** Evicted through: the highest `seq` whose response has been evicted to make room, or 0 if none has. */
   through: number
   responses: Response[]
 }
@@ -40,7 +41,7 @@ type Response = { readonly seq: number; readonly output: Json }
  * How many responses are cached for each client, unless the protocol sets another limit. If a client has more
  * operations in flight, a response may be evicted before a retry asks for it.
  */
-export const DEFAULT_RESPONSES_PER_SESSION = 16
+export const DEFAULT_MAX_CACHED_RESPONSES = 16
 
 /** A client's operation as stored in a log. */
 export type KvCommand = Pick<Call, 'op' | 'kind' | 'key' | 'input' | 'session'>
@@ -61,8 +62,8 @@ export const kvCommandOf = ({ op, kind, key, input, session }: Call): KvCommand 
 export type WriteListener = (key: string, op: RequestId, overwrittenOp: RequestId | null) => void
 
 /**
- * The result of applying a command. `repeated`: the output came from the session table, and nothing was executed.
- * `expired`: the command is too old to tell whether it has run before, so it must not run, and it gets no reply.
+ * The result of applying a command. `repeated`: the output came from the client's `ResponseCache`, and nothing was
+ * executed. `expired`: the command may have run and had its response evicted, so it must not run, and it gets no reply.
  */
 export type AtMostOnceResult =
   | { readonly is: 'executed' | 'repeated'; readonly output: Json }
@@ -72,7 +73,7 @@ export type AtMostOnceResult =
 const storedAt = (machine: Pick<KvMachineState, 'values'>, key: string): StoredValue | undefined =>
   Object.hasOwn(machine.values, key) ? machine.values[key] : undefined
 
-const sessionOf = (machine: KvMachineState, client: NodeId): ClientSession | undefined =>
+const responseCacheOf = (machine: KvMachineState, client: NodeId): ResponseCache | undefined =>
   Object.hasOwn(machine.sessions, client) ? machine.sessions[client] : undefined
 
 /** The value of a key, or null if it has never been written. */
@@ -88,7 +89,7 @@ export const findCachedResult = (
   idempotencyKey: IdempotencyKey | null,
 ): AtMostOnceResult | undefined => {
   if (idempotencyKey === null) return undefined
-  const clientSession = sessionOf(machine, idempotencyKey.client)
+  const clientSession = responseCacheOf(machine, idempotencyKey.client)
   if (clientSession === undefined) return undefined
   const { through: lastEvictedSeq, responses } = clientSession
   if (idempotencyKey.seq <= lastEvictedSeq) return { is: 'expired' }
@@ -107,12 +108,12 @@ export const cacheResponse = (
   machine: KvMachineState,
   { client, seq }: IdempotencyKey,
   output: Json,
-  maxResponses = DEFAULT_RESPONSES_PER_SESSION,
+  maxResponses = DEFAULT_MAX_CACHED_RESPONSES,
 ): void => {
-  let session = sessionOf(machine, client)
+  let session = responseCacheOf(machine, client)
   if (session === undefined) {
     machine.sessions[client] = { through: 0, responses: [] }
-    session = machine.sessions[client] as ClientSession
+    session = machine.sessions[client] as ResponseCache
   }
   session.responses.push({ seq, output })
   while (session.responses.length > maxResponses) {
@@ -183,7 +184,7 @@ export const executeKvCommandWithoutDedup = (
   }
 }
 
-/** Executes a command, unless its idempotency key is `repeated` or `expired`. Without one, it always runs. */
+/** Executes a command, unless it may have run before. A command without an idempotency key always runs. */
 export const executeAtMostOnce = (
   machine: KvMachineState,
   command: KvCommand,

@@ -3,8 +3,9 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from './call.ts'
 
 /**
- * Replies to a call. If the lab started the operation directly on this node (`to` is `self`), there is no client to
- * send a message to. The operation is then completed directly, unless the result is a redirect, which is dropped.
+ * Replies to a call. If the lab started the operation directly on this node (`to` is `self`), completes it without a
+ * message. A redirect then has no client to follow it, and leaves the operation unfinished; `redirectOrForward`
+ * forwards such operations instead.
  */
 export const replyToCall = (
   self: NodeId,

@@ -94,6 +94,7 @@ export type InFlightAttempt = {
   readonly number: number
   readonly to: NodeId
   readonly sentUs: number
+  /** How long after `sentUs` the attempt times out. */
   readonly timeoutUs: number
 }
 

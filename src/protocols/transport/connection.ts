@@ -303,7 +303,7 @@ const describe = (m: ConnectionMessage): MessageInfo => {
 
 /**
  * Either end of a TCP-like connection. For as long as the connection lasts, each message is delivered once and in
- * order. `connectionOptions` has the details.
+ * order. `tcpLikeConnectionOptions` has the details.
  */
 export const tcpLikeConnection: Protocol<
   ConnectionDisk,

@@ -52,9 +52,9 @@ export type IpPayload =
   | { readonly k: 'syn-ack'; readonly mss: number }
   | {
       readonly k: 'data'
-      /** The number of the HTTP message. Each end of a connection numbers its own. */
+      /** `m` for message: the number of the HTTP message. Each end of a connection numbers its own. */
       readonly m: number
-      /** The offset in the message of the segment's first byte. */
+      /** A byte offset, not a sender: the segment holds the HTTP message's bytes from here on, `length` of them. */
       readonly from: number
       readonly length: number
       /** The size of the whole message in bytes. */

@@ -69,7 +69,10 @@ export type TcpConnection = {
   readonly client: NodeId
   /** The middleboxes on the path, from the client to the server. */
   readonly via: readonly NodeId[]
-  /** Null at the client's end, because a middlebox chooses the server. */
+  /**
+   * Null at the client's end. In the web labs a client addresses only the first middlebox in `via`, and the last one
+   * chooses the server.
+   */
   readonly server: NodeId | null
   readonly isClientSide: boolean
   /**
@@ -105,8 +108,8 @@ export const createTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpC
 })
 
 /**
- * Wraps a segment in a packet, and sends it to the next node on the way to the other end. A client needs at least one
- * middlebox in `via`, because a middlebox chooses the server. Without one, nothing is sent.
+ * Wraps a segment in a packet, and sends it to the next node on the way to the other end. A client knows no server,
+ * only its middleboxes, so it sends nothing if a lab leaves `via` empty.
  */
 export const sendSegment = (
   { flow, client, via, server, isClientSide }: Endpoint,

@@ -3,9 +3,9 @@
  * keeps the connection alive for the next request (RFC 9112, section 9.3). Meanwhile a middlebox may forget the idle
  * connection.
  *
- * A request that gets no response ends with an unknown outcome, because the server may have executed it. A reset on a
- * reused connection is different: most clients then retry once if the method is idempotent (RFC 9110, section 9.2.2).
- * This client sends only GET and PUT, which both are idempotent.
+ * A request that gets no response ends with an unknown outcome, because the server may have executed it. But a reset on
+ * a reused connection usually means that the connection was forgotten while idle, so this client, like most, retries
+ * once. That is safe because it sends only GET and PUT, which are idempotent (RFC 9110, section 9.2.2).
  *
  * The client sends text as bytes. Options control whether it declares the charset (`declares`), whether it switches to
  * an encoding that the server names in a 415 response (`negotiates`; content negotiation, RFC 9110, section 12), and
@@ -160,7 +160,7 @@ const isPing = ({ kind, key }: ClientRequest): boolean => kind === 'read' && key
 
 const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRequest, now: number, out: Out): void => {
   const { self, config, serverEncodings, pending } = state.memory
-  // If a server has already listed the encodings that it supports, avoid another 415.
+  // An earlier 415 response may have listed the server's encodings. If ours is not among them, use its first one.
   const mustSwitch = config.negotiates && serverEncodings !== null && !serverEncodings.includes(config.charset)
   const charset = mustSwitch ? (serverEncodings[0] ?? config.charset) : config.charset
   const newRequest: PendingRequest = { request: { id, kind, key, input }, charset, retried: false }

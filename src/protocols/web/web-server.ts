@@ -73,7 +73,7 @@ type WebServerDisk = {
   texts: { [key: string]: StoredText }
   /** The number of PUTs stored. */
   puts: number
-  /** The number of stored PUTs whose `newField` (gift wrapping) the server understood. */
+  /** The number of stored PUTs (shop orders) whose wish for gift wrapping, `HttpRequest.newField`, was understood. */
   gifts: number
 }
 type WebServerMemory = {
