@@ -14,6 +14,7 @@ type Draft<T> = T extends { readonly session: unknown } | Iterable<unknown>
 /**
  * Returns a copy of `base` with the changes that `edit` makes to an Immer draft.
  *
- * Inside `edit`, read a lab's run from `base`. Reading it from the draft would wrap the run in Immer's proxies.
+ * Inside `edit`, read a lab's run from `base`. Through the draft, Immer would make a proxy for every part of the run
+ * that is read, which is slow.
  */
 export const editState = <T>(base: T, edit: (draft: Draft<T>) => void): T => produce(base, edit)

@@ -80,8 +80,8 @@ export const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readon
 }
 
 /**
- * Wraps a page's key hints into rows. To stay within `maxRows`, it shortens knob hints such as `replicas 1 [3] 5` to
- * `replicas [3]`. If even that is not enough, the result has more rows.
+ * Like `wrapKeyHints`, but first shortens as many knob hints as it takes to stay within `maxRows`. If even that is not
+ * enough, the result has more rows.
  */
 export const layOutKeyHints = (
   hints: readonly KeyHint[],
@@ -108,14 +108,14 @@ export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number): r
   return fitCommonKeyHints(shortened.toSpliced(priorities.lastIndexOf(Math.min(...priorities)), 1), columns)
 }
 
-interface KeyRowProps {
+interface KeyHintRowProps {
   readonly hints: readonly KeyHint[]
   readonly columns: number
   readonly dimmed?: boolean
 }
 
-/** A row of key hints. A page's own keys are bright, and common keys such as enter and esc are dimmed. */
-export const KeyRow = memo(({ hints, columns, dimmed = false }: KeyRowProps): ReactNode => {
+/** A page's own keys are bright, and common keys such as enter and esc are dimmed. */
+export const KeyRow = memo(({ hints, columns, dimmed = false }: KeyHintRowProps): ReactNode => {
   const theme = useTheme()
   const lines = hints.map(hint => hintLine(hint, dimmed, theme.screenReader))
   const gap = gapOf(hints, columns)

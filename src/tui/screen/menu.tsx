@@ -13,7 +13,7 @@ export interface MenuEntry {
   readonly endsGroup?: boolean
 }
 
-/** The pane beside the menu shows the `about` text of the highlighted entry. */
+/** Menu entries that each have an `about` text. The pane beside the menu shows that of the highlighted entry. */
 export type DescribedMenuEntries = readonly (MenuEntry & { readonly about: string })[]
 
 /** What a `Menu` sends when the arrows move to an entry (`highlighted`) or enter picks it (`chosen`). */

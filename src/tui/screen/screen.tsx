@@ -37,8 +37,8 @@ interface ScreenProps {
   /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * Whether the panes' content fits in this many rows. If it does, a footer that grows takes its rows from the panes,
-   * and leaves the blank row below the title alone.
+   * By default, a footer that grows pushes the panes up into the blank row below the title. If this returns true for
+   * the height that the footer leaves them, the panes shrink instead.
    */
   readonly contentFitsIn?: (rows: number) => boolean
   /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */

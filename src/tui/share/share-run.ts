@@ -34,8 +34,7 @@ const summaryOf = (story: readonly StoryLine[]): readonly string[] => {
 const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id)
 
 /**
- * Simulates a run to its end and exports it. Only the animated formats, `svg` and `cast`, use `showList`. If the list
- * is empty, `recordScreencast` chooses what to draw.
+ * Only the animated formats, `svg` and `cast`, use `showList`. If it is empty, `recordScreencast` chooses what to draw.
  */
 export const formatRunForExport = (
   lab: Lab,

@@ -1,6 +1,6 @@
 import { stringWidth } from '../width.ts'
 import { CELL_HEIGHT_PX, CELL_WIDTH_PX, rectsOfCharacter } from './box-drawing.ts'
-import { LAST_FRAME_HOLD_MS, type ScreencastFrame } from './screencast.ts'
+import { LAST_FRAME_HOLD_MS } from './screencast.ts'
 
 const COLOURS = [
   '#16181d',
@@ -132,12 +132,17 @@ export const rowsToSvg = (rows: readonly string[]): readonly string[] =>
       .join(''),
   )
 
+/** Like a `ScreencastFrame`, but `rowsToSvg` has converted its rows. */
+interface SvgFrame {
+  readonly atMs: number
+  readonly rows: readonly string[]
+}
+
 /**
- * Builds a self-contained, animated SVG of a screen `columns` cells wide, from frames whose rows come from `rowsToSvg`.
- * The file stores each version of a row once, and toggles its visibility. A viewer that does not play animations shows
- * the last frame.
+ * Builds a self-contained, animated SVG of a screen `columns` cells wide. The file stores each version of a row once,
+ * and toggles its visibility. A viewer that does not play animations shows the last frame.
  */
-export const toAnimatedSvg = (frames: readonly ScreencastFrame[], columns: number, title = ''): string => {
+export const toAnimatedSvg = (frames: readonly SvgFrame[], columns: number, title = ''): string => {
   const last = frames.at(-1)
   if (!last) throw new Error('a picture needs at least one frame')
   const loopMs = last.atMs + LAST_FRAME_HOLD_MS

@@ -45,7 +45,7 @@ const tableOfRun = (session: Session, table: NonNullable<LabChart['table']>): Ta
   ]
 }
 
-/** Describes the charts for a screen reader, with a line for each time series, bar or table row. */
+/** A line for each time series, bar or table row. */
 export const describeCharts = (charts: readonly ChartView[]): readonly string[] =>
   charts.flatMap(({ bars, rates, table: [heads = [], ...rows] = [] }) => [
     ...(rates ? describeRates(rates) : []),

@@ -38,7 +38,8 @@ const sequenceDiagramOf = memoizeLast(
 )
 
 /**
- * The diagram beside the story, with a lane for each server and client. For `show: lanes`, see `spaceTimeViewOfRun`.
+ * The lanes of the diagram beside the story, one for each server and client. Its arrows come from the story's lines.
+ * For `show: lanes`, see `spaceTimeViewOfRun`.
  */
 export const sequenceDiagramOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
   sequenceDiagramOf(session.lab, session.servers, session.clients)

@@ -10,6 +10,7 @@ export const directionOf = (from: Point, to: Point): number =>
 /** A direction's bit in a direction mask, which is the set of directions in which lines leave a cell. */
 export const maskOf = (direction: number): number => 1 << direction
 
+/** The direction masks of a cell that a straight line runs through. */
 export const VERTICAL_MASK: number = maskOf(UP) | maskOf(DOWN)
 export const HORIZONTAL_MASK: number = maskOf(LEFT) | maskOf(RIGHT)
 

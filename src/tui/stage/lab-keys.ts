@@ -15,7 +15,7 @@ import {
   withSession,
 } from './stage-run.ts'
 
-/** The run after one of the lab's letters or a run control such as undo, with any notice for the learner. */
+/** The result of pressing a key that the lab defines, or a run control such as undo. */
 export interface LabKeyResult {
   readonly run: StageRun
   readonly notice?: string

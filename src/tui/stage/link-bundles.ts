@@ -22,7 +22,6 @@ export interface MapLink extends LinkEnds {
   readonly isCaptionOnly?: boolean
 }
 
-/** An id for a pair of nodes that is the same in both directions. */
 export const linkIdOf = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
 /**
@@ -33,9 +32,9 @@ const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
 /**
- * Up to this many two-way cuts among a bus's machines get lines of their own beside it. With more, the bus would
- * wrongly suggest that its machines reach each other. Those cuts then get captions (`n1 ╳ n4`) instead of lines, and no
- * links are bundled.
+ * The most links of a bus that may be cut in both directions and still get lines beside it. With more, the bus would
+ * wrongly suggest that its machines reach each other, so the map bundles no links at all. Those cuts are then too many
+ * to draw, and get captions (`n1 ╳ n4`).
  */
 const MAX_CUT_LINES = 3
 
@@ -157,7 +156,10 @@ interface LinksByCategory {
   readonly others: MapLink[]
 }
 
-/** Bundles each category of links and orders them for routing, unless the buses have more than `MAX_CUT_LINES` cuts. */
+/**
+ * Bundles each category of links, in the order in which their lines are laid out. If the buses have more than
+ * `MAX_CUT_LINES` cuts, nothing is bundled, and those cuts become captions.
+ */
 const inRoutingOrder = (
   groups: LinksByCategory,
   links: readonly MapLink[],

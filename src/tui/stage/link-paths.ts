@@ -16,7 +16,7 @@ export interface PlacedLink extends MapLink {
   readonly path: readonly Point[]
 }
 
-/** Keyed by `linkIdOf`. */
+/** Keyed by `undirectedLinkIdOf`. */
 export type PlacedLinks = ReadonlyMap<string, PlacedLink>
 
 /**
@@ -69,8 +69,8 @@ const createRouter = (
 }
 
 /**
- * The extra cost of attaching a link to a node at a different cell from the previous link of its bundle. The links of a
- * bundle merge into one line, so two attachments to the same node would form a loop.
+ * The links of a bundle should meet a node at one anchor, or their merged line would form a loop. This is the router's
+ * extra cost for any other anchor.
  */
 const SECOND_ANCHOR_COST = 90
 
@@ -97,8 +97,8 @@ const routeInOrder = (
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // A link can branch off those of its bundle that were routed before it. So a bus starts with its uncut links, and
-  // none of them hangs off a cut one. They go longest first, to form a trunk. All other links go shortest first.
+  // A link may branch off an earlier link of its bundle (see `MapLink`). A bus's uncut links go first, so that none of
+  // them branches off a cut link, and the longest forms the trunk. Other links go shortest first.
   const rank = (link: MapLink): number => (link.isBus && link.state === 'uncut' ? -lengthOf(link) : lengthOf(link))
   const placedLinks = new Map<string, PlacedLink>()
   for (const bundle of new Set(links.map(link => link.bundle)))

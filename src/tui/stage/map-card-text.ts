@@ -11,11 +11,11 @@ const CARD_LINE_PATTERN = /(.{1,10})(?: |$)/g
 const COUNT_WORDS = ['never', 'once', 'twice']
 
 /**
- * Fills in the placeholders in a line of a machine's card on the map. `labelOf` comes from `valueLabelLookupOf`.
+ * Fills in the placeholders in a line of a machine's card on the map. `labelOf` gives the lab's own word for a text.
  *
- * - `{x}` is the value stored under the key `x`, or else the value labelled `x` in `view.facts`. `{role}` is the role.
- * - An uncommitted value, labelled `x?` in `view.facts`, takes precedence and is shown with a question mark.
- * - A missing `x` is shown as "nothing", unless the lab has a label for "no x" or for "nothing".
+ * - `{x}` is the value stored under the key `x`, or else the fact named `x`. `{role}` is the role.
+ * - An uncommitted value, the fact named `x?`, takes precedence and is shown with a question mark.
+ * - A missing `x` is shown as "nothing", unless the lab's `words` have an entry `no x` or `nothing`.
  * - `{x|times}` spells a count, such as `twice`, and `{x|wrap}` breaks a long value into lines.
  */
 export const fillCardTemplate = (template: string, view: NodeView, labelOf: (text: string) => string): string =>
@@ -38,8 +38,8 @@ export const fillCardTemplate = (template: string, view: NodeView, labelOf: (tex
   })
 
 /**
- * Whether to hide a card's line because a value in it is missing. A lab file can set the text for a missing `{price}`
- * with `words: { no price: "sold out" }`. An empty text there means that the whole line should be hidden.
+ * A card's line is a template such as `room {x}`. While `x` has no value, the entry `no x` of the lab's `words` stands
+ * in for it. If that entry is empty, the whole line is hidden.
  */
 const isHiddenLine = (template: string, view: NodeView, labelOf: (text: string) => string): boolean =>
   [...template.matchAll(/\{([^{}|]+)/g)].some(
@@ -61,10 +61,7 @@ const defaultCardLines = (view: NodeView, labelOf: (text: string) => string): re
   labelOf(view.role),
 ]
 
-/**
- * Returns a function that looks up a role, a value or a message label in `valueLabels`, which a lab file calls `words`.
- * A text without an entry is its own label.
- */
+/** Returns a function that gives the lab's own word for a role, a value or a message label, or else the text itself. */
 export const valueLabelLookupOf =
   ({ valueLabels }: Lab) =>
   (text: string): string =>

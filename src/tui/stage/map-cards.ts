@@ -24,8 +24,8 @@ const fitCardLines = (lines: readonly string[], { width, height }: CellBox, { gl
 }
 
 /**
- * The characters of each kind of border: four corners, and the horizontal and the vertical edge. A card's borders
- * (`light` and `heavy`) then have the joints for links that leave upwards, to the right, downwards and to the left.
+ * Each string has four corners, the horizontal edge and the vertical edge. `light` and `heavy` are for cards, and end
+ * with the joints for links that leave up, right, down and left. `dashed` frames a group of nodes.
  */
 const BORDERS = { light: '╭╮╰╯─│┴├┬┤', heavy: '┏┓┗┛━┃┷┠┯┨', dashed: '┌┐└┘╌╎' }
 const FIRST_JOINT_INDEX = 6

@@ -72,7 +72,7 @@ export const drawMapLinks = ({ canvas, view, placedLinks }: MapDrawContext): voi
 export const innerPathIndexesNearestTo = (path: readonly Point[], index: number): readonly number[] =>
   [...path.keys()].slice(1, -1).sort((a, b) => Math.abs(a - index) - Math.abs(b - index))
 
-const innerPathIndexesFromMiddle = (path: readonly Point[]): readonly number[] =>
+const interiorIndexesFromMiddle = (path: readonly Point[]): readonly number[] =>
   innerPathIndexesNearestTo(path, (path.length - 1) / 2)
 
 /**
@@ -132,9 +132,9 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: PlacedLink, te
 }
 
 /**
- * Marks each cut link with a cross, plus an arrow if only one direction is cut. A `partitioned` link needs no cross.
- * Links of one `bundle` that are cut in the same way share a cross. If no cell suits the cross, the link gets a caption
- * that names its ends.
+ * Marks each cut link with a cross, plus an arrow if only one direction is cut. A `partitioned` link needs none,
+ * because the partition's line runs across it. Links of one `bundle` that are cut in the same way share a cross. A link
+ * whose line has no free cell for its cross gets a caption that names its ends.
  */
 export const markCutLinks = (context: MapDrawContext): void => {
   const { cut, up, right, down, left } = context.theme.glyph
@@ -148,7 +148,7 @@ export const markCutLinks = (context: MapDrawContext): void => {
       (state === 'cut' || otherLink.from === from || otherLink.to === to)
     const canHoldMarker = (point: Point): boolean =>
       context.space.isFree(oneRowBox(point)) && linksThroughCell(context, point).every(isCutAlike)
-    const [index] = innerPathIndexesFromMiddle(path)
+    const [index] = interiorIndexesFromMiddle(path)
       .filter(
         at => canHoldMarker(path[at]!) && (state === 'cut' || (at + 2 < path.length && canHoldMarker(path[at + 1]!))),
       )
@@ -183,7 +183,7 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
     const placedLink = context.placedLinks.get(linkIdOf(link))
     if (placedLink === undefined) continue
     const marker = link.letter ?? pointer
-    const unsharedCell = innerPathIndexesFromMiddle(placedLink.path)
+    const unsharedCell = interiorIndexesFromMiddle(placedLink.path)
       .map(index => placedLink.path[index]!)
       .find(point => linksThroughCell(context, point).length === 1 && context.space.isFree(oneRowBox(point)))
     if (unsharedCell) drawMarker(context, unsharedCell, marker, 'key')
@@ -192,8 +192,8 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
 }
 
 /**
- * Labels each slow link with its delay, if there is room. The label goes next to a cell whose links all have that
- * delay. Links that merge into one line and have the same delay share a label.
+ * Labels each slow link with its delay, if there is room. To be unambiguous, the label goes beside a part of the line
+ * that no link with another delay shares. Merged links with the same delay share a label.
  */
 export const labelLinkDelays = (context: MapDrawContext): void => {
   const { canvas, view, placedLinks, space } = context
@@ -205,7 +205,7 @@ export const labelLinkDelays = (context: MapDrawContext): void => {
     const width = stringWidth(delay)
     const hasOnlyThisDelay = (point: Point): boolean =>
       linksThroughCell(context, point).every(pass => delays.get(pass.linkId) === delay)
-    const points = innerPathIndexesFromMiddle(placedLink.path)
+    const points = interiorIndexesFromMiddle(placedLink.path)
       .map(index => placedLink.path[index]!)
       .filter(hasOnlyThisDelay)
     const centred = (rows: number): readonly CellBox[] =>

@@ -17,8 +17,8 @@ export interface DrawnMessage {
 
 const MAX_LABELLED_MESSAGES = 24
 /**
- * With more messages in flight than this, an arrowhead whose cell is taken is left out instead of being moved along its
- * link.
+ * The map is crowded once it has more messages than it can label. An arrowhead whose cell is taken is then left out,
+ * instead of being moved along its link.
  */
 const CROWDED_MAP_MESSAGES = MAX_LABELLED_MESSAGES
 

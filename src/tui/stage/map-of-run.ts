@@ -31,7 +31,7 @@ const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
   return misbehaves ? 'misbehaving' : null
 }
 
-/** While the sandbox lets the learner select by typing a letter, `letters` says what each letter selects. */
+/** The item that is selected on the map and, while the sandbox offers selection by letter, what each letter selects. */
 export interface SelectionOnMap {
   readonly selection: SelectableMapItem | null
   readonly letters: ReadonlyMap<string, SelectableMapItem>

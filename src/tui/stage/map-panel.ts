@@ -34,7 +34,10 @@ const legendOf = ({ selectableLinks }: MapView, width: number): readonly Line[] 
   )
 }
 
-/** Divides the panel's rows between the map and any legend, and takes the legend's letters off the map. */
+/**
+ * Divides the panel's rows between the map and any legend. With a legend, the letters that select links appear only
+ * there.
+ */
 const splitOffLegend = (
   view: MapView,
   width: number,

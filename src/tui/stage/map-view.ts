@@ -72,7 +72,7 @@ export interface CutLinkDirection extends LinkEnds {
   readonly isLinkUnused?: boolean
 }
 
-/** A link between two nodes that are configured to talk to each other, or have exchanged messages. It may be slow. */
+/** A link that is in use (see `networkLinksOfRun`) and is cut in neither direction. It may be slow. */
 export interface UncutLink extends LinkEnds {
   /**
    * Whether a message is on the link, or was sent over it within the last simulated second. Background traffic counts
@@ -104,7 +104,10 @@ export interface MapView {
   readonly zones?: readonly Zone[]
   /** The nodes that the page's text mentions. */
   readonly highlightedIds?: readonly string[]
-  /** The nodes that have played no part in the run so far. Empty unless `highlightedIds` has a node. */
+  /**
+   * The servers that are dimmed so that the highlighted nodes stand out: those with no traffic, fault or highlight so
+   * far. A page that highlights no node dims none.
+   */
   readonly dimmedIds?: readonly string[]
   /** The colours that the lab assigns to values, wherever they appear in the map's text. */
   readonly colours?: { readonly [value: string]: CategoricalColour }

@@ -76,7 +76,7 @@ export const formatLinkDelay = (latencies: readonly DurationDistributionMs[]): s
 const RECENT_TRAFFIC_US = 1_000_000
 
 /**
- * The `linkIdOf` of each pair of nodes that has a message in flight, or has exchanged one in the last
+ * The `undirectedLinkIdOf` of each pair of nodes that has a message in flight, or has exchanged one in the last
  * `RECENT_TRAFFIC_US`. Messages sent before the latest `configure` action do not count, because it may have changed
  * which nodes talk to each other.
  */
@@ -102,15 +102,8 @@ const isFullyMeshed = ({ role, term }: NodeView): boolean =>
   term !== undefined || role === 'replica' || role === 'miner'
 
 /**
- * The uncut and the cut links that the map draws now. Two nodes are linked if any of these holds:
- *
- * - They have the same role in the lab file, and a machine with that role `isFullyMeshed`.
- * - The configuration of one names the other.
- * - They have exchanged messages. This does not count if a knob can make them neighbours, because their link must
- *   vanish when that knob changes.
- *
- * A client that is attached to a server (`at`) is always linked to that server, and to other servers only while it has
- * traffic with them. Background traffic counts as recent traffic only with `includesBackgroundTraffic`.
+ * The uncut and the cut links that the map draws now. Two nodes get a link if they `haveLastingLink`, or while they are
+ * among the `pairsWithRecentTraffic`. A client that has a home server (`at`) has a lasting link to no other server.
  */
 export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
@@ -126,19 +119,20 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
   const activePairs = pairsWithRecentTraffic(session, includesBackgroundTraffic)
   const fullyMeshedRoles = new Set(servers.filter(id => isFullyMeshed(session.view(id))).map(id => nodes.get(id)?.role))
   const hasSent = (from: NodeId, to: NodeId): boolean => (world.links[from]?.[to]?.sent ?? 0) > 0
-  const areLinked = (a: NodeId, b: NodeId): boolean => {
+  const haveLastingLink = (a: NodeId, b: NodeId): boolean => {
     if (nodes.get(a)?.role === nodes.get(b)?.role && fullyMeshedRoles.has(nodes.get(a)?.role)) return true
     if (configured.get(a)?.includes(b) || configured.get(b)?.includes(a)) return true
     if (areConsecutiveHops(a, b) || areConsecutiveHops(b, a)) return true
+    // Past messages do not count if a knob chooses the neighbours, because the link must vanish when the knob changes.
     if (canBeConfiguredToCall(a, b) || canBeConfiguredToCall(b, a)) return false
     return hasSent(a, b) || hasSent(b, a)
   }
   const uncutLinks: UncutLink[] = []
   const cuts: CutLinkDirection[] = []
-  const add = (from: NodeId, to: NodeId, isLinked: boolean): void => {
+  const add = (from: NodeId, to: NodeId, isLasting: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
     const hasRecentTraffic = activePairs.has(linkIdOf({ from, to }))
-    const isLinkUnused = !isLinked && !hasRecentTraffic
+    const isLinkUnused = !isLasting && !hasRecentTraffic
     if (isForwardCut) cuts.push({ from, to, isLinkUnused })
     if (isBackwardCut) cuts.push({ from: to, to: from, isLinkUnused })
     if (!isLinkUnused && !isForwardCut && !isBackwardCut)
@@ -154,12 +148,12 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
       // Make the caller `from`. The map merges links with the same `from` or the same `to`, so calls into a machine
       // then share one line, and calls out of it share another.
       const [from, to] = canBeConfiguredToCall(b, a) && !canBeConfiguredToCall(a, b) ? [b, a] : [a, b]
-      add(from, to, areLinked(a, b))
+      add(from, to, haveLastingLink(a, b))
     }
   for (const client of clients) {
     const at = nodes.get(client)?.homeServer ?? null
     for (const server of servers) {
-      if (at === null ? areLinked(client, server) : at === server) add(client, server, true)
+      if (at === null ? haveLastingLink(client, server) : at === server) add(client, server, true)
       else if (hasSent(client, server)) add(client, server, false)
     }
   }

@@ -14,8 +14,8 @@ interface PlaybackTimers {
   /** How much longer the simulation waits, so that the learner can read the newest story line. */
   readonly readingLeftMs: number
   /**
-   * Time since the newest story line appeared. It stands still during the pause for reading, and while playback
-   * fast-forwards through a period with no visible message in flight.
+   * How long messages have been shown in flight since the newest story line. Past `REPETITIVE_AFTER_MS`, the traffic
+   * counts as repetitive.
    */
   readonly sinceStoryLineMs: number
 }
@@ -60,9 +60,12 @@ export interface PlaybackDriver<Run> {
   advance(run: Run, options: PlaybackTickOptions): { readonly run: Run; readonly isAtVisibleEvent: boolean }
   /** Whether there is nothing more to see. */
   isDone(run: ActivePlayback<Run>): boolean
-  /** Steps to the next or previous event that shows on the screen. */
+  /** Steps to the next or previous event that shows on the screen. The caller then pauses playback. */
   stepEvent(run: Run, direction: 1 | -1): Run
-  /** Steps to the next or previous story line. A step pauses playback, unless it returns `run` itself. */
+  /**
+   * Steps to the next or previous story line, and the caller then pauses playback. If there is no such line, a driver
+   * can return `run` itself to leave playback as it is.
+   */
   stepStoryLine(run: Run, direction: 1 | -1): Run
 }
 
@@ -119,12 +122,12 @@ const QUIET_US_PER_S = 400_000
  */
 const REPETITIVE_AFTER_MS = 3000
 const REAL_TIME_US_PER_S = 1_000_000
-/** A faster message is paced as if it had this latency. */
+/** The lowest latency that sets the pace, so that a nearly instant message does not bring playback to a halt. */
 const MIN_PACED_LATENCY_US = 200
 
 /**
- * The driver's fixed pace or, if that is 0, the pace at which the fastest visible message takes `MESSAGE_TRAVEL_S`.
- * Null if no message is visible either.
+ * The driver's fixed pace, if it has one. Otherwise the fastest visible message takes `MESSAGE_TRAVEL_S`, but
+ * repetitive traffic plays at least in real time. Null if there is no fixed pace and no visible message.
  */
 const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: ActivePlayback<Run>): number | null => {
   const fixed = driver.fixedPaceUsPerS(run)
@@ -132,7 +135,7 @@ const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: ActivePlayback<Run>):
   const latencies = driver.latenciesUs(run)
   if (latencies.length === 0) return null
   const followablePace = Math.max(MIN_PACED_LATENCY_US, Math.min(...latencies)) / MESSAGE_TRAVEL_S
-  // Background traffic adds no story lines, but a learner who has asked to see it wants to follow it.
+  // Background traffic never adds story lines. It is not hurried, because the learner has asked to see it.
   const isRepetitive = run.sinceStoryLineMs > REPETITIVE_AFTER_MS && !driver.showsBackgroundTraffic(run)
   return isRepetitive ? Math.max(followablePace, REAL_TIME_US_PER_S) : followablePace
 }
@@ -172,8 +175,8 @@ const SPEED_DOUBLING_MS = 1000
  */
 const MAX_SPEED_DOUBLINGS = 10
 /**
- * Replaces `MAX_SPEED_DOUBLINGS` while the learner watches background traffic, such as heartbeats. That traffic goes on
- * for ever, so there is no end to hurry to.
+ * Replaces `MAX_SPEED_DOUBLINGS` while background traffic is shown. Heartbeats go on for ever, so top speed would reach
+ * no end, and only make them too fast to follow.
  */
 const MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC = 4
 

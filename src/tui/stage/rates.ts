@@ -16,7 +16,7 @@ interface Series {
   readonly counts: readonly number[]
 }
 
-/** The data of a chart of rates: events counted in time buckets (intervals). All series share one scale. */
+/** Events counted in time buckets (intervals). All series share one scale. */
 export interface RatesView {
   readonly intervalUs: number
   /**

@@ -33,11 +33,11 @@ export const requestedSections = (showList: readonly ShowEntry[]): readonly Stag
   ...new Set(showList.map(sectionOf).filter(name => name !== undefined)),
 ]
 
-/** The one or two sections that netsplit's first release drew for a list with this diagram or chart. */
+/** The one or two sections that netsplit's first release drew for a page whose `showList` asks for `main`. */
 const legacySections = (main: DiagramOrChart, showList: readonly ShowEntry[]): readonly StageSection[] => {
   const isChart = main !== 'lanes'
   if (isChart && showList.includes('map')) return ['map', main]
-  // `logs`, a form of the story, took the chart's place.
+  // The first release drew `logs`, a form of the story, instead of the chart.
   if (isChart && showList.includes('logs')) return ['story']
   return showList.includes('story') ? [main, 'story'] : [main]
 }
@@ -45,8 +45,8 @@ const legacySections = (main: DiagramOrChart, showList: readonly ShowEntry[]): r
 /**
  * The sections that get their rows first. The others appear only if there is room.
  *
- * Normally these are all the requested sections. A list that has `lanes`, `tradeoff` or `bars` but no `panel=NAME` gets
- * only its `legacySections`, so that old pages look as their authors saw them.
+ * Normally these are all the requested sections. But any page with `lanes`, `tradeoff` or `bars` and no `panel=NAME`
+ * may have been written for the first release, so it gets its `legacySections` and looks as its author saw it.
  */
 export const mandatorySections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
   const requested = requestedSections(showList)
@@ -59,8 +59,8 @@ export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
   definition.panels?.[panel]?.kind === 'still'
 
 /**
- * Whether a page's `show:` list includes something that depends on the run. A page with only still panels should not
- * be given a map or story, because those would show a run left over from an earlier page.
+ * Whether the page shows anything but still panels. If not, `addedSectionsOf` adds no map or story, because they would
+ * show a run left over from an earlier page.
  */
 export const dependsOnRun = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||

@@ -32,7 +32,10 @@ interface CutMarkers {
   readonly links: readonly { readonly from: number; readonly to: number }[]
 }
 
-/** What is needed to draw the sequence diagram beside the story, which has a vertical line (lane) for each node. */
+/**
+ * The sequence diagram beside the story, without the arrows, which come from the story's lines. Each node has a
+ * vertical line (lane).
+ */
 export interface SequenceDiagramView {
   /**
    * The lanes from left to right. The servers are in the middle, and each client is to their left or right, usually on

@@ -58,13 +58,10 @@ const selectFittingPanels = <P extends Panel>(
 }
 
 /**
- * Shares out the rows among panels that stand one below the other. Every panel first gets its minimum height. If enough
- * rows remain, blank rows are put between the panels. The panels then grow to their `ideal` heights, and finally to
- * their maximum heights.
+ * Shares out the rows among panels that stand one below the other, in the order of `panels`.
  *
- * Panels with `isOptional` are served last. Apart from that, lower `allocationOrder` values are served first. Any panel
- * but the first to be served, optional or not, is left out if its minimum no longer fits. The result keeps the order of
- * `panels`.
+ * `selectFittingPanels` chooses which to show, and each of those gets its minimum height. If enough rows remain, blank
+ * rows go between them. In `byPriority` order, they then grow to their `ideal` heights, and finally to their maximums.
  */
 export const layOutPanelStack = <P extends Panel>(
   panels: readonly P[],

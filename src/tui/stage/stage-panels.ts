@@ -58,10 +58,10 @@ const MAX_MAP_ROWS = 21
 
 const TWO_LINE_CARD_ROWS = 4
 
-/** Room for a two-line card at each level of nodes, even one with only clients, but at most `DEFAULT_MAP_ROWS`. */
+/** The map's height if every row of nodes, even a row of clients only, is as tall as a two-line card. */
 const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
-  const levelCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
-  return Math.min(DEFAULT_MAP_ROWS, TWO_LINE_CARD_ROWS * levelCount + 1)
+  const nodeRowCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
+  return Math.min(DEFAULT_MAP_ROWS, TWO_LINE_CARD_ROWS * nodeRowCount + 1)
 }
 
 const maxMapRows = (context: StageContext, view: MapView): number => {
@@ -135,13 +135,13 @@ const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly
   return hasDiagramOrChart(context) ? ['map', 'story'] : ['story']
 }
 
-/** A section's `Panel.allocationOrder`: first the diagrams and charts, then the map, then the story. */
+/** A section's `Panel.allocationOrder`. Lower numbers get their rows first. */
 const allocationOrderOf = (context: StageContext, section: StageSection): number => {
   if (section === 'story') return 2
-  // Charts shrink more gracefully than cards, so the map goes before them, except on a single-pane screen. The lab's
-  // own diagrams always go before the map.
-  const mapGoesFirst = context.layout.isSideBySide && !asksFor(context, 'panel')
-  return section === 'map' && !mapGoesFirst ? 1 : 0
+  if (section !== 'map') return 0
+  // Charts shrink more gracefully than the map's cards, so the map normally goes first. It follows the diagrams and
+  // charts on a single-pane screen, and on a page with one of the lab's own panels.
+  return context.layout.isSideBySide && !asksFor(context, 'panel') ? -1 : 1
 }
 
 /**

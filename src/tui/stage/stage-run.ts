@@ -64,7 +64,7 @@ export const playStageRun = (run: StageRunData, spaceKeepsPlaying = false): Acti
 /** Pauses playback as the learner would, so `autoPaused` becomes false. */
 export const pauseStageRun = (run: StageRunData): PausedPlayback<StageRunData> => pausePlayback(labPlaybackDriver, run)
 
-/** For a pause that the learner did not ask for. An auto-paused run stays so, and a lab key still resumes it. */
+/** Like `pauseStageRun`, but a run that is already auto-paused stays so, and still resumes on a lab key. */
 export const pauseStageRunIfPlaying = (run: StageRun): PausedPlayback<StageRunData> =>
   run.playing ? pauseStageRun(run) : run
 
@@ -125,8 +125,8 @@ const openSession = (
 }
 
 /**
- * A copy of the run with a new `session`, for example after a step or an undo. The story follows, except that it keeps
- * its later lines if the session has only moved back in time and has the same commands.
+ * A copy of the run with a new `session`, and the story of that session. After a mere rewind (the same commands), the
+ * longer story is kept, so that the stage can show the later lines dimmed.
  */
 export const withSession = <Run extends StageRunData>(run: Run, session: Session): Run => {
   const story = storyAfterSetup(session, run.setupEndUs)
@@ -156,8 +156,8 @@ const latenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonl
 const AUTO_PAUSE_MS = 2500
 
 /**
- * Replaces `AUTO_PAUSE_MS` while a scheduled command has yet to fire. Idle playback speeds up, so about a simulated
- * minute passes in this time. A command that still waits then probably has a condition that only the learner can meet.
+ * While a scheduled command is waiting, playback pauses only after this long, which covers about a simulated minute. A
+ * command that has not fired by then probably needs the learner to act.
  */
 const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
 
@@ -252,8 +252,8 @@ export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageR
 /**
  * The position in `story` of the latest line that has already happened, or -1.
  *
- * A line about a knob change has no event of its own, and shares its `index` with the next event. Its time then decides
- * whether it has happened.
+ * A line's `index` is that of its event. A knob change has no event, so its line has the next event's index, and counts
+ * once the clock has passed the line's `atUs`.
  */
 export const currentStoryLineIndex = ({ story, session }: Pick<StageRun, 'story' | 'session'>): number =>
   story.findLastIndex(

@@ -41,7 +41,7 @@ const drawRowsWithSequenceDiagram = memoizeLast(
   },
 )
 
-/** Each arrow lines up with its story line. The footer calls this the timeline. */
+/** Draws each message's arrow on the row of its story line. The footer calls this view the timeline. */
 export const drawStoryWithSequenceDiagram = (
   story: StoryView,
   diagram: SequenceDiagramView,

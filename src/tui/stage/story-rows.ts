@@ -108,7 +108,8 @@ export const storyRows = (
  * The story up to the current line. It has no running clock or moving marker, so that only new lines change the text.
  * After a rewind, it ends with `back at` and the current line.
  *
- * If no line has happened yet, all are given, because a prediction's page shows the planned commands as such a story.
+ * If `current` is -1, all lines are read out. That is how a prediction's page lists the commands that are still to
+ * come.
  */
 export const describeStoryForScreenReader = ({ title, lines, current }: StoryView, { glyph }: Theme): Line[] => {
   const sentences = lines.slice(0, current < 0 ? lines.length : current + 1).map(storyLine => {

@@ -36,10 +36,10 @@ export const nextTabDestination = (
   { size, focus }: { readonly size: ScreenSize; readonly focus: Pane },
 ): TabDestination | null => {
   const { isSideBySide, isWide } = layoutOf(size)
-  const hasRun = dependsOnRun(showList, lab)
-  if (showList.length === 0 || (isSideBySide && !hasRun)) return null
+  const isLive = dependsOnRun(showList, lab)
+  if (showList.length === 0 || (isSideBySide && !isLive)) return null
   if (!isSideBySide && focus === 'prose') return { stageMode: 'default', focus: 'stage', label: 'picture' }
-  if (stageMode === 'timeline' || !hasRun)
+  if (stageMode === 'timeline' || !isLive)
     return { stageMode: 'default', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const showsAll = isWide && showList.includes('map') && showList.includes('story')
   if (stageMode === 'default' && requestedSections(showList).some(isDiagramOrChart) && !showsAll)
@@ -60,13 +60,13 @@ export const tabHints = (
   isSideBySide: boolean,
 ): readonly KeyHint[] => {
   if (destination === null) return []
-  // The hint may be dropped early if prose and panels are already visible, and `tab` only adds the sequence diagram.
+  // If `tab` would only add the sequence diagram, a crowded footer may drop this hint first.
   const isExtra = isSideBySide && stageMode === 'default' && destination.stageMode === 'timeline'
   return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
 }
 
 /**
- * The show list that the stage draws in this mode, given the page's own.
+ * The `show:` entries that the stage draws in this mode, given the page's own.
  *
  * The `timeline` mode needs only `story`, because the story panel adds the sequence diagram when it is alone on the
  * stage. The `map` mode keeps the page's choice of text for the machines' cards (`cards=NAME`).

@@ -14,7 +14,7 @@ interface ShownPoint extends TradeoffChartPoint {
   readonly isChosen: boolean
 }
 
-/** The points of the lab's tradeoff chart. Empty if the lab has no such chart. */
+/** All points of the lab's tradeoff chart, if it has one, with that of the knob's current value marked. */
 export const shownTradeoffPoints = ({ lab, settings }: Session): readonly ShownPoint[] =>
   estimateTradeoffChartPoints(lab, settings).map(point => ({
     ...point,
@@ -59,7 +59,7 @@ const findLabelPlace = (
   taken: readonly Footprint[],
 ): Footprint | undefined => {
   const { x, y } = point
-  // A label above or below its point extends to the left, to leave room for the next point's label.
+  // A label above or below its point extends to the left, which leaves the space on the right for other labels.
   const rightAlignedX = Math.max(bounds.left + 1, Math.min(bounds.right - width, x + 2 - width))
   return [
     { x: x + 2, y, width },

@@ -16,7 +16,10 @@ const BRANCH_ROWS = 4
  * chain of at least 4.
  */
 const FOLD_THRESHOLDS = [8, 4]
-/** Folding the root end into a count such as `7 earlier` saves space only if it hides at least this many columns. */
+/**
+ * The oldest ancestors are folded into a count such as `7 earlier` only if it replaces at least this many of them.
+ * Fewer would save no space.
+ */
 const MIN_FOLDED_ANCESTORS = 4
 
 /**

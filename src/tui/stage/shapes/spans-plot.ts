@@ -57,8 +57,9 @@ export interface BarSubrow {
 const fitsText = ({ left, right, lines }: PlacedSpanBar): boolean => maxTextWidth(lines) + 2 <= right - left
 
 /**
- * A bar's text with its `note` right-aligned inside the bar, or undefined if the note has to go outside. Text inside a
- * bar takes the bar's colour, so a note that has a colour of its own (any but `dim`) stays outside.
+ * A bar's text with its `note` right-aligned inside the bar, or undefined if the note has to go outside. Only a thick
+ * bar that is still growing holds its note. The note must also be `dim`, because text inside a bar loses its own
+ * colour.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: PlacedSpanBar): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')

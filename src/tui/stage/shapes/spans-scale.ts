@@ -25,7 +25,9 @@ export interface TimeSpansScale {
   columnOf(atUs: number): number | undefined
 }
 
-/** The share of the width that is drawn to scale, if the axis skips a period after `TimeAxis.toUs`. */
+/**
+ * If the axis has a break (it jumps from `toUs` to `endAfterBreakUs`), the part before it gets this share of the width.
+ */
 const SHARE_BEFORE_BREAK = 0.65
 /**
  * The scale is rounded down so that `TimeAxis.unitUs` is a whole number of columns, which makes all bars of that
@@ -40,8 +42,8 @@ const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, colum
 }
 
 /**
- * A scale that is linear in time, `width` columns wide. If the axis skips from `toUs` to `endAfterBreakUs`, all times
- * in between share one column, and `endAfterBreakUs` is at the right edge.
+ * Places the shape's bars on a scale that is linear in time, `width` columns wide. If the axis has a break, all times
+ * within it share one column, and `endAfterBreakUs` is at the right edge.
  */
 export const linearScale = ({ rows }: SpansShape, axis: TimeAxis, width: number): TimeSpansScale => {
   const { fromUs, endAfterBreakUs } = axis
@@ -116,13 +118,13 @@ const packLeft = (
   return { placedBars: new Map(placedBars), hiddenBarCount, columnOf: atUs => columns.get(atUs) }
 }
 
-/** A low estimate of a bar's width in columns, which caps the number of bars that `ordinalScale` tries to fit. */
+/** A low estimate of a bar's width, which caps the number of bars that `layOutSpansByOrder` tries to fit. */
 const ESTIMATED_MIN_BAR_COLUMNS = 5
 
 /**
- * A scale that preserves the order of events, but not the time between them. Each bar is at least as wide as its text,
- * so some bars may not fit. Bars with `isPinned` are kept first, and then the latest ones. With `allowsTwoLines`, texts
- * are split over two lines if more bars fit that way.
+ * Places the shape's bars in the order of their events, ignoring the time between them. Each bar is at least as wide as
+ * its text, so some may not fit. Bars with `isPinned` are kept first, and then the latest ones. With `allowsTwoLines`,
+ * texts are split over two lines if more bars fit that way.
  */
 export const ordinalScale = (shape: SpansShape, width: number, allowsTwoLines: boolean): TimeSpansScale => {
   const bars = shape.rows
