@@ -16,8 +16,8 @@ const isCertaintyOrMinusKey = (quiz: QuizState | null, id: string): boolean =>
  */
 export const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
-  // While a page waits for its unlock code, every key counts as unbound, so that `resolveIntendedKey` answers AZERTY's
-  // `-` with "If you meant 6, hold shift". Keys such as `q` still work, because it leaves them unchanged.
+  // An unlock code is digits, and AZERTY's unshifted 6 types `-`, which is normally bound. Report all keys as unbound,
+  // so that the learner is told to hold shift. Letters such as `q` still work.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   if (keyActionOf(id, keyScopesOf(screen)) !== undefined) return true
   if (screen.kind === 'quiz')

@@ -23,7 +23,7 @@ const withSavedInput = (state: LessonState, model: AppModel): LessonState =>
   resumeLessonQuiz(withSavedVotes(state, model), model)
 
 /**
- * Applies the result of a lesson's key or tick handler. On top of `applyTransition`, it can open an incident, change
+ * Applies the result of a lesson's key or tick handler. Beyond `applyScreenTransition`, it can open an incident, change
  * the workshop's state, or move past the lesson's first or last page.
  */
 export const applyLessonTransition = (model: AppModel, transition: LessonTransition): AppUpdateResult => {
@@ -108,8 +108,9 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
-  // A page may continue a run in which earlier goals were solved. Simulating the author's solutions can take a second
-  // or two, so it is done only if the learner may have bypassed those goals, or must see the same run as the room.
+  // A page may continue the run of earlier goals. Rebuilding that run from the author's solutions takes a second or
+  // two, so do it only if the learner may have bypassed those goals, or in a workshop, where all screens must match.
+  // Otherwise the page starts with those goals unplayed.
   const jumpsToPage = message.page !== undefined
   const isInWorkshop = model.workshop.role !== 'alone'
   const followsSkippedPage = lesson.pages[pageIndex - 1]?.skipped

@@ -5,8 +5,8 @@ import type { AppModel } from './model.ts'
 import { effectToOpenRoutePage } from './route-transitions.ts'
 
 /**
- * Requests the page that "Continue" leads to, at start-up. The home screen previews that page, except that a first-time
- * user is taken straight to it.
+ * Requests the page that "Continue" leads to, for the home screen to preview. A first-time user who is not on a route
+ * is taken straight to that page.
  */
 export const loadPageToResume = (model: AppModel): AppUpdateResult => {
   const { course, progress } = model

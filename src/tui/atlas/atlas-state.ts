@@ -21,12 +21,11 @@ export const runPresetExperiments = (system: AtlasSystem, index: number): Preset
   return { system, preset, partitioned: runPartitionExperiment(preset), faultFree: runFaultFreeExperiment(preset) }
 }
 
-/** Like `runPresetExperiments`, for the same system's next preset configuration. */
 export const runNextPresetExperiments = ({ system, preset }: PresetExperiments): PresetExperiments =>
   runPresetExperiments(system, system.presets.indexOf(preset) + 1)
 
 const PAGES = ['duringPartition', 'withoutPartition', 'settings', 'failure', 'leftOut', 'comparedWith'] as const
-/** A page of the screen about one real system, named after the `AtlasSystem` field that holds its text. */
+/** Each page is named after the `AtlasSystem` field that holds its text. */
 export type AtlasSystemPage = (typeof PAGES)[number]
 
 /** The pages of a system's atlas screen, in order. Pages for which the system has no text are left out. */

@@ -8,9 +8,10 @@ import { drawMap } from '../stage/map.ts'
 import { buildMapViewOfRun } from '../stage/map-of-run.ts'
 import type { Theme } from '../theme.ts'
 
-const PHASE_WIDTH = 7
-const REQUEST_WIDTH = 18
-export const REQUEST_CELL_WIDTH = PHASE_WIDTH + REQUEST_WIDTH
+const PHASE_TEXT_WIDTH = 7
+const REQUEST_TEXT_WIDTH = 18
+/** The width of `experimentRequestCell`. */
+export const REQUEST_CELL_WIDTH = PHASE_TEXT_WIDTH + REQUEST_TEXT_WIDTH
 
 /**
  * The table cell that shows a client's request and the phase of the atlas experiment, such as `cut` or `healed`. A
@@ -21,8 +22,8 @@ export const experimentRequestCell = (
   previous: AtlasExperimentRow | undefined,
   { screenReader }: Theme,
 ): Line => [
-  { text: (phase === previous?.phase && !screenReader ? '' : phase).padEnd(PHASE_WIDTH), style: 'dim' },
-  { text: request.padEnd(REQUEST_WIDTH) },
+  { text: (phase === previous?.phase && !screenReader ? '' : phase).padEnd(PHASE_TEXT_WIDTH), style: 'dim' },
+  { text: request.padEnd(REQUEST_TEXT_WIDTH) },
 ]
 
 /** The table cell that shows the system's response to the row's request. */

@@ -58,8 +58,7 @@ export const codePanel = (
   },
   draw: (width, height) => {
     const lines = drawCode(text, lineNumber, width, Math.min(height, rows.default), theme)
-    // `drawCode` removes the indentation that the shown lines share. Drawn alone, the current line therefore loses all
-    // of its indentation, and may wrap into fewer rows.
+    // If that is too tall, draw only the current line. It then loses its indentation, and may wrap into fewer rows.
     return (lines.length > height ? drawCode(text, lineNumber, width, 1, theme) : lines).slice(0, height)
   },
   describe: () => [

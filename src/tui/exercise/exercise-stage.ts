@@ -140,12 +140,8 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
   const codeRows = { default: isWide ? 7 : 3, max: rows - MIN_STORY_ROWS }
   const code = lineNumber ? [codePanel(state.attempt.text, lineNumber, codeRows, theme)] : []
   const gapRows = statePanels.length + 1
-  // Some rows stay reserved even at a step that has no line of code.
-  const rowsReservedForCode = Math.max(
-    isWide ? MIN_WIDE_CODE_ROWS + gapRows : 1,
-    panelStackHeightRange(code, width).min,
-  )
-  const maxStoryRows = rowsForStoryAndCode - rowsReservedForCode
+  const minCodeRows = Math.max(isWide ? MIN_WIDE_CODE_ROWS + gapRows : 1, panelStackHeightRange(code, width).min)
+  const maxStoryRows = rowsForStoryAndCode - minCodeRows
   return [
     ...statePanels,
     storyPanelOfReplay(state, playback, null, { min: MIN_STORY_ROWS, max: maxStoryRows }),

@@ -57,9 +57,11 @@ export const initialExerciseState = (judgingSetup: JudgingSetup, inheritsPreviou
   inheritsPreviousFile,
 })
 
-/** Whether the learner has yet to edit the file for this exercise. Version 1 is the file as the exercise found it. */
-const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean =>
-  attempt.isStarter || (inheritsPreviousFile && attempt.version === 1)
+/** Whether the learner has yet to edit the file for this exercise. */
+const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean => {
+  const isUnchangedSinceOpening = attempt.version === 1
+  return attempt.isStarter || (inheritsPreviousFile && isUnchangedSinceOpening)
+}
 
 /**
  * The tips to offer now. These are normally the tips for the rule that the current replay breaks. The exercise's
@@ -69,13 +71,14 @@ const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean =
 export const currentExerciseTips = (state: ExerciseState): readonly string[] =>
   exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : (state.playback?.replay.rule ?? null))
 
+/** Whether a page of text fills the screen in place of the replay. */
 export const showsFullWidthText = ({ mode }: ExerciseState): boolean =>
   mode === 'task' || mode === 'step' || mode === 'solution'
 
 export const isExerciseReplayPlaying = (state: ExerciseState): boolean =>
   !showsFullWidthText(state) && state.playback?.playing === true
 
-/** False if the `--runs` flag makes the judge try fewer runs, and so perhaps miss every run that breaks the code. */
+/** Whether the judge tries enough runs for a pass to count. The `--runs` flag can make it try too few. */
 export const triesAllRequiredRuns = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
 
 /**
@@ -107,14 +110,17 @@ export const startReplay = (state: ExerciseState, replayIndex: number): Exercise
   }
 }
 
-/** Stores the latest `attempt`, whose verdict may still be pending. */
+/**
+ * Stores `attempt`, whose verdict may still be pending. A changed file restarts the replay, and an edit also switches
+ * to the `run` mode.
+ */
 export const withJudgedVersion = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
-  const judged = { ...state, attempt, tipIndex: isNew ? null : state.tipIndex }
+  const stored = { ...state, attempt, tipIndex: isNew ? null : state.tipIndex }
   const showsStepOfOldReplay = isNew && state.mode === 'step'
-  const isNewEdit = isNew && !isUnedited(judged)
+  const isNewEdit = isNew && !isUnedited(stored)
   const switchesToRun = isNewEdit || showsStepOfOldReplay
-  const next: ExerciseState = switchesToRun ? { ...judged, mode: 'run', panelGroupIndex: 0 } : judged
+  const next: ExerciseState = switchesToRun ? { ...stored, mode: 'run', panelGroupIndex: 0 } : stored
   // The judge may first report a violated rule, and only later find that the learner's code fails with an error. The
   // replay on the stage is then replaced.
   const hasNewError = attempt.verdict.codeError !== null && state.attempt.verdict.codeError === null

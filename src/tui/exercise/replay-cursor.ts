@@ -108,7 +108,7 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
     const at = (offset: number): ReplayCursor => cursorAt(replay, showsSummary, position + offset)
     const isIdle = nowUs - at(0).nowUs >= IDLE_EDGE_US
     const targetUs = Math.max(nowUs + us, isIdle ? at(1).nowUs - IDLE_EDGE_US : 0)
-    // Keep to `maxStoryLines`, so that the code panel has time to show the source line behind each story line.
+    // One call adds at most `maxStoryLines` to the story, so that the code panel has time to show each one's source.
     const limit = at(maxStoryLines)
     const run =
       limit.nowUs <= targetUs
@@ -130,6 +130,5 @@ export const playReplayFrom = (replay: ExerciseReplay, step: number, showsSummar
     : startPlayback(replayPlaybackDriver, cursor)
 }
 
-/** A playback that is paused at the last visible step. */
 export const jumpToReplayEnd = (replay: ExerciseReplay, showsSummary: boolean): Playback<ReplayCursor> =>
   playReplayFrom(replay, replay.steps.length - 1, showsSummary)

@@ -152,7 +152,7 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
     joinGroups(...top, tracks.flatMap(entriesOf), visible)
   // Blank rows between the groups make the list easier to scan, but a small screen cannot spare them.
   const blanks = isSideBySide ? top.length + 1 : 0
-  // A menu leaves one of the footer's two rows of key hints empty, so its entries can use that row.
+  // A menu has no row of key hints for a page (`ScreenProps.keys`), so it is one row taller.
   const menuRows = rows + 1
   const freeRows = menuRows - top.flat().length - tracks.length - blanks
   const expanded = tracks.find(({ id }) => id === expandedId)

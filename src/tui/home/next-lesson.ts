@@ -44,8 +44,7 @@ export const lessonToOpenAfter = (
   id: string,
 ): LessonSummary | undefined => {
   const lessons = allLessons(course)
-  // The first lesson leads to the home screen for every learner on their own. This is for the sake of newcomers, who
-  // start straight in that lesson and have not seen the home screen yet.
+  // The home screen follows the first lesson, because a newcomer starts in that lesson without seeing the menu.
   if (workshop.role === 'alone' && !course.isWorkshopSelection)
     return id === lessons[0]?.id ? undefined : nextUnfinishedLesson(course, progress, id)
   return lessons[lessons.findIndex(lesson => lesson.id === id) + 1]

@@ -11,7 +11,7 @@ import { wrapText } from '../wrap-text.ts'
 const LABEL_COLUMNS = 16
 const END_TIME_COLUMNS = '28 s'.length
 const ROUND_SECONDS = INCIDENT_ROUND_MS / 1000
-/** The bar for one bad request, in eighths of a row. Each further request adds an eighth, until the row is full. */
+/** The height of the bar for a second with one bad request, in eighths of a row. Each further request adds one. */
 const MIN_BAR_EIGHTHS = 4
 
 /**
@@ -26,8 +26,8 @@ export const drawIncidentDashboard = (
 ): readonly Line[] => {
   const startS = Math.max(0, nowMs / 1000 - 2 * ROUND_SECONDS)
   const isFirstRound = nowMs === INCIDENT_ROUND_MS
-  // A double charge is counted when the repeated charge happens, which may be after the request has ended. That way, a
-  // column that is already on the chart never changes.
+  // Count a double charge at the request's end or at the second charge, whichever is later. Otherwise a charge in the
+  // next round would change a column that is already drawn.
   const noticed = requests.flatMap(({ atMs, symptoms, appliedTimesMs }) =>
     symptoms.map(symptom => ({
       symptom,

@@ -21,10 +21,13 @@ export type IncidentPhase =
   | { readonly kind: 'remedy'; readonly guess: IncidentCause }
   | { readonly kind: 'db'; readonly guess: IncidentCause; readonly remedy: RemedyName }
 
-/** A kind of evidence that the learner can open, such as the traces. Its `build` yields the `IncidentEvidence`. */
+/** The menu label of one kind of evidence, such as the traces, and the function that builds that evidence. */
 export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
 
-/** The menu of the `evidence` phase, whose choices are numbered from 1. The last leads to the `mitigation` phase. */
+/**
+ * The menu of the `evidence` phase, numbered from 1. The dashboard is drawn directly, so it has no descriptor. The last
+ * choice leads to the `mitigation` phase.
+ */
 export const EVIDENCE_MENU_CHOICES = ['dashboard', ...EVIDENCE_KINDS, 'mitigation'] as const
 
 /** The state of the screen on which the learner diagnoses an outage of the simulated shop. */
@@ -32,8 +35,8 @@ export interface IncidentState {
   /** The simulation, including the effects of all the learner's actions so far. */
   readonly simulation: IncidentSimulation
   /**
-   * The simulation from which evidence such as logs is built. It stops following `simulation` while customers are
-   * unaffected, because a successful mitigation can hide the clues.
+   * The latest `simulation` in which customers were still affected. Evidence is built from it, because a successful
+   * mitigation can hide the clues.
    */
   readonly simulationForEvidence: IncidentSimulation
   /**
@@ -54,10 +57,7 @@ export interface IncidentState {
   readonly guessedCauses: readonly IncidentCause[]
 }
 
-/**
- * The lesson id under which every solved incident is saved, regardless of where the learner opened the incident. No
- * lesson has this id.
- */
+/** Progress is saved by lesson id, so all solved incidents are saved under this made-up one. */
 export const INCIDENTS_LESSON_ID = 'incidents'
 
 /** What `formatIncidentShareText` returned when the learner first solved this incident. */

@@ -2,10 +2,7 @@ import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 import { isRedundantWithPage } from './prediction-setup.ts'
 
-/**
- * The text that gives the right answer to a prediction. Null unless the learner answered wrongly or skipped the
- * prediction.
- */
+/** Null unless the learner answered the prediction wrongly or skipped it. */
 export const describeRightAnswer = ({ task }: LessonState): string | null => {
   const right =
     task.kind === 'answer' && task.chosenIndex !== task.correctIndex

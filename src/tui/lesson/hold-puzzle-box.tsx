@@ -22,9 +22,9 @@ interface Props {
 }
 
 /**
- * Shows one of a puzzle's conditions, with its progress in the test scenario that is on the stage. The
- * learner's knob settings must meet the condition in every scenario that includes it. If all those scenarios have
- * passed, the condition is marked as passed at once. Otherwise it is marked only once the run on the stage is over.
+ * Shows one of a puzzle's conditions, with its progress in the scenario on the stage. The scenarios are judged before
+ * they play. If all that include the condition pass, it gets its tick at once. Otherwise its tick or cross waits for
+ * the end of the run on the stage.
  */
 const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPart }): ReactNode => {
   const { puzzle, scenarioResults, scenarioIndex } = task

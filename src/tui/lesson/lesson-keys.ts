@@ -148,7 +148,7 @@ const warnOrSkip = (state: LessonState, warning: string, progress: Progress): Le
     ? turnPage(state, 1, progress)
     : { state: { ...state, hasWarnedAboutSkipping: true }, notice: warning }
 
-/** For a key press that works on the task. Skipping the task then takes two presses of enter again. */
+/** Makes enter warn again before it skips the task. Call it when the learner goes on with the task. */
 const withoutSkipWarning = (state: LessonState): LessonState => ({ ...state, hasWarnedAboutSkipping: false })
 
 /**
@@ -163,7 +163,7 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
   }
   // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
-  // The run starts once the answer is saved. A vote starts no run, so it must not block enter.
+  // Ignore enter while the answer is being saved, or it would skip the run that starts next. A vote starts no run.
   const isSavingAnswer = task.kind === 'predict' && task.chosenIndex !== null && !task.isVoting
   if (isSavingAnswer) return { state }
   const warning = skipWarningOf(state)
@@ -171,9 +171,9 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
 }
 
 /**
- * Answers the page's prediction with the option that has this digit. A plain answer is final, and
- * `onLessonProgressSaved` starts the run once it is saved. With `voteRound`, the answer is a vote, which replaces any
- * earlier one.
+ * Answers the page's prediction with the option that has this digit. A plain answer is final, and starts the run (see
+ * `onLessonProgressSaved`). Workshops vote before and after a discussion: with `voteRound`, the answer is such a vote,
+ * and replaces any earlier one.
  */
 export const answerPrediction = (state: LessonState, digit: number, voteRound?: number): LessonTransition => {
   const { task, lesson } = state

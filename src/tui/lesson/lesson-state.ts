@@ -104,10 +104,7 @@ export const withTaskChanges = <T extends TaskState>(state: LessonState, task: T
     draft.task = { ...task, ...change }
   })
 
-/**
- * Whether this is the last page of the main path or the last optional page. Pages that a workshop or a route leaves out
- * (`skipped`) do not count.
- */
+/** True on two pages: the last of the main path, and the last of the optional ones. `skipped` pages do not count. */
 export const isOnLastMainOrOptionalPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(page + 1).every(({ skipped, optional }) => skipped || (optional && !lesson.pages[page]?.optional))
 
@@ -137,6 +134,7 @@ const predictionOf = (lab: Lab, id: string): Prediction => {
   return found
 }
 
+/** The learner's saved answer. Null if there is none, or if that option has since been removed. */
 export const lastChosenOptionIndex = (prediction: Prediction, lesson: string, progress: Progress): number | null => {
   const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.option
   const index = indexOfStoredId(prediction.options, latest)
@@ -291,9 +289,8 @@ const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress
   inheritsRun(lesson, page) ? openPage(lesson, lab, page - 1, progress, null).run : null
 
 /**
- * Creates the state for the page with this index, which is clamped to the lesson.
- *
- * If `inheritsRun` is true, the page continues `previousRun`, which defaults to the previous page's opening run.
+ * Creates the state for the page with this index, which is clamped to the lesson. A page that does not start its own
+ * run continues `previousRun` or, if that is null, the run with which the previous page opens.
  */
 export const openPage = (
   lesson: Lesson,

@@ -8,8 +8,8 @@ import { wrapText } from '../wrap-text.ts'
 import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 
 /**
- * An upper bound on the rows of a page's prose. Only pages that set a goal or reveal a prediction's answer are
- * measured. The others give Infinity, so that they are never assumed to fit.
+ * An upper bound on the rows of a page's prose and task box, for `pageFitsInto`. Infinity means unknown: only the boxes
+ * of goals and of a prediction's answer are measured here.
  */
 const maxPageProseRows = (state: LessonState, columns: number): number => {
   const { task } = state

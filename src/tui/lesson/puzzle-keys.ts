@@ -131,7 +131,7 @@ const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
   }
 }
 
-/** Stops playback and reports the result, once the test scenario has ended or reached its `pendingDecisiveMoment`. */
+/** Stops playback and reports the result at the scenario's end, or where the puzzle's explanation asks to pause. */
 const checkScenarioPlayback = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, run } = state
   if (!isScenarioOver(task, run) && !isAtDecisiveMoment(task, run.session)) return { state }

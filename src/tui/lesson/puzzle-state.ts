@@ -6,7 +6,7 @@ import { attemptGoal, type GoalAttemptResult } from '../../lab/tasks/unreachable
 import { createStageRun, type StageRun } from '../stage/stage-run.ts'
 
 /**
- * The `TaskState` of a puzzle's page. There are two kinds of puzzle:
+ * The `PageTaskState` of a puzzle's page. There are two kinds of puzzle:
  *
  * - In "break it" (`break`), the learner presses keys to make the system fail in few moves.
  * - In "make it hold" (`hold`), the learner looks for knob settings with which the system passes several test
@@ -45,8 +45,8 @@ export const FRESH_PUZZLE_ATTEMPT = {
 /** The task's state when the puzzle's page opens, with the learner's best score from earlier visits. */
 export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonProgress): PuzzleTaskState => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
-  // The journal records viewing the solution as opening tip number `tips.length + 1`. This can therefore be wrong if
-  // the author has changed the number of tips since.
+  // The journal records viewing the solution as opening tip number `tips.length + 1`, so `hasSeenSolution` can be wrong
+  // if the author has since changed the number of tips.
   const hasSeenSolution = (tipsOpened.get(lab.puzzle.id) ?? 0) > lab.puzzle.tips.length
   return { kind: 'puzzle', lab, puzzle: lab.puzzle, best, hasSeenSolution, tipsShown: 0, ...FRESH_PUZZLE_ATTEMPT }
 }
@@ -87,7 +87,7 @@ export const withScenarioResults = (task: PuzzleTaskState, settings: KnobSetting
 
 /**
  * Whether playback has reached the point at which the puzzle's current test scenario passed or failed. False until
- * `withScenarioResults` has found that point.
+ * `simulateScenariosAndSelectOne` has found that point.
  */
 export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTaskState, { session }: StageRun): boolean => {
   const run = scenarioResults[scenarioIndex]?.run

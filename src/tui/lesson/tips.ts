@@ -82,8 +82,8 @@ const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
     )
   })
   if (knownMistake === undefined || others.length > 0) return null
-  // With two or more commands, timing can change the outcome. The explanation does not apply if the known mistake makes
-  // the goal unreachable, but the learner's run can still reach it.
+  // The learner may have given the mistake's commands with better timing. Its explanation would mislead if the goal is
+  // still reachable in their run, but not in the author's.
   const rulesOutGoal = (run: RunView): boolean => whyGoalIsUnreachable(goal, run) !== null
   const wouldMislead =
     commands.length > 1 && !rulesOutGoal(session) && rulesOutGoal(attemptGoal(lab, goal, knownMistake).run)
@@ -152,7 +152,8 @@ export const goalTipText = (
   )
   const areKnobsSet =
     knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
-  // By convention, the last tip names the keys to press. An earlier tip may hint at a knob without naming its key.
+  // An earlier tip may hint at a knob without naming its key, so setting the knobs counts as following it. The last tip
+  // names its keys by convention, so only pressing one of those counts.
   const isLastTip = tipNumber >= goal.tips.length
   const hasFollowedTip = hasUsedKeyFromTip(tip, goal, session) || (!isLastTip && areKnobsSet)
   return hasFollowedTip ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip

@@ -27,14 +27,13 @@ const predictionTruthEvents = ({ lesson, task }: LessonState, progress: Progress
   const saved = lessonProgress(progress, lesson.id).predictions.get(id)
   const truth = options[task.correctIndex]?.id
   if (saved === undefined || saved.truth !== null || truth === undefined) return []
-  // The journal's format requires `option`, so it repeats `truth`.
+  // The journal's format requires an `option` field, so `truth` serves as a placeholder.
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
 }
 
 /**
- * The index of the page to jump to when the learner leaves a group of optional pages, forwards or backwards, in an
- * unfinished lesson. This is the first unread page of the main path or, if all have been read, its last page. Null for
- * an ordinary page turn.
+ * Leaving a group of optional pages at either end returns a learner to the main path, if they have yet to finish it.
+ * Returns the index of its first unread page, or else of its last page. Null for an ordinary page turn.
  */
 const exitPageOfOptionalGroup = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
@@ -46,7 +45,7 @@ const exitPageOfOptionalGroup = (state: LessonState, direction: 1 | -1, progress
   return unread < 0 ? main.length - 1 : unread
 }
 
-/** The progress event that saves which page the learner is on, so that the lesson can resume there. */
+/** Saves which page the learner is on, so that the lesson can resume there. */
 export const currentPositionEvent = (state: LessonState): NewProgressEvent => ({
   kind: 'position',
   lesson: state.lesson.id,

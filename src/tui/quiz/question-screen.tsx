@@ -100,7 +100,10 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
   )
 }
 
-/** The rows available for a question below a lesson's heading. The two layouts are measured at 80x24 and 60x18. */
+/**
+ * The default rows for a question, at any screen size: what is left below a lesson's heading at 80x24 (side by side)
+ * and at 60x18 (single pane).
+ */
 const LESSON_PROSE_ROWS = { sideBySide: 17, singlePane: 12 }
 
 interface QuestionProseProps {

@@ -29,12 +29,12 @@ import { paginateWeakLessons } from './topic-result.ts'
 
 /**
  * Passes a key press to the current question's input. If the key submits the answer, `events` has the progress event
- * that saves it under the lesson id `lesson`. Keys are ignored while an answer is being saved.
+ * that saves it under `ownerId` (see `ownerIdOfQuestion`). Keys are ignored while an answer is being saved.
  */
 export const onCurrentQuestionKey = (
   quiz: QuizState,
   key: string,
-  lesson: string,
+  ownerId: string,
   progress: Progress,
 ): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
   if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
@@ -43,11 +43,19 @@ export const onCurrentQuestionKey = (
   if (answered === null) return { quiz: next, events: [] }
   const question = currentQuizQuestion(quiz)
   const { right } = gradeAnswer(question, answered.answer)
-  const attempt = countQuestionAttempts(progress, lesson, question) + 1
+  const attempt = countQuestionAttempts(progress, ownerId, question) + 1
   return {
     quiz: next,
     events: [
-      { kind: 'answered', lesson, item: question.id, ...answered, right, attempt, ...(quiz.id && { quiz: quiz.id }) },
+      {
+        kind: 'answered',
+        lesson: ownerId,
+        item: question.id,
+        ...answered,
+        right,
+        attempt,
+        ...(quiz.id && { quiz: quiz.id }),
+      },
     ],
   }
 }

@@ -8,7 +8,7 @@ import { areShallowEqual } from '../memoize-last.ts'
 import { type AnswerFormat, type AnswerInput, createAnswerInput } from './answer-input.ts'
 import type { GradableQuestion } from './gradable-question.ts'
 
-/** The part of a `QuizState` that carries over from one question to the next. */
+/** The part of a `QuestionSequenceState` that carries over from one question to the next. */
 interface QuizSoFar {
   readonly questions: readonly GradableQuestion[]
   /**
@@ -31,8 +31,8 @@ interface QuizSoFar {
 }
 
 /**
- * Questions that are asked in turn, with immediate feedback. A lesson's page has a single `QuizState` for all its
- * questions, whereas a `TopicQuizState` creates a `QuizState` per question.
+ * Questions that are asked in turn, with immediate feedback. A lesson's page has one sequence for all its questions,
+ * whereas the quiz screen (`TopicQuizState`) creates a sequence of one for each question.
  */
 export interface QuizState extends QuizSoFar {
   readonly questionIndex: number
@@ -42,7 +42,7 @@ export interface QuizState extends QuizSoFar {
   readonly feedback: { readonly grade: AnswerGrade; readonly certainty: Certainty } | null
 }
 
-/** A question that has been answered, and how the learner did on it. */
+/** How the learner did on one question. */
 export interface AnswerResult {
   readonly question: GradableQuestion
   readonly right: boolean

@@ -26,7 +26,7 @@ export type LoadedQuestion = GradableQuestion & { readonly predictionPage?: Less
 /** The state of a stand-alone quiz on a topic, such as a track or a lesson. It loads one question at a time. */
 export interface TopicQuizState {
   readonly topic: QuizTopic
-  /** Becomes the `QuizState.id` of each question, and so is saved with each answer. */
+  /** Names this quiz in saved answers, such as `cap` (the topic's full quiz), `cap#2` (a round) or `retry`. */
   readonly id: string
   /** Identifies the questions to ask, in order. Empty in an endless quiz of generated questions. */
   readonly questionRefs: readonly QuestionRef[]
@@ -34,8 +34,8 @@ export interface TopicQuizState {
   /** Identifies the current question. Null once the quiz is over and shows its result screen. */
   readonly currentRef: QuestionRef | null
   /**
-   * The current question, as a quiz of one, so that the code for a lesson's questions can ask and grade it. Null while
-   * that question is loading, and on the result screen.
+   * The current question, as a sequence of one, so that the code for a lesson's questions can ask and grade it. Null
+   * while that question is loading, and on the result screen.
    */
   readonly currentQuestion: QuizState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
@@ -131,22 +131,23 @@ export const startOrResumeQuizRound = (topic: QuizTopic, course: CourseIndex, pr
  */
 export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuizState => {
   const fullQuiz = startOrResumeFullQuiz(topic, progress)
-  // The full quiz has the topic's id.
-  const latest = answersTo(topic.handWrittenSets, progress).findLast(
-    answer => answer.quiz === topic.id || roundNumberOf(answer, topic) > 0,
+  const fullQuizId = topic.id
+  const latestAnswer = answersTo(topic.handWrittenSets, progress).findLast(
+    answer => answer.quiz === fullQuizId || roundNumberOf(answer, topic) > 0,
   )
-  const stoppedInFullQuiz = fullQuiz.questionIndex > 0 && latest?.quiz === topic.id
+  const stoppedInFullQuiz = fullQuiz.questionIndex > 0 && latestAnswer?.quiz === fullQuizId
   return !topic.hasRounds || stoppedInFullQuiz ? fullQuiz : startOrResumeQuizRound(topic, course, progress)
 }
 
 /**
  * Whether the learner can start a round now, that is, a short quiz of a few questions. Only a large topic has rounds.
  */
-export const canStartQuizRound = ({ topic, id, currentRef, currentQuestion }: TopicQuizState): boolean =>
-  topic.hasRounds === true &&
-  // A round is offered on the result screen, where there is no current question (`currentRef`). It is also offered
-  // during the full quiz, which has the topic's id, until the learner begins to answer the current question.
-  (currentRef === null || (id === topic.id && currentQuestion !== null && isAnswerInputEmpty(currentQuestion.input)))
+export const canStartQuizRound = ({ topic, id, currentRef, currentQuestion }: TopicQuizState): boolean => {
+  const isOnResultScreen = currentRef === null
+  const isFullQuiz = id === topic.id
+  const isQuestionUntouched = currentQuestion !== null && isAnswerInputEmpty(currentQuestion.input)
+  return topic.hasRounds === true && (isOnResultScreen || (isFullQuiz && isQuestionUntouched))
+}
 
 /** The effect that loads the quiz's current question. Empty once the quiz is over. */
 export const effectsToLoadQuestion = ({ currentRef }: TopicQuizState): readonly AppEffect[] =>
@@ -201,7 +202,10 @@ export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQ
   currentQuestion: null,
 })
 
-/** The id of the question's lesson or, for a generated question, which has no lesson, a made-up id. */
+/**
+ * The id of the lesson or track that holds the question, or a made-up id for a generated question. The journal saves
+ * all three in an answer's `lesson` field.
+ */
 export const lessonIdToSaveAnswerUnder = (ref: QuestionRef): string =>
   ref.kind === 'hand-written' ? ref.ownerId : pseudoLessonIdFor(ref.generatedKind)
 

@@ -19,9 +19,8 @@ export interface FindingSearchJob {
   /** The search's first phase, which tries the current run with other seeds. */
   readonly seedSweep: SeedSweep
   /**
-   * Whether client requests were made up for `seedSweep`, because the learner has sent none. If so, the run that is
-   * found is shrunk, to drop the commands that the finding does not need. Otherwise it keeps all the learner's
-   * commands.
+   * Whether client requests were made up for `seedSweep`, because the learner has sent none. Such a run is shrunk to
+   * the commands that the finding needs, whoever gave them. A run with the learner's own requests is kept whole.
    */
   readonly usesSyntheticRequests: boolean
   /** The knob settings with which the exhaustive search starts its runs. They are the current ones. */
@@ -93,8 +92,9 @@ export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | n
 const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
 
 /**
- * Prepares to repeat the current run with other seeds. A run without client requests is first given some, by pressing
- * each of the lab's request keys once, and starts with the knobs at their current values.
+ * Prepares to repeat the current run with other seeds. If the run has no client requests, they are made up by pressing
+ * each of the lab's request keys once. The made-up run starts with the knobs as they are now, instead of replaying
+ * their changes.
  */
 const prepareSeedSweep = (session: Session): Pick<FindingSearchJob, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = session

@@ -63,7 +63,7 @@ export interface SandboxState {
 const advanceToTime = (run: StageRun, atUs: number | null): StageRun =>
   atUs === null ? run : withSession(run, run.session.advanceTo(atUs))
 
-/** Opens a sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
+/** A sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
 export const openSandbox = (lab: Lab, inputs: RunInputs, atUs: number | null = null): SandboxState => ({
   labId: lab.id,
   // A restart replays `run.script`. Leave it empty, so that a learner who opens somebody else's run code can
@@ -78,7 +78,7 @@ export const openSandbox = (lab: Lab, inputs: RunInputs, atUs: number | null = n
   replacedRuns: [],
 })
 
-/** Opens a sandbox that plays the run `inputs` at once, with the texts and the stopping point of `demo`. */
+/** A sandbox that plays the run `inputs` at once, with the texts and the stopping point of `demo`. */
 export const openSandboxDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const state = openSandbox(lab, inputs)
   return { ...state, demo, run: playStageRun(state.run) }
@@ -88,7 +88,7 @@ export const openSandboxDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs):
 export const countWaitingCommandsFromKeyPresses = ({ session }: StageRun): number =>
   session.commandLog.filter(({ isScheduledByKeyPress, state }) => isScheduledByKeyPress && state === 'waiting').length
 
-/** Opens one of the classic failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
+/** A sandbox with one of the failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
 export const openFromGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const hint = `Press ! to start again. The lesson ${demo.lesson} explains this run.`
   const state = openSandboxDemo({ title: demo.title, about: demo.about, hint, stopAtGoal: demo.goal }, lab, inputs)
@@ -99,14 +99,13 @@ export const openFromGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs):
 const withoutSpeedup = (run: Extract<StageRun, { playing: true }>): StageRun => ({ ...run, watchedMs: 0 })
 
 /**
- * Advances a demo's playback, which keeps its initial speed until it pauses at `stopAtGoal`. Without a goal, it keeps
- * that speed while commands from a key press are waiting.
+ * Unlike normal playback, a demo does not speed up on its way to `stopAtGoal`, where it pauses. Without a goal, it
+ * neither speeds up nor auto-pauses while a key's delayed commands are waiting.
  */
 const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: number): StageRun => {
   const run = tickStageRun(before, elapsedMs)
   if (!before.playing) return run
   if (stopAtGoal === undefined) {
-    // A demo's script may press a lab key, and playback must not stop until that key's delayed commands have run.
     if (countWaitingCommandsFromKeyPresses(run) === 0 || run.session.ended) return run
     return withoutSpeedup(run.playing ? run : tickStageRunWithoutAutoPause(before, elapsedMs))
   }
@@ -121,7 +120,7 @@ export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxStat
   return { ...state, run: demo === undefined ? tickStageRun(run, elapsedMs) : tickDemo(demo, run, elapsedMs) }
 }
 
-/** Opens a fresh sandbox on the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */
+/** Resets the sandbox to the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */
 export const showFoundRun = ({ run, counterfactual, replacedRuns }: SandboxState, inputs: RunInputs): SandboxState => ({
   ...openSandbox(run.session.lab, inputs),
   replacedRuns: [...replacedRuns, counterfactual?.original ?? run],

@@ -56,7 +56,6 @@ export const onGoToKey = (
 }
 
 /**
- * Whether the text is a destination such as "2.5" (lesson 2, page 5) or "e2" (exercise 2), or the beginning of one. The
- * empty text counts too.
+ * Whether the text, even if empty, could begin what is typed after `@`: "2.5" (lesson 2, page 5) or "e2" (exercise 2).
  */
 export const isDestinationPrefix = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)

@@ -19,7 +19,8 @@ const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
  * The notice on the instructor's projected screen, which says what to do next. Null if there is nothing to say, or if
  * the warning about skipping an unfinished task has to stay visible.
  *
- * The notice reveals the next key to press only while the stage has the focus, so showing the prose gives nothing away.
+ * The solution's next key is named only while the stage has the focus. With the focus on the prose, participants can
+ * try for themselves.
  */
 export const instructorNotice = (state: LessonState, focus: Pane): string | null => {
   const { task, run } = state

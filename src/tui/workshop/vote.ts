@@ -9,13 +9,13 @@ import type { WorkshopHints, WorkshopRole } from './workshop.ts'
 // neighbour, vote again, and only then see the run.
 
 /**
- * How many of the two rounds the learner has voted in. Null unless a prediction is being voted on. Voting begins when
- * the page opens in a workshop, or else with `isVoting`, and ends when the run starts.
+ * How many of the two rounds the learner has voted in, or null if no voting is in progress. In a workshop, voting
+ * begins when the page opens. A learner on their own begins it by pressing V. It ends when the run starts.
  */
 const roundsVoted = (task: TaskState, role: WorkshopRole): number | null =>
   task.kind === 'predict' && !task.hasRunStarted && (task.isVoting || role !== 'alone') ? task.lastVoteRound : null
 
-/** Restores the learner's saved vote, if a vote is in progress and they have not voted since the page opened. */
+/** When the learner returns to a prediction during voting, restores their choice from the earlier visit. */
 export const withSavedVotes = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
   const { task, lesson } = state
   if (task.kind !== 'predict' || roundsVoted(task, workshop.role) !== 0) return state

@@ -44,7 +44,7 @@ const startVoteOrShowBanner = (state: LessonState): LessonTransition => {
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
   if (task.chosenIndex === null) return { state: withTaskChanges(state, task, { isVoting: true }) }
   const banner = { digit: task.order.indexOf(task.chosenIndex) + 1, optionText: chosenOptionOf(task)?.say ?? '' }
-  // The learner has pressed another key since voting, so the next digit is deliberate (see `DOUBLE_TAP_MS`).
+  // End the double-tap guard, because a digit that follows the banner key is no accidental repeat of the vote.
   return { state, workshop: { banner, doubleTapGuardStartMs: null } }
 }
 

@@ -34,8 +34,8 @@ export interface WorkshopState {
    */
   readonly typedUnlockDigits: string
   /**
-   * When the learner cast the first of two votes. A digit within `DOUBLE_TAP_MS` of that time is ignored. Null before
-   * that vote, and once its banner has been shown.
+   * When the learner cast the first of two votes. A digit within `DOUBLE_TAP_MS` of that time is ignored as a double
+   * tap. Null before that vote, and after the banner key, since the next digit is then deliberate.
    */
   readonly doubleTapGuardStartMs: number | null
 }
