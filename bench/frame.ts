@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { allLessons } from '../src/course/catalogue/course.ts'
-import { findLab } from '../src/course/labs/labs.ts'
+import { loadLabByName } from '../src/course/labs/labs.ts'
 import type { Page } from '../src/course/lesson/page.ts'
 import { namesInShowList } from '../src/course/lesson/show-list.ts'
 import { openCompiledCourse } from '../src/course/loading/load.ts'
@@ -168,7 +168,7 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
       tell(name, 'no such page with a panel', null)
       return []
     }
-    const { keys } = findLab(course, lesson)
+    const { keys } = loadLabByName(course, lesson)
     return { lesson, page, letters: page.offeredKeys.filter(key => keys.some(({ letter }) => letter === key)).join('') }
   })
 }

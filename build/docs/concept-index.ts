@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { ContentError } from '../../src/course/loading/content-error.ts'
 import type { Course } from '../../src/course/loading/load.ts'
-import { validateYaml, type YamlFile } from '../../src/course/loading/yaml-file.ts'
+import { parseYamlWithSchema, type YamlFile } from '../../src/course/loading/yaml-file.ts'
 
 /** Where a concept is taught: the title of the lesson, and its page, counted from 1. */
 export interface IndexEntry {
@@ -18,7 +18,7 @@ const conceptsByPage = z.record(z.string(), z.record(z.string(), z.array(z.strin
  * The entries of `docs/concepts.yaml` in alphabetical order. Throws where it names a page that is not on the main way.
  */
 export const conceptIndex = (yaml: YamlFile, course: Course): readonly IndexEntry[] =>
-  Object.entries(validateYaml(yaml, conceptsByPage))
+  Object.entries(parseYamlWithSchema(yaml, conceptsByPage))
     .flatMap(([id, headings]) => {
       if (!allLessons(course.index).some(one => one.id === id))
         throw new ContentError(yaml.locate([id]), `there is no lesson ${id}; name one from course.yaml`)

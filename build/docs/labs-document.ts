@@ -3,7 +3,7 @@ import { allDetectors } from '../../src/check/findings/detectors.ts'
 import { formatRunStory } from '../../src/cli/commands/run/format-run.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTING_DOCS } from '../../src/course/lesson/page.ts'
-import { createLabValidator, toRunnableLab } from '../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator, toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { quizQuestionSchema } from '../../src/course/quiz/quiz-question.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
@@ -133,7 +133,7 @@ const protocolSection = ({ protocol, summary, kind, options }: RegisteredProtoco
 const storyOfLab = (document: string): string => {
   const text = /^```yaml.*?\n(.*?)^```/ms.exec(document)?.[1] ?? ''
   const lab = toRunnableLab(
-    loadLabDefinition({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabValidator()),
+    loadLabDefinition({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabEvaluator()),
   )
   const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { collectsDisplayData: true })
   return `\`\`\`\n${formatRunStory({ story }, true)}\`\`\``

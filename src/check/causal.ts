@@ -6,16 +6,16 @@ import {
   type BadPattern,
   type BadPatternSearch,
   type Causality,
+  findCausalConvergenceViolation,
   findCausalMemoryViolation,
   findCausalViolation,
-  findConvergenceViolation,
 } from './causality/patterns.ts'
 import { resolveReadsFrom } from './causality/reads-from.ts'
 import { transitiveClosureOf } from './causality/transitive-closure.ts'
-import { formatNodeId, formatValue, sanitizeAndElide } from './format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElide } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import { type ObjectModel, objectModels } from './model.ts'
-import type { ConsistencyModel, ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
+import type { ConsistencyModelName, ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
 
 /** Causal consistency (CC), and two incomparable stronger variants: causal convergence (CCv) and causal memory (CM). */
 export type CausalVariant = 'CC' | 'CCv' | 'CM'
@@ -83,7 +83,7 @@ export const deriveCausality = (
 }
 
 const describeAccess = ({ type, key, value, op }: Access): string =>
-  `${formatNodeId(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatValue(JSON.parse(value))}`
+  `${formatNodeId(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatHistoryValue(JSON.parse(value))}`
 
 const explainPattern = ({ name, accesses }: BadPattern): string => {
   const [first, second, third] = accesses
@@ -131,7 +131,7 @@ const evidenceInHistory = (history: History, pattern: BadPattern): ViolationEvid
 function* findBadPattern(variant: CausalVariant, causality: Causality): BadPatternSearch {
   const found = yield* findCausalViolation(causality)
   if (found !== undefined || variant === 'CC') return found
-  return yield* variant === 'CCv' ? findConvergenceViolation(causality) : findCausalMemoryViolation(causality)
+  return yield* variant === 'CCv' ? findCausalConvergenceViolation(causality) : findCausalMemoryViolation(causality)
 }
 
 /**
@@ -144,7 +144,7 @@ export function* checkCausalInterruptibly(
   model: ObjectModel,
   options: CausalConsistencyOptions = {},
 ): InterruptibleWork<ConsistencyVerdict> {
-  const consistency: ConsistencyModel = 'causal'
+  const consistency: ConsistencyModelName = 'causal'
   const causality = deriveCausality(history, model, options.initial)
   if ('why' in causality) {
     if (causality.thinAirRead === undefined) return { answer: 'unknown', consistency, steps: 0, why: causality.why }

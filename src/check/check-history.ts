@@ -1,11 +1,11 @@
 import type { Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
 import { type CausalVariant, checkCausalInterruptibly } from './causal.ts'
-import { formatValue } from './format.ts'
+import { formatHistoryValue } from './format.ts'
 import { HistoryFileError } from './history/history-file-error.ts'
 import { parseHistory } from './history/parse-history.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './history/parsed-history.ts'
-import { countIgnored } from './ignored-counts.ts'
+import { ignoredCountsOf } from './ignored-counts.ts'
 import { type InterruptibleWork, runToCompletion } from './interruptible-work.ts'
 import { checkLinearizableInterruptibly } from './linearizable.ts'
 import { mutexOperationOf, type ObjectModel, type ObjectModelName, objectModels } from './model.ts'
@@ -13,10 +13,10 @@ import { type CheckReport, HISTORY_TIME_FORMATS } from './report.ts'
 import { checkSequentialInterruptibly } from './sequential.ts'
 import { checkSessionGuaranteeInterruptibly, sessionGuarantees } from './sessions.ts'
 import { inferObjectModel } from './subhistory.ts'
-import type { ConsistencyModel, ConsistencyVerdict, RequestedConsistency } from './verdict.ts'
+import type { ConsistencyModelName, ConsistencyVerdict, RequestedConsistency } from './verdict.ts'
 
 /** The text of a history file, with the options of `netsplit check`. */
-export interface CheckRequest extends HistoryParsingOptions {
+export interface HistoryCheckInput extends HistoryParsingOptions {
   readonly text: string
   /** The file's name, for error messages. */
   readonly file: string
@@ -69,12 +69,12 @@ const chooseObjectModel = (
   }
   const nonNumeric = model.name === 'counter' ? parsed.history.find(hasNonNumericValue) : undefined
   if (nonNumeric !== undefined) {
-    const value = formatValue(nonNumeric.kind === 'add' ? nonNumeric.input : nonNumeric.output)
+    const value = formatHistoryValue(nonNumeric.kind === 'add' ? nonNumeric.input : nonNumeric.output)
     throw new HistoryFileError(file, lineOf(nonNumeric, parsed), `a counter counts numbers, and this is ${value}`)
   }
   const scalar = model.name === 'set' ? parsed.history.find(readsNonList) : undefined
   if (scalar !== undefined) {
-    const reason = `a read of a set returns a list of its elements, and this is ${formatValue(scalar.output)}`
+    const reason = `a read of a set returns a list of its elements, and this is ${formatHistoryValue(scalar.output)}`
     throw new HistoryFileError(file, lineOf(scalar, parsed), reason)
   }
   return model
@@ -95,10 +95,14 @@ const INITIAL_VALUE_RULES: { readonly [model in ObjectModelName]?: readonly [str
   mutex: ['--initial free or --initial held', value => value === 'free' || value === 'held'],
 }
 
-const validateInitialValue = ({ name }: ObjectModel, { initial, file }: CheckRequest): void => {
+const validateInitialValue = ({ name }: ObjectModel, { initial, file }: HistoryCheckInput): void => {
   const [hint = '', isValid] = INITIAL_VALUE_RULES[name] ?? []
   if (initial === undefined || isValid === undefined || isValid(initial)) return
-  throw new HistoryFileError(file, undefined, `a ${name} cannot start with ${formatValue(initial)}; give ${hint}`)
+  throw new HistoryFileError(
+    file,
+    undefined,
+    `a ${name} cannot start with ${formatHistoryValue(initial)}; give ${hint}`,
+  )
 }
 
 /**
@@ -109,12 +113,12 @@ const validateInitialValue = ({ name }: ObjectModel, { initial, file }: CheckReq
 const MIN_OPS_FOR_ONE_PASS_CHECK = 100
 
 interface Subcheck {
-  readonly consistency: ConsistencyModel
+  readonly consistency: ConsistencyModelName
   readonly work: InterruptibleWork<ConsistencyVerdict>
 }
 
 /** The checks to run, in order. There is one for each causal variant or session guarantee, and otherwise just one. */
-const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, input: CheckRequest): readonly Subcheck[] => {
+const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, input: HistoryCheckInput): readonly Subcheck[] => {
   const { history, timeUnit } = parsed
   const start = parsed.initial ?? input.initial
   const initial = start === undefined ? {} : { initial: start }
@@ -148,7 +152,7 @@ const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, input: CheckRequ
 const createReport = (
   parsed: ParsedHistory,
   model: ObjectModel,
-  input: CheckRequest,
+  input: HistoryCheckInput,
   allVerdicts: readonly ConsistencyVerdict[],
 ): CheckReport => {
   const question = input.consistency ?? 'linearizable'
@@ -156,7 +160,7 @@ const createReport = (
   const variants = question === 'causal' && CCv && CM ? { variants: { CCv: CCv.answer, CM: CM.answer } } : {}
   const verdicts = question === 'causal' ? allVerdicts.slice(0, 1) : allVerdicts
   const has = (answer: ConsistencyVerdict['answer']) => verdicts.some(verdict => verdict.answer === answer)
-  const leftOut = countIgnored(parsed.history, question, parsed.ignored)
+  const leftOut = ignoredCountsOf(parsed.history, question, parsed.ignored)
   return {
     exit: has('violated') ? 1 : has('unknown') ? 3 : 0,
     file: input.file,
@@ -174,7 +178,7 @@ const createReport = (
 }
 
 /** Parses a history file in one go, then checks it. @throws HistoryFileError if the file is not a valid history. */
-export function* checkHistoryFileInterruptibly(input: CheckRequest): InterruptibleWork<CheckReport> {
+export function* checkHistoryFileInterruptibly(input: HistoryCheckInput): InterruptibleWork<CheckReport> {
   const parsed = parseHistory(input.text, input.file, input)
   const model = chooseObjectModel(parsed, input.model, input.file)
   validateInitialValue(model, input)
@@ -197,5 +201,5 @@ export function* checkHistoryFileInterruptibly(input: CheckRequest): Interruptib
 }
 
 /** Parses and checks `input.text` without pausing. */
-export const checkHistoryFile = (input: CheckRequest): CheckReport =>
+export const checkHistoryFile = (input: HistoryCheckInput): CheckReport =>
   runToCompletion(checkHistoryFileInterruptibly(input))

@@ -37,7 +37,7 @@ export const sanitizeAndElide = (text: string): string => {
  * Formats a value for the learner: `nil`, `2`, `"a b"`. A single word gets no quotes, and a string or set that is
  * already spelled as EDN (Jepsen's notation) stays as it is. Long values are shortened.
  */
-export const formatValue = (value: Json | undefined): string => {
+export const formatHistoryValue = (value: Json | undefined): string => {
   if (value === null || value === undefined) return 'nil'
   if (typeof value === 'string')
     return sanitizeAndElide(/^(?:[\w.:-]+|".*"|#\{.*\})$/.test(value) ? value : JSON.stringify(value))
@@ -60,25 +60,28 @@ export const describeOperation = (op: Operation): string => {
     case 'get':
       return isIndeterminate
         ? 'asked to read'
-        : `read ${op.kind === 'get' ? formatValue(op.output ?? '') : formatValue(op.output)}`
+        : `read ${op.kind === 'get' ? formatHistoryValue(op.output ?? '') : formatHistoryValue(op.output)}`
     case 'write':
     case 'put':
-      return `${isIndeterminate ? 'asked to write' : 'wrote'} ${formatValue(op.input)}`
+      return `${isIndeterminate ? 'asked to write' : 'wrote'} ${formatHistoryValue(op.input)}`
     case 'append':
-      return `${isIndeterminate ? 'asked to append' : 'appended'} ${formatValue(op.input)}`
+      return `${isIndeterminate ? 'asked to append' : 'appended'} ${formatHistoryValue(op.input)}`
     case 'add':
-      return `${isIndeterminate ? 'asked to add' : 'added'} ${formatValue(op.input)}`
+      return `${isIndeterminate ? 'asked to add' : 'added'} ${formatHistoryValue(op.input)}`
     case 'cas': {
       const mutexOperation = mutexOperationOf(op)
       if (mutexOperation === 'acquire') return isIndeterminate ? 'asked for the lock' : 'acquired the lock'
       if (mutexOperation === 'release') return isIndeterminate ? 'asked to release the lock' : 'released the lock'
       const { from, to } = casInput(op)
-      if (isCasMismatch(op)) return `found something other than ${formatValue(from)} (a cas that failed)`
-      return `${isIndeterminate ? 'asked to swap' : 'swapped'} ${formatValue(from)} for ${formatValue(to)}`
+      if (isCasMismatch(op)) return `found something other than ${formatHistoryValue(from)} (a cas that failed)`
+      return `${isIndeterminate ? 'asked to swap' : 'swapped'} ${formatHistoryValue(from)} for ${formatHistoryValue(to)}`
     }
     case 'txn':
       return `${isIndeterminate ? 'asked for' : 'committed'} a transaction (${transactionAccessesOf(op)
-        .map(({ f, key, value }) => `${f === 'w' ? 'write' : 'read'} ${sanitizeAndElide(key)}=${formatValue(value)}`)
+        .map(
+          ({ f, key, value }) =>
+            `${f === 'w' ? 'write' : 'read'} ${sanitizeAndElide(key)}=${formatHistoryValue(value)}`,
+        )
         .join(', ')})`
   }
 }

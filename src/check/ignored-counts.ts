@@ -43,7 +43,7 @@ const isIgnoredFailure = (op: Operation, consistency: RequestedConsistency): boo
   isCasMismatch(op) ? consistency !== 'linearizable' && consistency !== 'sequential' : op.outcome === 'fail'
 
 /** Adds the counts of the operations that the checker of `consistency` ignores to the parser's counts. */
-export const countIgnored = (
+export const ignoredCountsOf = (
   history: History,
   consistency: RequestedConsistency,
   ignoredByParser: ParserIgnoredCounts = NOTHING_IGNORED,

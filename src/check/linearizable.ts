@@ -2,7 +2,7 @@ import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 import { sanitizeAndElide, type TimeFormat } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
-import { createViolationEvidence, findCounterexample } from './linearization/counterexample.ts'
+import { createViolationEvidence, findViolationEvidence } from './linearization/counterexample.ts'
 import { checkInInvocationOrder, type OnePassCheckResult } from './linearization/invocation-order.ts'
 import { nonLinearizableOpsOfSet } from './linearization/set-order.ts'
 import { SubhistoryChecker } from './linearization/subhistory-checker.ts'
@@ -99,7 +99,7 @@ function* violationVerdict(
   const certain = `No order of the operations${where} explains every answer`
   const partialVerdict = (why: string) =>
     withoutCounterexample(`${certain}. It is not known which of them conflict: ${why}.`)
-  return verdict(yield* runNestedWork(findCounterexample(subhistory, checker, timeFormat), partialVerdict))
+  return verdict(yield* runNestedWork(findViolationEvidence(subhistory, checker, timeFormat), partialVerdict))
 }
 
 /**

@@ -5,7 +5,7 @@ import type { History, Operation } from '../kernel/operation.ts'
  * started. Most groups hold a single operation, but a client may invoke an operation before an earlier one has
  * returned. If A overlaps B in time, and B overlaps C, then all three form one group.
  */
-export type ClientOpsInProgramOrder = readonly (readonly Operation[])[]
+export type ClientProgram = readonly (readonly Operation[])[]
 
 /** An operation without a response, and its place in its client's program order. */
 export interface IndeterminateOperation {
@@ -21,7 +21,7 @@ export interface IndeterminateOperation {
  * the others. Nothing is filtered out: each checker must drop the operations that constrain nothing.
  */
 export interface ProgramOrder {
-  readonly programs: readonly ClientOpsInProgramOrder[]
+  readonly programs: readonly ClientProgram[]
   readonly indeterminate: readonly IndeterminateOperation[]
 }
 

@@ -8,7 +8,7 @@ import type { ObjectModelName } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type {
   ConsistencyVerdict,
-  LinearizabilityProgress,
+  PartialLinearizabilityResult,
   RequestedConsistency,
   UndecidedObjectProgress,
   ViolationEvidence,
@@ -68,7 +68,10 @@ const undecidedLine = (
   return `  ${name}: some order explains ${explained} of its ${formatCount(operations, 'operation')}, the last of them answered ${timeFormat.at(untilUs)}.`
 }
 
-const progressLines = ({ holds, undecided }: LinearizabilityProgress, timeFormat: TimeFormat): readonly string[] => {
+const progressLines = (
+  { holds, undecided }: PartialLinearizabilityResult,
+  timeFormat: TimeFormat,
+): readonly string[] => {
   const more = undecided.length - MAX_LISTED_ITEMS
   return [
     ...undecided.slice(0, MAX_LISTED_ITEMS).map(object => undecidedLine(object, timeFormat)),

@@ -4,13 +4,13 @@ import type { History } from '../kernel/operation.ts'
 import { badPatternEvidence, deriveCausality } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
-import { formatNodeId, formatValue, sanitizeAndElide } from './format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElide } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import type { ObjectModel } from './model.ts'
-import type { ConsistencyModel, ConsistencyVerdict } from './verdict.ts'
+import type { ConsistencyModelName, ConsistencyVerdict } from './verdict.ts'
 
 /** The four guarantees of Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994). */
-export type SessionGuarantee = Exclude<ConsistencyModel, 'linearizable' | 'sequential' | 'causal'>
+export type SessionGuarantee = Exclude<ConsistencyModelName, 'linearizable' | 'sequential' | 'causal'>
 
 export const sessionGuarantees: readonly SessionGuarantee[] = [
   'read-your-writes',
@@ -31,7 +31,7 @@ interface Violation {
 }
 
 const formatAccess = ({ key, value: text }: Access): string =>
-  `${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatValue(JSON.parse(text))}`
+  `${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatHistoryValue(JSON.parse(text))}`
 
 const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requiredBy }: Violation): string => {
   const reader = formatNodeId(read.op.client)

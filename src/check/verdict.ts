@@ -12,7 +12,7 @@ export const CONSISTENCY_MODEL_DESCRIPTIONS = {
   'writes-follow-reads': 'nobody sees a write without the value that its client had read before',
 } as const
 
-export type ConsistencyModel = keyof typeof CONSISTENCY_MODEL_DESCRIPTIONS
+export type ConsistencyModelName = keyof typeof CONSISTENCY_MODEL_DESCRIPTIONS
 
 /** The values of `--consistency` in `netsplit check`. `sessions` means all four session guarantees. */
 export type RequestedConsistency = 'linearizable' | 'sequential' | 'causal' | 'sessions'
@@ -48,7 +48,7 @@ export interface UndecidedObjectProgress {
 }
 
 /** What the linearizability check has established when it stops early. */
-export interface LinearizabilityProgress {
+export interface PartialLinearizabilityResult {
   /** The keys of the objects that have been proved linearizable. */
   readonly holds: readonly string[]
   readonly undecided: readonly UndecidedObjectProgress[]
@@ -61,18 +61,18 @@ export interface LinearizabilityProgress {
  * `netsplit check` prints verdicts as JSON, so the field names in this file cannot change.
  */
 export type ConsistencyVerdict =
-  | { readonly answer: 'holds'; readonly consistency: ConsistencyModel; readonly steps: number }
+  | { readonly answer: 'holds'; readonly consistency: ConsistencyModelName; readonly steps: number }
   | {
       readonly answer: 'violated'
-      readonly consistency: ConsistencyModel
+      readonly consistency: ConsistencyModelName
       readonly steps: number
       readonly evidence: ViolationEvidence
     }
   | {
       readonly answer: 'unknown'
-      readonly consistency: ConsistencyModel
+      readonly consistency: ConsistencyModelName
       readonly steps: number
       readonly why: string
       /** What the linearizability check had proved when it stopped. */
-      readonly known?: LinearizabilityProgress
+      readonly known?: PartialLinearizabilityResult
     }

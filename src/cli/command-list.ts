@@ -9,7 +9,7 @@ import { explainCommand } from './commands/explain.ts'
 import { exploreCommand } from './commands/explore.ts'
 import { galleryCommand } from './commands/gallery.ts'
 import { incidentCommand } from './commands/incident.ts'
-import { labCommand } from './commands/lab.ts'
+import { netsplitLabCommand } from './commands/lab.ts'
 import { learnCommand } from './commands/learn.ts'
 import { lessonCommand } from './commands/lesson.ts'
 import { listCommand } from './commands/list.ts'
@@ -17,7 +17,7 @@ import { notesCommand } from './commands/notes.ts'
 import { progressCommand } from './commands/progress.ts'
 import { quizCommand } from './commands/quiz.ts'
 import { reviewCommand } from './commands/review.ts'
-import { runCommand } from './commands/run.ts'
+import { netsplitRunCommand } from './commands/run.ts'
 import { sweepCommand } from './commands/sweep.ts'
 import { teachCommand } from './commands/teach.ts'
 import { todayCommand } from './commands/today.ts'
@@ -48,7 +48,15 @@ export const commandGroups: readonly CommandGroup[] = [
   },
   {
     title: 'Experiment',
-    commands: [labCommand, runCommand, galleryCommand, sweepCommand, exploreCommand, checkCommand, atlasCommand],
+    commands: [
+      netsplitLabCommand,
+      netsplitRunCommand,
+      galleryCommand,
+      sweepCommand,
+      exploreCommand,
+      checkCommand,
+      atlasCommand,
+    ],
   },
   { title: 'Teach', commands: [teachCommand, classCommand, lessonCommand] },
 ]
@@ -65,7 +73,7 @@ export const nonOptionArgumentsOf = (argv: readonly string[]): readonly string[]
   argv.filter((word, index) => !word.startsWith('-') && !takesValue(argv[index - 1]))
 
 /** The command that the arguments name, such as `learn`. Undefined if they name none. */
-export const findCommand = (argv: readonly string[]): CliCommand | undefined => {
+export const findCliCommand = (argv: readonly string[]): CliCommand | undefined => {
   const [first] = nonOptionArgumentsOf(argv)
   return cliCommands.find(({ name }) => name === first)
 }

@@ -2,7 +2,7 @@ import type { Options } from 'yargs'
 import { compiledCourseFolder } from '../course/loading/compiled-course-folder.ts'
 import { openCompiledCourse } from '../course/loading/load.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
-import { cliCommands, findCommand, nonOptionArgumentsOf } from './command-list.ts'
+import { cliCommands, findCliCommand, nonOptionArgumentsOf } from './command-list.ts'
 import type { Io } from './io.ts'
 import { globalOptions } from './options.ts'
 
@@ -21,7 +21,7 @@ export const printCompletions = async (typed: readonly string[], io: Io): Promis
 
 const candidatesFor = async (precedingWords: readonly string[], last: string): Promise<readonly string[]> => {
   const nonOptions = nonOptionArgumentsOf(precedingWords)
-  const command = findCommand(nonOptions)
+  const command = findCliCommand(nonOptions)
   const options: Record<string, Options> = { ...command?.options, ...globalOptions }
   const previous = options[(precedingWords.at(-1) ?? '').replace(/^--/, '')]
   if (previous?.requiresArg) return (previous.choices ?? []).map(String)

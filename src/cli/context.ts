@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs'
 import type { Arguments, InferredOptionTypes } from 'yargs'
 import { compiledCourseFolder } from '../course/loading/compiled-course-folder.ts'
-import type { CourseWatcher } from '../course/loading/course-watcher.ts'
+import type { SubscribeToCourseChanges } from '../course/loading/course-watcher.ts'
 import { type Course, openCompiledCourse } from '../course/loading/load.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import { capabilitiesOfOwnTerminal } from '../tui/terminal/capabilities.ts'
@@ -39,7 +39,7 @@ export interface CommandContext extends Io {
    */
   showTutor(
     start: AppStartOptions,
-    selection?: { readonly course: Course; readonly watcher?: CourseWatcher },
+    selection?: { readonly course: Course; readonly watcher?: SubscribeToCourseChanges },
   ): Promise<void>
 }
 
@@ -109,7 +109,10 @@ const openCourse = async (folder: string | null, onProgress: (text: string) => v
  * Creates a watcher that reloads the course whenever a file in the `--lessons` folder is saved. Returns undefined if
  * `folder` is null.
  */
-const createCourseWatcher = async (folder: string | null, course: Course): Promise<CourseWatcher | undefined> => {
+const createCourseWatcher = async (
+  folder: string | null,
+  course: Course,
+): Promise<SubscribeToCourseChanges | undefined> => {
   if (folder === null) return undefined
   const [{ readUserCourse }, { courseFolderWatcher: watchLessons }] = await Promise.all([
     import('../course/loading/read-lessons.ts'),

@@ -40,7 +40,7 @@ export const outputFormatOption = <const Format extends string>(formats: readonl
   ({ ...choiceOption('Output format', formats), default: 'text' }) as const
 
 /** The flags that give a run's seed, knobs and commands. A command may replace the help texts. */
-export const runSetupOptions = {
+export const runInputOptions = {
   seed: stringOption('The random seed'),
   set: spaceJoinedRepeatableOption('Switches to set, as in "policy=AP conflict=siblings"'),
   do: spaceJoinedRepeatableOption('Keys or commands, with times in ms, as in "p@500 w@1000"'),

@@ -1,9 +1,9 @@
 import { basename } from 'node:path'
 import type { JournalRecord } from '../course/learner/progress-event.ts'
 import { parseProgressFile, retainedEvents } from '../progress/journal.ts'
-import { RESET_BACKUP_PREFIX } from '../progress/read-progress.ts'
+import { RESET_BACKUP_PREFIX } from '../progress/load-journal.ts'
 import type { Io } from './io.ts'
-import { describeInputFile, expandFolderOrGlobArgument, readInput } from './read-input.ts'
+import { describeInputFile, expandFolderOrGlobArgument, readFileOrStdin } from './read-input.ts'
 import { UsageError } from './usage-error.ts'
 
 /** The contents of one file written by `netsplit progress export`. */
@@ -44,7 +44,7 @@ export const readProgressExports = async (
   const skipReasons: string[] = []
   for (const file of files) {
     try {
-      const text = await readInput(file, maxBytes, io)
+      const text = await readFileOrStdin(file, maxBytes, io)
       const { records, unreportedDamagedLineCount: damagedLineCount } = parseProgressFile(text)
       const events = retainedEvents(records)
       if (events.length > 0) found.push({ file, events, damagedLineCount })

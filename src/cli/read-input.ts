@@ -20,7 +20,7 @@ export const readSingleInput = async (
     throw new UsageError(
       `${describeInputFile(argument)} matches ${others.length + 1} files; name one of them, such as ${describeInputFile(file)}`,
     )
-  const text = await readInput(file, maxBytes, io)
+  const text = await readFileOrStdin(file, maxBytes, io)
   if (text === '') throw new UsageError(`${describeInputFile(file)} is empty`)
   if (file !== argument) io.stderr.write(`netsplit: reading ${describeInputFile(file)}\n`)
   return text
@@ -44,7 +44,7 @@ export const expandFolderOrGlobArgument = (
  * `-` means standard input. The text may be empty. Throws UsageError if the file is missing, unreadable, too large or
  * not text.
  */
-export const readInput = async (file: string, maxBytes: number, io: Pick<Io, 'stdin'>): Promise<string> => {
+export const readFileOrStdin = async (file: string, maxBytes: number, io: Pick<Io, 'stdin'>): Promise<string> => {
   const name = describeInputFile(file)
   try {
     const bytes = file === '-' ? await io.stdin.read(maxBytes) : readUserFile(file, maxBytes)

@@ -23,13 +23,13 @@ export interface RunArguments {
 }
 
 /** `endUs` is null for the lab's default end. */
-export type ResolvedRun = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & { readonly lab: Lab }
+export type LabWithRunInputs = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & { readonly lab: Lab }
 
 /**
  * Resolves a run code, or a lab with `--seed`, `--set` and `--do`. Throws UsageError if a run code comes with any of
  * these options. Notices about the lab, such as what could not be migrated from an old file format, go to stderr.
  */
-export const resolveRunArguments = async (args: RunArguments, context: CommandContext): Promise<ResolvedRun> => {
+export const resolveRunArguments = async (args: RunArguments, context: CommandContext): Promise<LabWithRunInputs> => {
   const seed = parseSeed(args.seed)
   const course = await context.course()
   if (looksLikeRunCode(args.what)) {

@@ -1,7 +1,7 @@
 import { foldProgress } from '../course/learner/progress.ts'
 import { statusOfRoute } from '../course/route/route-progress.ts'
 import { configDirectory } from '../progress/config-directory.ts'
-import { readProgress } from '../progress/read-progress.ts'
+import { loadJournal } from '../progress/load-journal.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import type { CommandContext } from './context.ts'
 import { formatTable } from './format-table.ts'
@@ -17,7 +17,7 @@ interface RouteRow {
 export const loadRouteRows = async (context: CommandContext): Promise<readonly RouteRow[]> => {
   const { routes, brokenRoutes = [] } = (await context.course()).index
   for (const { error } of brokenRoutes) context.warn(error.message)
-  const progress = foldProgress(readProgress(configDirectory(context.env)).events, Date.now())
+  const progress = foldProgress(loadJournal(configDirectory(context.env)).events, Date.now())
   return routes.map(route => ({
     id: route.id,
     title: route.title,

@@ -1,6 +1,6 @@
 import { foldProgress, type LessonStatus, lessonProgress } from '../course/learner/progress.ts'
 import { configDirectory } from '../progress/config-directory.ts'
-import { readProgress } from '../progress/read-progress.ts'
+import { loadJournal } from '../progress/load-journal.ts'
 import type { CommandContext } from './context.ts'
 
 /**
@@ -34,7 +34,7 @@ export interface TrackRow {
 /** Loads the course's tracks and lessons, with the learner's progress in each. */
 export const loadTrackRows = async (context: CommandContext): Promise<readonly TrackRow[]> => {
   const course = await context.course()
-  const stored = readProgress(configDirectory(context.env))
+  const stored = loadJournal(configDirectory(context.env))
   const progress = foldProgress(stored.events, Date.now())
   return course.index.tracks.map(track => ({
     id: track.id,

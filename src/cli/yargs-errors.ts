@@ -1,5 +1,5 @@
 import { formatSuggestion } from '../kernel/suggestion.ts'
-import { cliCommands, findCommand } from './command-list.ts'
+import { cliCommands, findCliCommand } from './command-list.ts'
 import { globalOptionNames, STDIN_PLACEHOLDER } from './options.ts'
 import { quoted } from './usage-error.ts'
 
@@ -31,7 +31,7 @@ export const YARGS_ERROR_TEMPLATES = {
  * `YARGS_ERROR_TEMPLATES` with its values filled in. Any other message is quoted, and shortened if it is long.
  */
 export const describeYargsError = (message: string, argv: readonly string[]): string => {
-  const definition = findCommand(argv)
+  const definition = findCliCommand(argv)
   const command = definition ? `netsplit ${definition.name}` : 'netsplit'
   const [kind = '', name = '', given = '', choices = ''] = message.split(SEPARATOR)
   switch (kind.trim()) {
@@ -60,7 +60,7 @@ const parseValueList = (list: string): readonly string[] => JSON.parse(`[${list}
  * list, in which one mistyped option can appear twice: "dry-run, dryRun".
  */
 const describeUnknownArgument = (unknownNames: string, argv: readonly string[]): string => {
-  const definition = findCommand(argv)
+  const definition = findCliCommand(argv)
   const command = definition ? `netsplit ${definition.name}` : 'netsplit'
   const option = argv.find(word => /^--?[^-]/.test(word) && unknownNames.includes(optionName(word)))
   if (option !== undefined && unknownNames.split(', ')[0] === optionName(option)) {

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { type CodeError, UnusableCodeError } from './code/code-error.ts'
+import { type CodeErrorInfo, UnusableCodeError } from './code/code-error.ts'
 import { type ExerciseVerdict, PENDING_VERDICT } from './judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from './judging-setup.ts'
 import { runJudgeJob } from './process/run-job.ts'
 import type { ExerciseScenario } from './run/scenario.ts'
 import { isUntouchedStarter } from './task-comment.ts'
-import { readSolution } from './workspace.ts'
+import { readLearnerSolution } from './workspace.ts'
 
 const POLL_MS = 80
 /**
@@ -17,9 +17,9 @@ const GRACE_MS = 300
 /** How many failing runs the judge returns for the learner to browse. */
 const MAX_REPLAYS = 6
 
-const contentOf = (file: string): string | CodeError => {
+const contentOf = (file: string): string | CodeErrorInfo => {
   try {
-    return readSolution(file).text
+    return readLearnerSolution(file).text
   } catch (error) {
     if (error instanceof UnusableCodeError) return error.codeError
     throw error
@@ -30,8 +30,8 @@ const contentOf = (file: string): string | CodeError => {
  * Yields the file's text now and after every change. For an unreadable file, it yields the error. It polls the content,
  * because change events get lost under WSL and when an editor saves by renaming.
  */
-async function* versionsOf(file: string, signal: AbortSignal): AsyncGenerator<string | CodeError> {
-  let previous: string | CodeError | undefined
+async function* versionsOf(file: string, signal: AbortSignal): AsyncGenerator<string | CodeErrorInfo> {
+  let previous: string | CodeErrorInfo | undefined
   while (!signal.aborted) {
     let content = contentOf(file)
     if (content === '' || typeof content !== 'string') content = await delay(GRACE_MS).then(() => contentOf(file))

@@ -35,7 +35,7 @@ const taskLines = (exercise: Exercise): readonly string[] => [
 const hasSeparateTaskFile = (exercise: Exercise): boolean => exercise.file !== undefined
 
 /** The name and text of a Markdown file with the instructions. Null if they go in the solution's header comment. */
-export const taskFileOf = (exercise: Exercise): TextFile | null =>
+export const instructionsFileOf = (exercise: Exercise): TextFile | null =>
   hasSeparateTaskFile(exercise)
     ? { file: `${exercise.id}.md`, text: `\n# ${exercise.title}\n\n${taskLines(exercise).join('\n')}\n` }
     : null
@@ -91,7 +91,7 @@ export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
   versionOf(...splitTaskAndCode(text)) === starterVersionOf(exercise, text)
 
 /** Checks the header comment of the learner's file. False if they have deleted it, or are known to have edited it. */
-export const hasOutdatedTask = (exercise: Exercise, solutionText: string): boolean => {
+export const hasOutdatedInstructions = (exercise: Exercise, solutionText: string): boolean => {
   const [headerTask] = splitTaskAndCode(solutionText)
   const [headerWords, currentTaskLines] = [normalizeText(headerTask), taskLines(exercise)]
   if (hasSeparateTaskFile(exercise) || !headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))) return false

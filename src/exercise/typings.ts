@@ -64,7 +64,7 @@ export const sharedTypings = (): TextFile[] =>
  * The folder may lie inside the learner's own TypeScript project, with a strict `nodenext` tsconfig. To compile there,
  * imports get a `.js` extension and caught errors get `: any`.
  */
-export const adaptForWorkspace = (exerciseStem: string, { text }: TextFile): string =>
+export const adaptSourceForLearnerFolder = (exerciseStem: string, { text }: TextFile): string =>
   text
     .replace(/(?<=['"]\.\/)messages\b/g, `${exerciseStem}.messages`)
     .replace(/(?<=(?:from |import\()['"]\.\/(?:netsplit|[\w-]+\.messages))(?=['"])/g, '.js')
@@ -75,4 +75,4 @@ export const adaptForWorkspace = (exerciseStem: string, { text }: TextFile): str
  * Type checking is off, in case the folder lies inside a TypeScript project with stricter settings.
  */
 export const worldMachinesFileText = (exercise: Exercise): string =>
-  `// @ts-nocheck\n${adaptForWorkspace(exerciseFileStem(exercise), exercise.files.machines)}`
+  `// @ts-nocheck\n${adaptSourceForLearnerFolder(exerciseFileStem(exercise), exercise.files.machines)}`

@@ -7,8 +7,8 @@ import { decodeText } from '../files/decode-text.ts'
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 import { UnusableCodeError } from './code/code-error.ts'
 import { detectNonPlainTextFormat } from './code/non-plain-text.ts'
-import { taskFileOf, withTaskComment } from './task-comment.ts'
-import { adaptForWorkspace, sharedTypings, worldMachinesFileText, writeTsconfig } from './typings.ts'
+import { instructionsFileOf, withTaskComment } from './task-comment.ts'
+import { adaptSourceForLearnerFolder, sharedTypings, worldMachinesFileText, writeTsconfig } from './typings.ts'
 
 const MAX_FILE_BYTES = 2 ** 20
 
@@ -16,7 +16,7 @@ const GENERATED_NOTICE = 'Written by netsplit for you to read. Changes have no e
 
 /** The initial text of the learner's file: the instructions as a comment, followed by the starter code. */
 export const starterText = (exercise: Exercise): string =>
-  withTaskComment(exercise, adaptForWorkspace(exerciseFileStem(exercise), exercise.files.starter))
+  withTaskComment(exercise, adaptSourceForLearnerFolder(exerciseFileStem(exercise), exercise.files.starter))
 
 /**
  * The path of the learner's file in a folder, whether or not it exists yet. It is the `.ts` file, unless only a `.js`
@@ -48,7 +48,7 @@ const whyMissing = (file: string): string => {
 }
 
 /** Throws UnusableCodeError if the file is missing, too large or not plain text. */
-export const readSolution = (file: string): TextFile => {
+export const readLearnerSolution = (file: string): TextFile => {
   try {
     const bytes = readUserFile(file, MAX_FILE_BYTES)
     if (bytes === null) throw new UnreadableFileError(whyMissing(file))
@@ -64,7 +64,7 @@ export const readSolution = (file: string): TextFile => {
 /** The text of the learner's file, or null if the file is missing, too large or not plain text. */
 export const tryReadSolutionText = (file: string): string | null => {
   try {
-    return readSolution(file).text
+    return readLearnerSolution(file).text
   } catch (error) {
     if (error instanceof UnusableCodeError) return null
     throw error
@@ -108,9 +108,9 @@ export const prepareWorkspace = (exercise: Exercise, folder: string): string => 
     mkdirSync(folder, { recursive: true })
     createIfMissing(file, starterText(exercise))
     writeTsconfig(folder)
-    for (const { file, text } of [...sharedTypings(), taskFileOf(exercise) ?? []].flat())
+    for (const { file, text } of [...sharedTypings(), instructionsFileOf(exercise) ?? []].flat())
       updateGeneratedFile(join(folder, file), text)
-    updateGeneratedFile(join(folder, `${name}.messages.d.ts`), adaptForWorkspace(name, files.messages))
+    updateGeneratedFile(join(folder, `${name}.messages.d.ts`), adaptSourceForLearnerFolder(name, files.messages))
     updateGeneratedFile(join(folder, `${name}.machines.ts`), worldMachinesFileText(exercise))
     return file
   })

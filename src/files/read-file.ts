@@ -21,7 +21,7 @@ export const readUserFile = (path: string, maxBytes: number): Buffer | null => {
   let file: number | undefined
   try {
     const stats = statSync(path)
-    if (!EXPLICIT_PIPE.test(path)) requireRegularFile(stats, maxBytes)
+    if (!EXPLICIT_PIPE.test(path)) requireRegularFileWithinSize(stats, maxBytes)
     file = openSync(path, 'r')
     return readUpTo(file, maxBytes)
   } catch (error) {
@@ -39,7 +39,7 @@ export const readUserFile = (path: string, maxBytes: number): Buffer | null => {
 }
 
 /** Throws UnreadableFileError unless this is a regular file of at most `maxBytes` bytes. */
-export const requireRegularFile = (stats: Stats, maxBytes: number): void => {
+export const requireRegularFileWithinSize = (stats: Stats, maxBytes: number): void => {
   if (stats.isDirectory()) throw new UnreadableFileError('is a folder; a regular file is needed')
   if (!stats.isFile()) throw new UnreadableFileError('is a device or a pipe; a regular file is needed')
   if (stats.size > maxBytes) throw fileTooLargeError(maxBytes)

@@ -48,7 +48,7 @@ export interface NodeDetails {
   readonly workerPool?: WorkerPoolDetails
   readonly log?: ReplicatedLogDetails
   readonly quorum?: QuorumDetails
-  readonly ttlEntries?: readonly ExpiringEntry[]
+  readonly ttlEntries?: readonly TtlEntry[]
   /**
    * The node's concurrent versions of its data, formatted for display. Each shows a value and, if there is one, its
    * vector clock.
@@ -57,7 +57,7 @@ export interface NodeDetails {
 }
 
 /** An entry with a time to live (TTL), such as a service registration or a cached reply. */
-export interface ExpiringEntry {
+export interface TtlEntry {
   readonly name: string
   /** The cached value, if the entry belongs to a cache. */
   readonly value?: string

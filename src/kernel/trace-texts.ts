@@ -28,4 +28,4 @@ export const REPLY_PREFIXES = { ok: 'ok ', fail: 'no: ' } as const
  * The prefix of a failure's reason if other nodes did not answer. Their names follow it, and
  * `course/incidents/evidence.ts` extracts them for an incident's logs.
  */
-export const NO_ANSWER_PREFIX = 'nothing from '
+export const SILENT_NODES_REASON_PREFIX = 'nothing from '

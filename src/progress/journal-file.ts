@@ -3,15 +3,15 @@ import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { JournalRecord } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
-import { requireRegularFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
+import { requireRegularFileWithinSize, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 import {
   discardedWriterIds,
-  formatJournal,
   type Journal,
   journalWriterIdOf,
   MAX_JOURNAL_BYTES,
   parseJournal,
   retainedEvents,
+  serializeJournalRecords,
   withoutDiscardedEvents,
   withWriterId,
 } from './journal.ts'
@@ -121,7 +121,7 @@ export class JournalFile {
   /** Reads the complete lines that were appended since the last read. */
   async #readNewLines(file: FileHandle): Promise<void> {
     const stats = await file.stat()
-    requireRegularFile(stats, MAX_JOURNAL_BYTES)
+    requireRegularFileWithinSize(stats, MAX_JOURNAL_BYTES)
     // Include the creation time, because Linux soon reuses the inode number of a deleted file.
     const identity = `${stats.dev} ${stats.ino} ${stats.birthtimeMs}`
     if (identity !== this.#fileIdentity || stats.size < this.#readOffset) {
@@ -149,7 +149,7 @@ export class JournalFile {
    */
   async #write(file: FileHandle, records: readonly JournalRecord[]): Promise<void> {
     const damageMarker = this.#needsDamageMarker ? [{ id: randomId(), kind: 'damage-known' }] : []
-    const bytes = Buffer.from(`\n${formatJournal([...damageMarker, ...records])}`)
+    const bytes = Buffer.from(`\n${serializeJournalRecords([...damageMarker, ...records])}`)
     // A journal past the limit could never be read again.
     if (this.#readOffset + bytes.length > MAX_JOURNAL_BYTES)
       throw new UnreadableFileError(

@@ -45,7 +45,7 @@ export const parseProgressFile = (text: string): Journal => {
     if (Array.isArray(value.events))
       return { records: value.events.filter(isJournalRecord).map(withUtcTime), unreportedDamagedLineCount: 0 }
     // `jq --slurp` and PowerShell's ConvertTo-Json turn an export into an array.
-    if (Array.isArray(value)) return parseJournal(formatJournal(value))
+    if (Array.isArray(value)) return parseJournal(serializeJournalRecords(value))
   } catch {
     // Not a single JSON value, so parse it line by line. This also recovers the intact lines of a damaged
     // progress.json.
@@ -53,7 +53,7 @@ export const parseProgressFile = (text: string): Journal => {
   return parseJournal(text)
 }
 
-export const formatJournal = (records: readonly JournalRecord[]): string =>
+export const serializeJournalRecords = (records: readonly JournalRecord[]): string =>
   records.map(record => `${JSON.stringify(record)}\n`).join('')
 
 /** The random id of the process that wrote an event, stored as `epoch`. Empty for an old event without one. */

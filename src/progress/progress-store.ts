@@ -3,15 +3,15 @@ import { join } from 'node:path'
 import { MAX_FUTURE_DATING_MS } from '../course/learner/plausible-times.ts'
 import { foldProgress, type Progress } from '../course/learner/progress.ts'
 import { type JournalRecord, type NewProgressEvent, PROGRESS_EVENT_VERSION } from '../course/learner/progress-event.ts'
-import { formatJournal, retainedEvents } from './journal.ts'
+import { retainedEvents, serializeJournalRecords } from './journal.ts'
 import { JournalFile, type JournalFileSystem, randomId } from './journal-file.ts'
 import {
   journalPath,
   type LoadedJournal,
   legacyProgressPath,
+  loadJournal,
   RESET_BACKUP_PREFIX,
-  readProgress,
-} from './read-progress.ts'
+} from './load-journal.ts'
 import { describeSaveError, type SaveStatus } from './save-status.ts'
 import { writeFileDurably } from './write-file-durably.ts'
 
@@ -55,12 +55,7 @@ export class ProgressStore {
    */
   #timeoutStatus: SaveStatus | null = null
 
-  constructor({
-    directory,
-    stored = readProgress(directory),
-    fileSystem,
-    saveTimeoutMs = 3_000,
-  }: ProgressStoreOptions) {
+  constructor({ directory, stored = loadJournal(directory), fileSystem, saveTimeoutMs = 3_000 }: ProgressStoreOptions) {
     this.#directory = directory
     this.#journal = new JournalFile(journalPath(directory), stored, fileSystem)
     this.#saveTimeoutMs = saveTimeoutMs
@@ -118,7 +113,7 @@ export class ProgressStore {
     const time = new Date().toISOString().replaceAll(/[-:]/g, '')
     const copy = join(this.#directory, `${RESET_BACKUP_PREFIX}${time}.jsonl`)
     const status = await this.#save(async () => {
-      await writeFileDurably(copy, formatJournal(events))
+      await writeFileDurably(copy, serializeJournalRecords(events))
       await this.#journal.reset()
     })
     return { status, copy }

@@ -1,5 +1,5 @@
 import { realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
-import { requireRegularFile, systemErrorCode } from '../files/read-file.ts'
+import { requireRegularFileWithinSize, systemErrorCode } from '../files/read-file.ts'
 
 /**
  * Writes and fsyncs a new file, and removes the file again if the write fails. Throws EEXIST if the file already
@@ -26,7 +26,7 @@ export const writeFileDurably = async (path: string, text: string, mayReplace = 
  */
 const resolveReplaceTarget = async (path: string): Promise<string> => {
   try {
-    requireRegularFile(await stat(path), Number.POSITIVE_INFINITY)
+    requireRegularFileWithinSize(await stat(path), Number.POSITIVE_INFINITY)
     return await realpath(path)
   } catch (error) {
     if (systemErrorCode(error) === 'ENOENT') return path

@@ -2,7 +2,7 @@ import type { AnyProtocol } from '../kernel/protocol.ts'
 import { apiServer, apiServerOptions } from './api/api.ts'
 import { apiClient, apiClientOptions } from './api/api-client.ts'
 import { bulkTransfer, bulkTransferOptions } from './api/bulk.ts'
-import { edgeCache, edgeOptions } from './api/edge.ts'
+import { edgeCache, edgeCacheOptions } from './api/edge.ts'
 import { blockchain } from './blockchain/blockchain.ts'
 import { blockchainOptions } from './blockchain/blockchain-state.ts'
 import { byzantineGenerals, byzantineGeneralsOptions } from './byzantine/generals.ts'
@@ -10,7 +10,7 @@ import { causalReplica, causalReplicaOptions } from './causal/causal.ts'
 import { storeClient, storeClientOptions } from './clients/client.ts'
 import { timeServer, timeServerOptions } from './clocks/clock-sync.ts'
 import { lastWriterWinsStore, lastWriterWinsStoreOptions } from './clocks/last-writer-wins-store.ts'
-import { logicalClocks, logicalClocksOptions } from './clocks/logical-clocks.ts'
+import { logicalClockPeer, logicalClocksOptions } from './clocks/logical-clocks.ts'
 import { twoPhaseCommitCoordinator, twoPhaseCommitCoordinatorOptions } from './commit/coordinator.ts'
 import { twoPhaseCommitParticipant, twoPhaseCommitParticipantOptions } from './commit/participant.ts'
 import { sagaCoordinator, sagaOptions } from './commit/saga.ts'
@@ -29,7 +29,7 @@ import { serviceInstance, serviceInstanceOptions } from './naming/instance.ts'
 import { nameRegistryOptions, nameRegistryServer } from './naming/name-registry.ts'
 import { adminDomain } from './operations/admin-domain.ts'
 import { adminDomainOptions } from './operations/admin-domain-config.ts'
-import { onCallTeam, onCallTeamOptions } from './operations/on-call.ts'
+import { onCallTeamOptions, onCallTeamProtocol } from './operations/on-call.ts'
 import type { AnyProtocolOptions, ProtocolWithOptions } from './options.ts'
 import { pbftClient, pbftClientOptions } from './pbft/client.ts'
 import { pbftOptions } from './pbft/config.ts'
@@ -47,7 +47,7 @@ import { balancerOptions, loadBalancer } from './services/balancer.ts'
 import { singleServer, singleServerOptions } from './services/server.ts'
 import { middleTierService } from './services/service.ts'
 import { serviceOptions } from './services/service-options.ts'
-import { connectionOptions, tcpLikeConnection } from './transport/connection.ts'
+import { tcpLikeConnection, tcpLikeConnectionOptions } from './transport/connection.ts'
 import { withRelay } from './transport/relay.ts'
 import { middlebox, middleboxOptions } from './web/middlebox.ts'
 import { webClient, webClientOptions } from './web/web-client.ts'
@@ -82,7 +82,7 @@ const PROTOCOLS = {
     tcpLikeConnection,
     'server',
     'A numbered, ordered connection, and what is left of it when it breaks.',
-    connectionOptions,
+    tcpLikeConnectionOptions,
   ),
   'failure-detector': entry(
     failureDetector,
@@ -102,7 +102,7 @@ const PROTOCOLS = {
     "One owner's part of a path, with its own clock and certificate.",
     adminDomainOptions,
   ),
-  'on-call': entry(onCallTeam, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
+  'on-call': entry(onCallTeamProtocol, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
   'time-server': entry(timeServer, 'server', 'Tells whoever asks what its clock shows.', timeServerOptions),
   'stamped-store': entry(
     lastWriterWinsStore,
@@ -142,7 +142,7 @@ const PROTOCOLS = {
     causalReplicaOptions,
   ),
   'logical-clocks': entry(
-    logicalClocks,
+    logicalClockPeer,
     'client',
     'Peers that stamp one shared value. `write(alice to bob)` passes it on.',
     logicalClocksOptions,
@@ -182,7 +182,7 @@ const PROTOCOLS = {
   interceptor: entry(interceptor, 'client', 'An attacker between a client and a service.', interceptorOptions),
   api: entry(apiServer, 'server', 'An API whose answers have sizes and take processor time.', apiServerOptions),
   'api-client': entry(apiClient, 'client', 'Fetches a page of many items, in many calls or few.', apiClientOptions),
-  edge: entry(edgeCache, 'server', 'A cache between clients and an API.', edgeOptions),
+  edge: entry(edgeCache, 'server', 'A cache between clients and an API.', edgeCacheOptions),
   bulk: entry(bulkTransfer, 'client', 'A bulk transfer over a window, with a rate limit.', bulkTransferOptions),
   locator: entry(
     discoveryClient,

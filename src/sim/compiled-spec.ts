@@ -1,7 +1,7 @@
 import type { NodeId } from '../kernel/ids.ts'
 import type { AnyProtocol } from '../kernel/protocol.ts'
 import { fnv1a64, type Word64 } from './fnv.ts'
-import { randomSubstreamOf } from './random.ts'
+import { randomSubstreamIdOf } from './random.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from './spec.ts'
 import { genericByzantineStrategies } from './strategies.ts'
 import type { ByzantineStrategy } from './strategy.ts'
@@ -63,8 +63,8 @@ const createCompiledSpec = (spec: SimSpec): CompiledSpec => {
         {
           spec: node,
           protocol: node.protocol,
-          randomSubstream: randomSubstreamOf(node.id),
-          timerRandomSubstream: createTimerSubstreamLookup(randomSubstreamOf(`${node.id}/`)),
+          randomSubstream: randomSubstreamIdOf(node.id),
+          timerRandomSubstream: createTimerSubstreamLookup(randomSubstreamIdOf(`${node.id}/`)),
           instantDisk: node.syncMs === 0,
         },
       ]),
@@ -81,7 +81,7 @@ const createCompiledSpec = (spec: SimSpec): CompiledSpec => {
       let link = row.get(to)
       if (link === undefined) {
         const name = `${from}>${to}`
-        link = { spec: { ...spec.network, ...spec.links[name] }, randomSubstream: randomSubstreamOf(name) }
+        link = { spec: { ...spec.network, ...spec.links[name] }, randomSubstream: randomSubstreamIdOf(name) }
         row.set(to, link)
       }
       return link

@@ -6,7 +6,7 @@ import { msToUs } from '../kernel/time.ts'
 import type { LossReason, MessageRecord } from '../kernel/trace.ts'
 import { sampleUs } from './distribution.ts'
 import type { Word64 } from './fnv.ts'
-import { RANDOM_STREAMS, randomSubstreamOf, sampleUniform } from './random.ts'
+import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from './random.ts'
 import type { LinkSpec } from './spec.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 import type { Envelope, LinkState, World } from './world.ts'
@@ -198,7 +198,7 @@ export const sendDuplicate = (
     link,
     properties,
     { record, content, copies: 0 },
-    randomSubstreamOf(record.id),
+    randomSubstreamIdOf(record.id),
     0,
     transmittedUs,
   )

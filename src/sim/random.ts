@@ -28,7 +28,7 @@ const words = new Uint32Array(4)
  * The id of the sequence of random numbers that belongs to the link, node or message with this name. The id is a hash
  * of the name, and each sequence is independent of all others.
  */
-export const randomSubstreamOf = (name: string): Word64 => fnv1a64(name)
+export const randomSubstreamIdOf = (name: string): Word64 => fnv1a64(name)
 
 /**
  * Writes 128 random bits to `out`. They depend only on the seed, their purpose (`stream`), the link, node or message

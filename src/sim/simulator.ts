@@ -9,7 +9,7 @@ import { garble } from './garble.ts'
 import { heapPop, heapPush } from './queue.ts'
 import type { ActionRefusal, LinkSpec, NodeSpec, SimAction, SimSpec } from './spec.ts'
 import { createStepContext, endStep } from './step.ts'
-import { TIMER_SAMPLE_BUCKET_COUNT } from './timers.ts'
+import { TIMER_DRAW_COUNTERS_PER_NODE } from './timers.ts'
 import type { InFlightMessage, LinkState, NodeState, World } from './world.ts'
 
 /** Creates the initial world of a run, in which every node is scheduled to start at time 0. */
@@ -40,7 +40,7 @@ const initialNodeState = ({ clock }: NodeSpec): NodeState => ({
   state: null,
   clock: { simulationUs: 0, monotonicUs: 0, ratePpm: clock.ratePpm, offsetUs: clock.offsetUs },
   timers: [],
-  timerSampleCounts: new Array(TIMER_SAMPLE_BUCKET_COUNT).fill(0),
+  timerSampleCounts: new Array(TIMER_DRAW_COUNTERS_PER_NODE).fill(0),
   inbox: [],
   busyUntilUs: 0,
   slowUs: 0,

@@ -11,7 +11,7 @@ import type { NodeState, TimerState } from './world.ts'
  * timer's name and a count of earlier draws. A protocol may use any number of timer names, so one counter per name
  * would make the node's state grow. Instead, the names are hashed into this many buckets, with one counter each.
  */
-export const TIMER_SAMPLE_BUCKET_COUNT = 32
+export const TIMER_DRAW_COUNTERS_PER_NODE = 32
 
 /** Rounds a range to integer microseconds. An inverted or negative range is clamped rather than rejected. */
 const normalizeRange = (range: TimerRange): TimerRange => {
@@ -75,7 +75,7 @@ const queueIndexOf = (step: StepContext, id: NodeId, name: string): number =>
  */
 const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: string): number => {
   const substream = compiledNodeOf(step, id).timerRandomSubstream(name)
-  const bucket = substream.lo % TIMER_SAMPLE_BUCKET_COUNT
+  const bucket = substream.lo % TIMER_DRAW_COUNTERS_PER_NODE
   const counter = (node.timerSampleCounts[bucket] ?? 0) + 1
   node.timerSampleCounts[bucket] = counter
   return sampleUniform(step.spec.seed, RANDOM_STREAMS.timer, substream, counter)

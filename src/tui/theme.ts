@@ -101,14 +101,14 @@ export interface Theme {
   paint(style: Style, text: string): string
 }
 
-export const tonesOf = (style: Style): readonly Tone[] => (typeof style === 'string' ? [style] : style)
+export const tonesOfStyle = (style: Style): readonly Tone[] => (typeof style === 'string' ? [style] : style)
 
 /**
  * How much a style stands out, from 0 (dimmed) to 4 (selected). Where connecting lines on the stage overlap, the more
  * prominent line is drawn on top.
  */
 export const prominenceOf = (style: Style): number => {
-  const tones = tonesOf(style)
+  const tones = tonesOfStyle(style)
   if (tones.includes('selected')) return 4
   if (tones.includes('fresh') || tones.includes('strong')) return 3
   if (tones.includes('dim')) return 0
@@ -125,11 +125,11 @@ const brightBackgroundOf = (colour: number): number => 100 + (colour % 10)
  * combined ones such as `1;36`. Only the last intensity (bold or dim) and the last colour are kept.
  */
 const sgrPrefixOf = (style: Style, codes: Readonly<Record<Tone, readonly number[]>>): string => {
-  const all = [...new Set(tonesOf(style).flatMap(tone => codes[tone]))]
+  const all = [...new Set(tonesOfStyle(style).flatMap(tone => codes[tone]))]
   const intensity = all.findLast(isIntensity)
   const colour = all.findLast(isColour)
   // Black on a bright background is legible whatever the terminal's own background.
-  if (colour !== undefined && tonesOf(style).includes('filled'))
+  if (colour !== undefined && tonesOfStyle(style).includes('filled'))
     return `\x1b[${BLACK}m\x1b[${brightBackgroundOf(colour)}m`
   const kept = all.filter(code => code === intensity || code === colour || !(isIntensity(code) || isColour(code)))
   return kept.map(code => `\x1b[${code === YELLOW ? AMBER : code}m`).join('')

@@ -4,7 +4,7 @@ import type { Course } from '../course/loading/load.ts'
 import { canonicalFolderPath } from '../exercise/find-edited-solution.ts'
 import { DEFAULT_JUDGE_SEED } from '../exercise/judge/verdict.ts'
 import { runJudgeJob } from '../exercise/process/run-job.ts'
-import { hasOutdatedTask, isUntouchedStarter } from '../exercise/task-comment.ts'
+import { hasOutdatedInstructions, isUntouchedStarter } from '../exercise/task-comment.ts'
 import {
   ignoredJsFileNotice,
   learnerSolutionPath,
@@ -35,7 +35,7 @@ const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence:
 
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
-  if (!hasOutdatedTask(exercise, text)) return null
+  if (!hasOutdatedInstructions(exercise, text)) return null
   // If the file is untouched, the screen already shows the task, so suggest a reset, which loses nothing.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`

@@ -1,14 +1,14 @@
 import { generateQuizQuestion } from '../course/generated/generators.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
-import { toRunnableLab } from '../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../course/loading/lab-evaluator.ts'
 import type { Course } from '../course/loading/load.ts'
 import type { QuizQuestion } from '../course/quiz/quiz-question.ts'
 import type { QuestionRef } from '../course/quiz/quiz-topic.ts'
 import { firstAttemptMistakesIn } from '../course/review/first-mistakes.ts'
 import { predictionQuestionId } from '../course/review/question-history.ts'
 import type { AppMessage } from '../tui/app/app-message.ts'
-import { openPage, pageAt } from '../tui/lesson/lesson-state.ts'
+import { initialLessonStateAt, pageAt } from '../tui/lesson/lesson-state.ts'
 import { toGradableQuestion } from '../tui/quiz/gradable-question.ts'
 import type { LoadedQuestion } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
@@ -28,7 +28,7 @@ const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion
     showList: ['map', 'story'],
   }
   const pages = [...lesson.pages, page]
-  const predictionPage = openPage({ ...lesson, pages }, lab, pages.indexOf(page), foldProgress([]), null)
+  const predictionPage = initialLessonStateAt({ ...lesson, pages }, lab, pages.indexOf(page), foldProgress([]), null)
   return { ...toGradableQuestion(lesson, lab, question), isCompact: true, predictionPage }
 }
 

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { parentPort, Worker, workerData } from 'node:worker_threads'
 import { mergeStalenessTrialResults, type StalenessTrialResults } from '../lab/staleness/trials.ts'
 import type { WarsModel } from '../lab/staleness/wars.ts'
-import { createBatchRunner, type SweepJob } from '../lab/sweep/job.ts'
+import { createBatchRunner, type SweepWorkerJob } from '../lab/sweep/job.ts'
 import { mergeSeedSweepResults, type SeedSweep, type SeedSweepResults } from '../lab/sweep/lab-runs.ts'
 
 /**
@@ -21,7 +21,7 @@ interface Batch {
  * Runs each batch that it receives, until it is terminated.
  */
 export const runSweepWorker = (): void => {
-  const runBatch = createBatchRunner(workerData as SweepJob)
+  const runBatch = createBatchRunner(workerData as SweepWorkerJob)
   parentPort?.on('message', ({ first, count }: Batch) => parentPort?.postMessage(runBatch(first, count)))
 }
 
@@ -40,7 +40,7 @@ export const defaultWorkerPoolOptions = (): WorkerPoolOptions => ({
 
 /** A whole sweep, which simulates `job` a total of `count` times with different random numbers. */
 interface BatchedWork<Result> {
-  readonly job: SweepJob
+  readonly job: SweepWorkerJob
   readonly count: number
   readonly batchSize: number
   readonly merge: (a: Result, b: Result) => Result

@@ -1,27 +1,27 @@
 import { allLessons } from '../course/catalogue/course.ts'
 import { galleryDemoInputs } from '../course/catalogue/gallery.ts'
-import { findLab } from '../course/labs/labs.ts'
+import { loadLabByName } from '../course/labs/labs.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
-import type { CourseWatcher } from '../course/loading/course-watcher.ts'
-import { toRunnableLab } from '../course/loading/lab-validator.ts'
+import type { SubscribeToCourseChanges } from '../course/loading/course-watcher.ts'
+import { toRunnableLab } from '../course/loading/lab-evaluator.ts'
 import type { Course } from '../course/loading/load.ts'
 import type { RoutePageRef } from '../course/route/route.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { configDirectory } from '../progress/config-directory.ts'
+import { loadJournal } from '../progress/load-journal.ts'
 import type { ProgressStore } from '../progress/progress-store.ts'
-import { readProgress } from '../progress/read-progress.ts'
 import { readUserSettings } from '../progress/settings.ts'
 import type { AppMessage, AppUpdateResult } from '../tui/app/app-message.ts'
-import { loadPageToResume } from '../tui/app/load-page-to-resume.ts'
 import { type AppModel, createAppModel, withWorkshopRole } from '../tui/app/model.ts'
 import { openIncident } from '../tui/app/open.ts'
+import { requestContinuePageAtStartup } from '../tui/app/request-continue-page.ts'
 import { openRoute } from '../tui/app/route-transitions.ts'
 import { type AppPorts, type RunningApp, runApp } from '../tui/app/run-app.tsx'
 import { updateApp } from '../tui/app/update.ts'
 import { effectsToScheduleReview } from '../tui/review/review.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
-import type { SandboxLabSummary } from '../tui/screen/context.ts'
+import type { SandboxMenuLab } from '../tui/screen/context.ts'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { createTheme } from '../tui/theme.ts'
 import type { WorkshopRole } from '../tui/workshop/workshop.ts'
@@ -64,13 +64,13 @@ export const startApp = async (
   terminal: Terminal,
   course: Course,
   start: AppStartOptions,
-  watchCourse?: CourseWatcher,
+  watchCourse?: SubscribeToCourseChanges,
 ): Promise<RunningApp> => {
   const directory = configDirectory(process.env)
   const notices: string[] = []
   const settings = await readUserSettings(directory, notice => notices.push(notice))
   const isFresh = start.fresh === true
-  const stored = readProgress(directory)
+  const stored = loadJournal(directory)
   if (isFresh) notices.push('With --fresh, nothing you do is saved.')
   else if (stored.notice !== null) notices.push(stored.notice)
   const { colour, unicode, screenReader } = terminal.capabilities
@@ -173,11 +173,11 @@ const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResul
       return start.name === null ? [list, []] : updateApp(list, { type: 'chosen', value: start.name })
     }
     case 'home':
-      return loadPageToResume(home)
+      return requestContinuePageAtStartup(home)
   }
 }
 
-const sandboxLabSummariesOf = ({ labs }: Course): readonly SandboxLabSummary[] =>
+const sandboxLabSummariesOf = ({ labs }: Course): readonly SandboxMenuLab[] =>
   labs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
 
 /**
@@ -198,7 +198,7 @@ const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEf
       case 'open-gallery-run':
         return { type: 'gallery-run-opened', demo: effect.demo, ...galleryDemoInputs(course, effect.demo) }
       case 'open-lab': {
-        const lab = findLab(course, effect.name)
+        const lab = loadLabByName(course, effect.name)
         return { type: 'lab-opened', lab, run: { seed: lab.seed } }
       }
       case 'load-question':

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { checkLesson } from '../../src/course/loading/check-lesson.ts'
-import { createLabValidator, toRunnableLab } from '../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator, toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import type { TextFile } from '../../src/course/loading/read-content-file.ts'
 import { COMMAND_SYNTAX } from '../../src/lab/language/command-table.ts'
@@ -37,7 +37,7 @@ test('the lab of the document can be played, and becomes a lesson in which every
     quiz: fileNamed('quiz.yaml'),
   }
   const rules = { reservedKeys: keysThatLabsCannotBind, findPageProblems }
-  const { lesson, errors } = checkLesson(files, createLabValidator(), rules)
+  const { lesson, errors } = checkLesson(files, createLabEvaluator(), rules)
   expect(errors).toEqual([])
   expect(lesson?.pages.map(({ task }) => task.kind)).toEqual(['read', 'goal', 'predict', 'answer', 'questions', 'read'])
 })
@@ -53,7 +53,7 @@ workloads: { busy: { clients: [alice, bob], thinkMs: 50, mix: { write: 1 }, keys
 prices: { traffic: { usd: 1, per: GB, links: [n1|n2] } }
 `
 const lab = toRunnableLab(
-  loadLabDefinition({ file: 'examples.yaml', text: examples }, { id: 'examples', title: '' }, createLabValidator()),
+  loadLabDefinition({ file: 'examples.yaml', text: examples }, { id: 'examples', title: '' }, createLabEvaluator()),
 )
 
 /** What a chapter writes as code before its first list. */

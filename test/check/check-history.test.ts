@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { CheckRequest } from '../../src/check/check-history.ts'
+import type { HistoryCheckInput } from '../../src/check/check-history.ts'
 import { formatNetsplitHistory } from '../../src/check/history/netsplit-history.ts'
 import { historySizeError, MAX_HISTORY_BYTES } from '../../src/check/history/parse-history.ts'
 import { formatCheckReportJson } from '../../src/check/report.ts'
@@ -69,7 +69,7 @@ describe("netsplit's own files", () => {
 })
 
 describe('what is no history', () => {
-  const complaints: readonly (readonly [string, string, Partial<CheckRequest>, number | undefined, string])[] = [
+  const complaints: readonly (readonly [string, string, Partial<HistoryCheckInput>, number | undefined, string])[] = [
     ['an empty file', '', {}, undefined, 'the file is empty'],
     ['white space', ' \n\n', {}, undefined, 'the file is empty'],
     ['a binary file', '\u0000\u0001PNG', {}, undefined, 'binary'],

@@ -1,4 +1,4 @@
-import { type CheckRequest, checkHistoryFile } from '../../src/check/check-history.ts'
+import { checkHistoryFile, type HistoryCheckInput } from '../../src/check/check-history.ts'
 import { HistoryFileError } from '../../src/check/history/history-file-error.ts'
 import { type CheckReport, formatCheckReportLines } from '../../src/check/report.ts'
 
@@ -12,7 +12,7 @@ interface Refusal {
 }
 
 /** Checks the text of a file as `netsplit check` does, with its exit code. */
-export const check = (text: string, more: Partial<CheckRequest> = {}): CheckReport | Refusal => {
+export const check = (text: string, more: Partial<HistoryCheckInput> = {}): CheckReport | Refusal => {
   try {
     return checkHistoryFile({ text, file: 'h.edn', ...more })
   } catch (error) {

@@ -4,7 +4,7 @@ import { playGoalSolution } from '../../src/cli/commands/notes/illustration-runs
 import { renderLessonAsMarkdown } from '../../src/cli/commands/notes/lesson-notes.ts'
 import { renderMarkdown } from '../../src/cli/commands/notes/render-markdown.ts'
 import { findPage, type Lesson } from '../../src/course/lesson/lesson.ts'
-import { toRunnableLab } from '../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
 import { isGoalReached } from '../../src/lab/tasks/goal-parts.ts'
 import { createStageRun } from '../../src/tui/stage/stage-run.ts'
 import { builtCourse } from '../compatibility/built-course.ts'

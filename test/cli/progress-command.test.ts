@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { formatProgress } from '../../src/cli/commands/progress/format-progress.ts'
 import { foldProgress } from '../../src/course/learner/progress.ts'
+import { loadJournal } from '../../src/progress/load-journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
-import { readProgress } from '../../src/progress/read-progress.ts'
 import { freshHome, marksOnDisk, usedHome } from '../progress/home.ts'
 import { makePipe } from '../support/named-pipe.ts'
 import { skipWithout } from '../support/platform.ts'
@@ -26,7 +26,7 @@ describe('progress show', () => {
     expect({ exit, err }).toEqual({ exit: 0, err: '' })
     expect(out).toMatch(/^Continue with {2}cap\/cp-or-ap .* 1 started\n.*sure +1 of 2 right/s)
     expect(out).toContain(`3 events in ${join(directory, 'progress.jsonl')}`)
-    const progress = foldProgress(readProgress(directory).events)
+    const progress = foldProgress(loadJournal(directory).events)
     const recommendations = { next: { id: 'cap/cp-or-ap', title: 'CP or AP?' }, weakTopics: [] }
     await expect(
       formatProgress({ progress, recommendations, tracks, progressFile: 'CONFIG/progress.jsonl', eventCount: 3 }),

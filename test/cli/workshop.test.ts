@@ -6,7 +6,7 @@ import { describeHowToReproduce, describeWrongAttempts } from '../../src/cli/com
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { incidentOf } from '../../src/course/incidents/incident.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
-import { toRunnableLab } from '../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
 import { formatIncidentShareText } from '../../src/tui/incident/incident-state.ts'
 import { optionOrderOf } from '../../src/tui/quiz/quiz-state.ts'
 import { temporary } from '../e2e/tutor.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findLab } from '../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../src/course/labs/labs.ts'
 import { findPage } from '../../src/course/lesson/lesson.ts'
 import { builtCourse } from './built-course.ts'
 import { samplesOf } from './samples.ts'
@@ -15,7 +15,7 @@ describe.each(samplesOf('lessons'))('the lesson %s of %s', (id, _release, before
   })
 
   it('keeps the ids of its goals, predictions and options', () => {
-    const { goals, predictions } = findLab(builtCourse, id)
+    const { goals, predictions } = loadLabByName(builtCourse, id)
     expect(idsOf(goals)).toEqual(atLeast(before.goals))
     for (const [name, options] of Object.entries(before.predictions))
       expect(idsOf(predictions.find(one => one.id === name)?.options), name).toEqual(atLeast(options))
@@ -34,7 +34,7 @@ describe.each(samplesOf('lessons'))('the lesson %s of %s', (id, _release, before
 })
 
 it.each(samplesOf('labs'))('the lab %s of %s keeps its keys and switches', (id, _release, before) => {
-  const { keys, knobs } = findLab(builtCourse, id)
+  const { keys, knobs } = loadLabByName(builtCourse, id)
   expect(keys.map(({ letter }) => letter)).toEqual(atLeast(before.keys))
   for (const [name, { key, initial, values }] of Object.entries(before.switches)) {
     const knob = knobs.find(one => one.name === name)

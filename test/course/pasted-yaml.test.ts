@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { z } from 'zod'
-import { parseYamlFile, validateYaml } from '../../src/course/loading/yaml-file.ts'
+import { parseYamlFile, parseYamlWithSchema } from '../../src/course/loading/yaml-file.ts'
 
 test('no-break spaces count as spaces in the syntax, and stay in the text', () => {
   const text = 'items:\n__-_say:_5_ms\n____id:_a\n'.replaceAll('_', '\u00a0')
@@ -11,7 +11,7 @@ test.each([
   ['```yaml\ntitle: Monday\n```\n', 'remove the lines with ```'],
   ['# nothing yet\n', 'is empty'],
 ])('the refusal of %j names the cause', (text, cause) => {
-  expect(() => validateYaml(parseYamlFile('quiz.yaml', text), z.object({}))).toThrow(cause)
+  expect(() => parseYamlWithSchema(parseYamlFile('quiz.yaml', text), z.object({}))).toThrow(cause)
 })
 
 test.each([
@@ -19,5 +19,7 @@ test.each([
   ['minutes:\n', '1:1: minutes has no value; give it a number'],
   ['stops:\n\t- one\n', '2:1: YAML does not allow tabs as indentation; indent with spaces'],
 ])('the refusal of %j has the place and the remedy', (text, sentence) => {
-  expect(() => validateYaml(parseYamlFile('route.yaml', text), z.object({ minutes: z.number() }))).toThrow(sentence)
+  expect(() => parseYamlWithSchema(parseYamlFile('route.yaml', text), z.object({ minutes: z.number() }))).toThrow(
+    sentence,
+  )
 })

@@ -5,7 +5,7 @@ import { coursePartsWithAllChecks } from '../../src/cli/commands/lesson/check-le
 import { excerptOf } from '../../src/course/lesson/excerpt.ts'
 import { toExcerptPageRef } from '../../src/course/lesson/excerpt-page.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
-import { planWorkshop, workshopMinutesForWholeCourse } from '../../src/course/workshop/plan.ts'
+import { planWorkshop, workshopMinutesToCoverAll } from '../../src/course/workshop/plan.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { readCourse } from '../support/read-course.ts'
 import { editedCourse } from '../tui/lesson/edited-course.ts'
@@ -72,7 +72,7 @@ it('an excerpt brings the answer to a prediction, and puts an introduction above
 
 it.each(bundledCourse.index.routes)('a workshop on the route $id has all of its stops and nothing else', route => {
   const course = resolveChosenCourse(route.id, bundledCourse)
-  const { schedule, leftOut } = planWorkshop(course, bundledCourse.index, workshopMinutesForWholeCourse(course, []), [])
+  const { schedule, leftOut } = planWorkshop(course, bundledCourse.index, workshopMinutesToCoverAll(course, []), [])
   expect(leftOut).toEqual([])
   const taught = schedule.flatMap(slot => (slot.kind === 'break' ? [] : 'lesson' in slot ? slot.lesson.id : slot.kind))
   expect(taught).toEqual(route.stops.map(({ lesson }) => lesson))

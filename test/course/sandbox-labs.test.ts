@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { createLabValidator, toRunnableLab } from '../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator, toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
 import type { Lab } from '../../src/lab/definition/lab.ts'
@@ -18,7 +18,7 @@ const names = readdirSync(folder).map(file => basename(file, '.yaml'))
 const open = (name: string): Lab => {
   const file = join(folder, `${name}.yaml`)
   return toRunnableLab(
-    loadLabDefinition({ file, text: readFileSync(file, 'utf8') }, { id: name, title: name }, createLabValidator()),
+    loadLabDefinition({ file, text: readFileSync(file, 'utf8') }, { id: name, title: name }, createLabEvaluator()),
   )
 }
 

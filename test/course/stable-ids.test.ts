@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { findPage } from '../../src/course/lesson/lesson.ts'
-import { createLabValidator } from '../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator } from '../../src/course/loading/lab-evaluator.ts'
 import { loadCourseFolder } from '../../src/course/loading/load-course-folder.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { idFromText, indexOfStoredId } from '../../src/kernel/stable-ids.ts'
@@ -13,7 +13,7 @@ import { tinyLesson } from './tiny-lesson.ts'
 
 const id = 'trial/tiny'
 const scratch = () => mkdtempSync(join(tmpdir(), 'ids-'))
-const read = folder => loadCourseFolder(folder, createLabValidator(), { bundled: bundledCourse })
+const read = folder => loadCourseFolder(folder, createLabEvaluator(), { bundled: bundledCourse })
 
 /** A course of the tiny lesson, with these texts replaced in its files. */
 const courseWith = (changes = {}) => {

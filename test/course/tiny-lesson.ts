@@ -1,5 +1,5 @@
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
-import { createLabValidator } from '../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator } from '../../src/course/loading/lab-evaluator.ts'
 import { validateLessonReferences } from '../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../src/course/loading/load-lesson.ts'
 
@@ -93,7 +93,7 @@ export const parseTiny = (files: Partial<TinyLesson> = {}, id = 'trial/tiny'): L
     lab: { file: 'lab.yaml', text: lab },
     quiz: { file: 'quiz.yaml', text: quiz },
   }
-  const parsed = loadLesson(texts, createLabValidator())
+  const parsed = loadLesson(texts, createLabEvaluator())
   validateLessonReferences(parsed, texts, tinyReferences)
   return parsed
 }

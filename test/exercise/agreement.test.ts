@@ -11,7 +11,7 @@ import { Realm } from '../../src/exercise/code/realm.ts'
 import { judgeSolution } from '../../src/exercise/judge/judge.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { PENDING_VERDICT } from '../../src/exercise/judge/verdict.ts'
-import { initialExerciseState, withJudgedVersion } from '../../src/tui/exercise/exercise-state.ts'
+import { initialExerciseState, onExerciseAttemptUpdated } from '../../src/tui/exercise/exercise-state.ts'
 import { netsplit } from '../cli/session.ts'
 import { launch, temporary } from '../e2e/tutor.ts'
 
@@ -24,7 +24,7 @@ const judged = async (runner, options) => {
   let state = initialExerciseState({ exercise: runner.exercise, file: 'mine.ts', seed: 1, runs: options.runs })
   for await (const change of judgeSolution(runner, { seed: 1, ...options })) {
     verdict = { ...verdict, ...change }
-    state = withJudgedVersion(state, { version: 1, text: '', isStarter: false, verdict })
+    state = onExerciseAttemptUpdated(state, { version: 1, text: '', isStarter: false, verdict })
   }
   const shown = [state.playback.replay, ...verdict.replays]
   if (verdict.status === 'failed') for (const { rule } of shown) expect(Object.keys(verdict.broken)).toContain(rule)

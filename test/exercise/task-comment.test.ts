@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { readExercise, readExercises } from '../../src/course/exercises/read-exercise.ts'
-import { hasOutdatedTask, isUntouchedStarter } from '../../src/exercise/task-comment.ts'
+import { hasOutdatedInstructions, isUntouchedStarter } from '../../src/exercise/task-comment.ts'
 import { starterText } from '../../src/exercise/workspace.ts'
 
 /** pay-once.ts as fb10aa24 wrote it, and the exercise as it was then. */
@@ -16,7 +16,7 @@ const changed = { ...before, task: `${before.task}\n- The bank can be down for a
 it('knows every starter as untouched and up to date', () => {
   for (const exercise of readExercises('lessons')) {
     const text = starterText(exercise)
-    expect([exercise.id, isUntouchedStarter(exercise, text), hasOutdatedTask(exercise, text)]).toEqual([
+    expect([exercise.id, isUntouchedStarter(exercise, text), hasOutdatedInstructions(exercise, text)]).toEqual([
       exercise.id,
       true,
       false,
@@ -31,10 +31,14 @@ describe.each([
   const solved = text.replace('{ customer, amount }', '{ customer, amount, key: order }')
 
   it('has an old task once a sentence or a rule has changed', () => {
-    expect(hasOutdatedTask(before, solved)).toBe(false)
-    expect(hasOutdatedTask(changed, solved)).toBe(true)
-    expect(hasOutdatedTask({ ...before, task: before.task.replace('two orders', 'ten orders') }, solved)).toBe(true)
-    expect(hasOutdatedTask({ ...before, rules: { ...before.rules, fast: 'Answer within 1 s' } }, solved)).toBe(true)
+    expect(hasOutdatedInstructions(before, solved)).toBe(false)
+    expect(hasOutdatedInstructions(changed, solved)).toBe(true)
+    expect(hasOutdatedInstructions({ ...before, task: before.task.replace('two orders', 'ten orders') }, solved)).toBe(
+      true,
+    )
+    expect(hasOutdatedInstructions({ ...before, rules: { ...before.rules, fast: 'Answer within 1 s' } }, solved)).toBe(
+      true,
+    )
   })
 
   it('ignores formatting on either side', () => {
@@ -42,8 +46,8 @@ describe.each([
       .replace(/\{.*?\}/g, '`$&`')
       .replace('"bank"', '`bank`')
       .replaceAll('. ', '.\n')
-    expect(hasOutdatedTask({ ...before, title: 'Pay just once', task }, solved)).toBe(false)
-    expect(hasOutdatedTask(changed, solved.replace('Charge each', 'Charge\n// each'))).toBe(true)
+    expect(hasOutdatedInstructions({ ...before, title: 'Pay just once', task }, solved)).toBe(false)
+    expect(hasOutdatedInstructions(changed, solved.replace('Charge each', 'Charge\n// each'))).toBe(true)
   })
 
   it.each([
@@ -52,7 +56,8 @@ describe.each([
     ['annotated', 'late.', 'late. (done!)'],
     ['reworded', 'You run', 'I run'],
   ])('is left in peace if its comment was %s', (_, from, to) => {
-    for (const exercise of [before, changed]) expect(hasOutdatedTask(exercise, solved.replace(from, to))).toBe(false)
+    for (const exercise of [before, changed])
+      expect(hasOutdatedInstructions(exercise, solved.replace(from, to))).toBe(false)
   })
 
   it('stays an untouched starter when ours changes', () => {
@@ -65,7 +70,9 @@ describe.each([
 
 it("notices a change to a teacher's task in a file without a version", () => {
   const text = released.replaceAll('pay-once', 'own')
-  expect(hasOutdatedTask({ ...before, id: 'own' }, text)).toBe(false)
-  expect(hasOutdatedTask({ ...before, id: 'own' }, text.replace('// What can', '// My note.\n// What can'))).toBe(false)
-  expect(hasOutdatedTask({ ...changed, id: 'own' }, text)).toBe(true)
+  expect(hasOutdatedInstructions({ ...before, id: 'own' }, text)).toBe(false)
+  expect(
+    hasOutdatedInstructions({ ...before, id: 'own' }, text.replace('// What can', '// My note.\n// What can')),
+  ).toBe(false)
+  expect(hasOutdatedInstructions({ ...changed, id: 'own' }, text)).toBe(true)
 })

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { exerciseFileStem } from '../../src/course/exercises/exercise.ts'
 import { readExercises } from '../../src/course/exercises/read-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
-import { adaptForWorkspace } from '../../src/exercise/typings.ts'
+import { adaptSourceForLearnerFolder } from '../../src/exercise/typings.ts'
 import { prepareWorkspace } from '../../src/exercise/workspace.ts'
 import { temporary } from '../e2e/tutor.ts'
 
@@ -24,7 +24,7 @@ const writeAll = folder => {
     prepareWorkspace(exercise, folder)
     writeFileSync(
       join(folder, `${exercise.id}.solution.ts`),
-      adaptForWorkspace(exerciseFileStem(exercise), exercise.files.solution),
+      adaptSourceForLearnerFolder(exerciseFileStem(exercise), exercise.files.solution),
     )
   }
 }

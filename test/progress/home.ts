@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import type { NewProgressEvent } from '../../src/course/learner/progress-event.ts'
+import { loadJournal } from '../../src/progress/load-journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
-import { readProgress } from '../../src/progress/read-progress.ts'
 
 /** A folder for progress that lives as long as the test. */
 export const freshHome = (): string => {
@@ -26,4 +26,4 @@ export const usedHome = async (...marks: readonly string[]): Promise<string> => 
 
 /** The marks on disk that count. */
 export const marksOnDisk = (directory: string): string[] =>
-  readProgress(directory).events.map(event => String(event.text))
+  loadJournal(directory).events.map(event => String(event.text))

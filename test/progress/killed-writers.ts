@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { readProgress } from '../../src/progress/read-progress.ts'
+import { loadJournal } from '../../src/progress/load-journal.ts'
 
 /** Numbers that look random and are the same in every run (Lehmer's generator). */
 const seeded = (seed: number): ((below: number) => number) => {
@@ -72,7 +72,7 @@ export const killWriters = async (
         else acknowledged.add(mark)
       })
       const before = [...acknowledged]
-      const onDisk = new Set(readProgress(directory).events.map(event => event.text))
+      const onDisk = new Set(loadJournal(directory).events.map(event => event.text))
       for (const mark of before) if (!onDisk.has(mark)) lost.add(mark)
     }
   }

@@ -10,8 +10,8 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { loadJournal } from '../../src/progress/load-journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
-import { readProgress } from '../../src/progress/read-progress.ts'
 import { skipWithout } from '../support/platform.ts'
 import { faultyFileSystem, systemError } from './faulty-file-system.ts'
 import { freshHome, happened, marksOnDisk, usedHome } from './home.ts'
@@ -114,7 +114,7 @@ describe('a journal that changes while the tutor runs', () => {
     writeFileSync(journalOf(directory), readFileSync(journalOf(directory), 'utf8').trimEnd())
     await new ProgressStore({ directory }).append([happened('two')])
     expect(marksOnDisk(directory)).toEqual(['one', 'two'])
-    expect(readProgress(directory).notice).toBeNull()
+    expect(loadJournal(directory).notice).toBeNull()
   })
 })
 
@@ -178,7 +178,7 @@ describe('a progress.json from before the journal', () => {
   test('is read in once and renamed', async () => {
     const directory = freshHome()
     writeFileSync(pathOf(directory), old('one', 'two'))
-    expect(readProgress(directory)).toMatchObject({ notice: null, events: [{ text: 'one' }, { text: 'two' }] })
+    expect(loadJournal(directory)).toMatchObject({ notice: null, events: [{ text: 'one' }, { text: 'two' }] })
     await new ProgressStore({ directory }).append([happened('three')])
     expect(readdirSync(directory).sort()).toEqual(['progress.json.old', 'progress.jsonl'])
     expect(marksOnDisk(directory)).toEqual(['one', 'two', 'three'])
@@ -199,7 +199,7 @@ describe('a progress.json from before the journal', () => {
     const damaged = old('one', 'two', 'three').slice(0, -30)
     writeFileSync(elsewhere, damaged)
     symlinkSync(elsewhere, pathOf(directory))
-    expect(readProgress(directory).notice).toMatch(
+    expect(loadJournal(directory).notice).toMatch(
       /progress\.json has \d damaged lines; everything else in it is used\.$/,
     )
     await new ProgressStore({ directory }).append([happened('four')])
@@ -207,7 +207,7 @@ describe('a progress.json from before the journal', () => {
     expect(readFileSync(elsewhere, 'utf8')).toBe(damaged)
     expect(readFileSync(`${pathOf(directory)}.old`, 'utf8')).toBe(damaged)
     expect(existsSync(pathOf(directory))).toBe(false)
-    expect(readProgress(directory).notice).toBeNull()
+    expect(loadJournal(directory).notice).toBeNull()
   })
 })
 

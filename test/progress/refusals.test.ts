@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { MAX_JOURNAL_BYTES } from '../../src/progress/journal.ts'
+import { loadJournal } from '../../src/progress/load-journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
-import { readProgress } from '../../src/progress/read-progress.ts'
 import { makePipe } from '../support/named-pipe.ts'
 import { skipWithout } from '../support/platform.ts'
 import { type Call, faultyFileSystem, systemError } from './faulty-file-system.ts'
@@ -54,7 +54,7 @@ describe('a disk that refuses', () => {
     expect(await store.flush()).toEqual({ saved: true })
     expect(marksOnDisk(directory)).toEqual(['before', 'two', 'one'])
     // What was cut off is there again, so there is nothing to tell.
-    expect(readProgress(directory).notice).toBeNull()
+    expect(loadJournal(directory).notice).toBeNull()
   })
 
   test('that does not answer is waited for once, and gets everything when it does', async () => {
@@ -126,7 +126,7 @@ describe('a place where no journal can be', () => {
     if (make === makePipe) skipWithout('named pipes in the file system')
     const directory = freshHome()
     make(join(directory, 'progress.jsonl'))
-    expect(readProgress(directory)).toMatchObject({ events: [], notice: expect.stringMatching(sentence) })
+    expect(loadJournal(directory)).toMatchObject({ events: [], notice: expect.stringMatching(sentence) })
     const store = new ProgressStore({ directory })
     expect(await store.append([happened('one')])).toEqual(unsaved(/^Nothing is saved: /))
     expect(store.events).toHaveLength(1)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { findLab, listLabs } from '../../src/course/labs/labs.ts'
+import { listLabs, loadLabByName } from '../../src/course/labs/labs.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
 import { resolveLab } from '../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
@@ -58,7 +58,7 @@ describe.each([...protocolsByName])('%s', (name, { protocol, options, summary })
 
 // Protocols differ in the requests that they accept, so only their own labs can give them work.
 test.each(listLabs(bundledCourse).map(({ name }) => name))('the states in the lab %s stay plain JSON', name => {
-  const lab = findLab(bundledCourse, name)
+  const lab = loadLabByName(bundledCourse, name)
   const commands = parseScript(lab.keys.map(({ letter }, at) => `${letter}@${500 + 100 * at}`).join(' '), lab.names)
   const { spec, world } = runLab(
     lab,

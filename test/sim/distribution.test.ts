@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { distributionQuantileMs, sampleDistributionMs, sampleUs } from '../../src/sim/distribution.ts'
-import { RANDOM_STREAMS, randomSubstreamOf, sampleUniform } from '../../src/sim/random.ts'
+import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from '../../src/sim/random.ts'
 import type { DurationDistributionMs } from '../../src/sim/spec.ts'
 
 const samples = (distribution: DurationDistributionMs, count = 40_000): number[] => {
-  const subject = randomSubstreamOf('n1>n2')
+  const subject = randomSubstreamIdOf('n1>n2')
   const drawn: number[] = []
   for (let k = 1; k <= count; k++)
     drawn.push(sampleDistributionMs(distribution, sampleUniform(11, RANDOM_STREAMS.latency, subject, k)))

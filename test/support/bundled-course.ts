@@ -2,14 +2,14 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Memoize } from '../../src/course/loading/memoize.ts'
+import type { Memoizer } from '../../src/course/loading/memoize.ts'
 import { readCourse } from './read-course.ts'
 
 /**
  * Reading the course takes seconds, so the test files share the result. Their temporary folder is new for each run of
  * vitest.
  */
-const memoize: Memoize = (doing, texts, make) => {
+const memoize: Memoizer = (doing, texts, make) => {
   const hash = createHash('sha256').update(JSON.stringify([doing, ...texts]))
   const file = join(tmpdir(), `${hash.digest('hex')}.json`)
   if (!existsSync(file)) {

@@ -1,7 +1,7 @@
-import { createLabValidator } from '../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator } from '../../src/course/loading/lab-evaluator.ts'
 import type { Course } from '../../src/course/loading/load.ts'
 import { type LoadCourseOptions, loadCourseFolder } from '../../src/course/loading/load-course-folder.ts'
 
 /** A course as it is, without the numbers that its prose quotes. They take many runs, which `lessons.test.ts` makes. */
 export const readCourse = (folder: string, surroundings: LoadCourseOptions = {}): Course =>
-  loadCourseFolder(folder, { ...createLabValidator(), statisticOfClaim: () => 7 }, surroundings)
+  loadCourseFolder(folder, { ...createLabEvaluator(), statisticOfClaim: () => 7 }, surroundings)

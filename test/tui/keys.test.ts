@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
 import { plainText } from '../../src/tui/line.ts'
-import { type KeyHint, keyLabelLine, layOutKeyHints } from '../../src/tui/screen/keys.tsx'
+import { hintTextAfterKey, type KeyHint, shortenAndWrapKeyHints } from '../../src/tui/screen/keys.tsx'
 
 const calls: KeyHint = { key: 'c', label: 'calls', current: 'in turn', values: ['in turn', 'parallel'] }
 const timeout: KeyHint = { key: 'o', label: 'timeout', current: '4 s', values: ['1 s', '4 s', 'none at all'] }
 
 test('the values of a switch stay in place when it is turned', () => {
-  expect(plainText(keyLabelLine(calls))).toBe('calls [in turn] parallel')
-  expect(plainText(keyLabelLine({ ...calls, current: 'parallel' }))).toBe('calls in turn [parallel]')
-  expect(plainText(keyLabelLine(timeout))).toBe('timeout 1 s · [4 s] · none at all')
-  expect(plainText(keyLabelLine(calls, true))).toBe('calls: in turn (or parallel)')
+  expect(plainText(hintTextAfterKey(calls))).toBe('calls [in turn] parallel')
+  expect(plainText(hintTextAfterKey({ ...calls, current: 'parallel' }))).toBe('calls in turn [parallel]')
+  expect(plainText(hintTextAfterKey(timeout))).toBe('timeout 1 s · [4 s] · none at all')
+  expect(plainText(hintTextAfterKey(calls, true))).toBe('calls: in turn (or parallel)')
 })
 
 test.each([80, 60])('five long switches fit two rows of %i columns, and the widest fold first', columns => {
   const hints = [timeout, calls, timeout, timeout, timeout].map((hint, at) => ({ ...hint, key: `${at}` }))
-  const rows = layOutKeyHints(hints, columns, 2).map(row =>
-    row.map(hint => `${hint.key} ${plainText(keyLabelLine(hint))}`).join('  '),
+  const rows = shortenAndWrapKeyHints(hints, columns, 2).map(row =>
+    row.map(hint => `${hint.key} ${plainText(hintTextAfterKey(hint))}`).join('  '),
   )
   expect(rows.map(row => row.length < columns)).toEqual([true, true])
   expect(rows.join().match(/\[4 s]/g)).toHaveLength(4)

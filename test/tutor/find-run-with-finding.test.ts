@@ -1,10 +1,10 @@
 import { resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import type { FindingName } from '../../src/check/finding.ts'
-import { findLab } from '../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../src/course/labs/labs.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
-import { Session } from '../../src/lab/session/session.ts'
+import { LabSession } from '../../src/lab/session/session.ts'
 import {
   type FindingSearchJob,
   type FindingSearchProgress,
@@ -21,7 +21,7 @@ const never = new AbortController().signal
 const HOUR = 3_600_000
 
 const jobOf = (name: string, script: string, finding: FindingName, settings = {}): FindingSearchJob => {
-  const lab = findLab(bundledCourse, name)
+  const lab = loadLabByName(bundledCourse, name)
   const commands = parseScript(script, lab.names)
   const inputs = { seed: lab.seed, settings, commands, untilUs: lab.untilUs }
   return { seedSweep: { lab, inputs, count: 300 }, usesSyntheticRequests: false, settings, requests: [], finding }
@@ -45,8 +45,8 @@ test('a run that another seed makes show the finding is found without a search',
 })
 
 test('where nobody has asked for anything, the keys of the lab do, as far as the finding needs them', async () => {
-  const lab = findLab(bundledCourse, 'quorum')
-  const session = Session.create(lab, { settings: { quorum: 'n5r1w1' } })
+  const lab = loadLabByName(bundledCourse, 'quorum')
+  const session = LabSession.create(lab, { settings: { quorum: 'n5r1w1' } })
   const { job } = onFindingMenuDigit(0, 1, session)
   const end = await endOf(job, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
   expect(end?.run?.commands).toHaveLength(2)
@@ -66,6 +66,6 @@ test('a run whose finding appears only at its end also ends on the screen', asyn
   const job = jobOf('server', 'cut(servers>alice)@0 write(alice x)@10 heal@3000', 'unacked-but-kept')
   const { lab } = job.seedSweep
   const end = await endOf(job, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
-  const { findings } = Session.create(lab, end?.run).advanceTo(lab.untilUs)
+  const { findings } = LabSession.create(lab, end?.run).advanceTo(lab.untilUs)
   expect(findings).toContainEqual(expect.objectContaining({ name: 'unacked-but-kept', atUs: lab.untilUs }))
 })

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { findLab } from '../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../src/course/labs/labs.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { warsModelOfProfile } from '../../src/lab/staleness/latency-profiles.ts'
 import { stalenessReport } from '../../src/lab/staleness/trials.ts'
@@ -43,7 +43,7 @@ describe('a sweep', () => {
   })
 
   it('of a lab makes the runs that one would make by hand', async () => {
-    const lab = findLab(bundledCourse, 'quorum')
+    const lab = loadLabByName(bundledCourse, 'quorum')
     const inputs = {
       seed: 3,
       settings: {},

@@ -68,7 +68,12 @@ export function* findCausalViolation({ accesses, sources, causalOrder }: Causali
  * Finds a violation of causal convergence (CCv), in which the replicas could not agree on one order of conflicting
  * writes. It assumes that `findCausalViolation` has found nothing.
  */
-export function* findConvergenceViolation({ accesses, sources, preds, causalOrder }: Causality): BadPatternSearch {
+export function* findCausalConvergenceViolation({
+  accesses,
+  sources,
+  preds,
+  causalOrder,
+}: Causality): BadPatternSearch {
   const writes = writesByKey(accesses)
   const edges = preds.map(before => [...before])
   for (const [read, source] of sources.entries()) {

@@ -1,8 +1,8 @@
 import { describeOperation, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
-import { createWriteOutcomeDetector, trackedWritesOf } from './write-outcomes.ts'
+import { createWriteFateDetector, trackedWritesOf } from './write-fate.ts'
 
 /** Detects an acknowledged write that is lost: in the end, no server that is up holds it or a value derived from it. */
-export const ackedWriteLostDetector = createWriteOutcomeDetector({
+export const ackedWriteLostDetector = createWriteFateDetector({
   name: 'acked-write-lost',
   definition:
     'A write was acknowledged, but after all faults had ended and the system had settled, no live replica held it or a value derived from it.',

@@ -1,6 +1,6 @@
 import type { History, Operation } from '../../kernel/operation.ts'
 import { transactionAccessesOf } from '../transaction.ts'
-import { succeededBeforeInvocationOf, valueWrittenBy } from './written-values.ts'
+import { jsonTextWrittenBy, succeededBeforeInvocationOf } from './written-values.ts'
 
 /**
  * The amounts that an operation adds to `key` without reporting the new value. If a transaction did report it,
@@ -23,7 +23,7 @@ const amountsOf = (op: Operation, key: string): readonly number[] => {
 export const couldIncrementsExplainRead = (read: Operation, write: Operation, history: History): boolean => {
   const { key, output } = read
   if (typeof output !== 'number') return false
-  const gap = output - Number(valueWrittenBy(write, key))
+  const gap = output - Number(jsonTextWrittenBy(write, key))
   const maxChange = history
     .filter(op => op.outcome !== 'fail' && !succeededBeforeInvocationOf(op, write))
     .flatMap(op => amountsOf(op, key))

@@ -1,8 +1,8 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
-import { describeOperation, formatNodeId, formatValue, sanitizeAndElide, secondsFormat } from '../format.ts'
-import { createWriteOutcomeDetector } from './write-outcomes.ts'
-import { valueWrittenBy } from './written-values.ts'
+import { describeOperation, formatHistoryValue, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
+import { createWriteFateDetector } from './write-fate.ts'
+import { jsonTextWrittenBy } from './written-values.ts'
 
 /**
  * How many of the latest operations are searched for the write that a read saw. The limit bounds the work for each
@@ -11,7 +11,7 @@ import { valueWrittenBy } from './written-values.ts'
 const MAX_OPERATIONS_SEARCHED = 200
 
 /** Detects a read that returned a value that was later rolled back. */
-export const dirtyReadDetector = createWriteOutcomeDetector({
+export const dirtyReadDetector = createWriteFateDetector({
   name: 'dirty-read',
   definition:
     'A read returned a value that was later rolled back: in the end, no live replica holds that write or a value derived from it.',
@@ -23,7 +23,9 @@ export const dirtyReadDetector = createWriteOutcomeDetector({
     // candidate is passed with the outcome `unknown`.
     const writes = context.history
       .slice(-MAX_OPERATIONS_SEARCHED)
-      .filter(candidate => candidate.key === op.key && valueWrittenBy({ ...candidate, outcome: 'unknown' }) === value)
+      .filter(
+        candidate => candidate.key === op.key && jsonTextWrittenBy({ ...candidate, outcome: 'unknown' }) === value,
+      )
     const [write] = writes
     if (write === undefined || writes.length > 1) return []
     return [
@@ -44,6 +46,6 @@ export const dirtyReadDetector = createWriteOutcomeDetector({
       write === undefined
         ? ''
         : ` ${formatNodeId(write.client)} ${describeOperation(write)}, but no live replica still holds that or a value derived from it.`
-    return `${formatNodeId(client)} read ${sanitizeAndElide(key)}=${formatValue(read?.output)} ${secondsFormat.at(reportedOpEndedUs)}.${from}`
+    return `${formatNodeId(client)} read ${sanitizeAndElide(key)}=${formatHistoryValue(read?.output)} ${secondsFormat.at(reportedOpEndedUs)}.${from}`
   },
 })

@@ -24,18 +24,18 @@ export interface TwoLeaderPeriod {
  * The servers that currently believe that they are a leader or lock holder. `twoLeaderPeriods` has an entry for each
  * pair of these servers that claim the same key.
  */
-export interface LeadershipClaims {
+export interface LeadershipState {
   readonly leaders: ReadonlyMap<NodeId, Authority>
   readonly twoLeaderPeriods: readonly TwoLeaderPeriod[]
 }
 
-export const NO_LEADERS: LeadershipClaims = { leaders: new Map(), twoLeaderPeriods: [] }
+export const NO_LEADERS: LeadershipState = { leaders: new Map(), twoLeaderPeriods: [] }
 
 const overlapOf = (a: Authority, b: Authority): string | undefined =>
   a.over === '*' ? b.over : b.over === '*' || a.over === b.over ? a.over : undefined
 
 const findTwoLeaderPeriods = (
-  leaders: LeadershipClaims['leaders'],
+  leaders: LeadershipState['leaders'],
   known: readonly TwoLeaderPeriod[],
   nowUs: number,
 ): readonly TwoLeaderPeriod[] => {
@@ -65,7 +65,7 @@ const authorityOf = (node: NodeId, context: DetectorContext): Authority | undefi
  * Updates, after one event, which servers believe they are a leader or hold a lock; both count as leadership. A crashed
  * node loses that belief, but a paused node keeps it.
  */
-export const leadershipAfterEvent = memoizeFold<LeadershipClaims>((state, event, context) => {
+export const leadershipAfterEvent = memoizeFold<LeadershipState>((state, event, context) => {
   let { leaders } = state
   for (const node of nodesAffectedByEvent(event)) {
     if (!context.servers.includes(node)) continue

@@ -3,12 +3,12 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatNodeId, formatValue, sanitizeAndElide, secondsFormat } from '../format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
 import { casInput, isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf } from './run-notes.ts'
-import { possibleWritesOf, valueWrittenBy } from './written-values.ts'
+import { jsonTextWrittenBy, possibleWritesOf } from './written-values.ts'
 
 interface ReadModifyWrite {
   readonly key: string
@@ -40,7 +40,9 @@ const updatesOf = (op: Operation, lastRead: string | undefined): readonly ReadMo
   if (op.kind === 'cas')
     return isCasMismatch(op) ? [] : [{ key: op.key, valueRead: canonicalJson(casInput(op).from), op }]
   if (op.kind !== 'txn')
-    return valueWrittenBy(op) === undefined || lastRead === undefined ? [] : [{ key: op.key, valueRead: lastRead, op }]
+    return jsonTextWrittenBy(op) === undefined || lastRead === undefined
+      ? []
+      : [{ key: op.key, valueRead: lastRead, op }]
   const accesses = transactionAccessesOf(op)
   return accesses.flatMap(({ f, key, value }, at) =>
     f === 'r' && accesses.slice(at + 1).some(later => later.f === 'w' && later.key === key)
@@ -77,7 +79,7 @@ const detect = (
     ops: [conflicting.op.id, op.id],
     final: true,
     evidence:
-      `${formatNodeId(conflicting.op.client)} and ${formatNodeId(op.client)} both built on ${sanitizeAndElide(key)}=${formatValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
+      `${formatNodeId(conflicting.op.client)} and ${formatNodeId(op.client)} both built on ${sanitizeAndElide(key)}=${formatHistoryValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
       `(${secondsFormat.at(conflicting.op.returnedUs ?? 0)} and ${secondsFormat.at(op.returnedUs ?? 0)}): one of the two is lost.`,
   }
 }

@@ -3,11 +3,11 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatNodeId, formatValue, sanitizeAndElide, secondsFormat } from '../format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
 import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { appliedWritesOf, completedOperationsOf, invokedRequestOf } from './run-notes.ts'
-import { possibleWritesOf, succeededBeforeInvocationOf, valueWrittenBy } from './written-values.ts'
+import { jsonTextWrittenBy, possibleWritesOf, succeededBeforeInvocationOf } from './written-values.ts'
 
 /**
  * A value that one or more reads have returned. `firstReturnedRead` is the read that finished first, and shows since
@@ -145,8 +145,8 @@ const detect = (
     ops: [earlierRead.id, read.id],
     final: true,
     evidence:
-      `${formatNodeId(earlierRead.client)} read ${sanitizeAndElide(read.key)}=${formatValue(earlierRead.output)} ${secondsFormat.at(earlierRead.returnedUs ?? 0)}. ` +
-      `${formatNodeId(read.client)} asked after that, ${secondsFormat.at(read.invokedUs)}, and read the older ${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}.`,
+      `${formatNodeId(earlierRead.client)} read ${sanitizeAndElide(read.key)}=${formatHistoryValue(earlierRead.output)} ${secondsFormat.at(earlierRead.returnedUs ?? 0)}. ` +
+      `${formatNodeId(read.client)} asked after that, ${secondsFormat.at(read.invokedUs)}, and read the older ${formatHistoryValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}.`,
   }
 }
 
@@ -173,7 +173,7 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
     if (called !== undefined) {
       const { id, key } = called
       const op = context.history.findLast(candidate => candidate.id === id)
-      const value = op === undefined ? undefined : valueWrittenBy(op)
+      const value = op === undefined ? undefined : jsonTextWrittenBy(op)
       if (value !== undefined) {
         const writes = [...(next.invokedWrites.get(key) ?? []), { value, id }].slice(-MAX_INVOKED_WRITES_PER_KEY)
         next = { ...next, invokedWrites: new Map(next.invokedWrites).set(key, writes) }

@@ -40,7 +40,7 @@ export const keysOnLiveServers = (context: DetectorContext): readonly string[] =
 ]
 
 /** Whether the replicas agree at one moment of a run, and on which keys they do not. */
-export interface Convergence {
+export interface ConvergenceStatus {
   /**
    * Whether the copies of every key are equal on all servers that are up, and no message between servers is in flight,
    * other than heartbeats.
@@ -54,7 +54,7 @@ export interface Convergence {
  * Checks whether the servers that are up have converged: their committed copies of every key are equal, and no message
  * between servers is in flight, other than heartbeats.
  */
-export const convergenceOf = (context: DetectorContext): Convergence => {
+export const convergenceOf = (context: DetectorContext): ConvergenceStatus => {
   const differing = keysOnLiveServers(context).filter(key => !copiesAgree(committedLiveCopiesOf(key, context)))
   return { converged: differing.length === 0 && context.serverMessagesInFlight === 0, differing }
 }

@@ -5,7 +5,7 @@ import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { describeOperation, formatNodeId, secondsFormat } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { type LeadershipClaims, leadershipAfterEvent, NO_LEADERS, type TwoLeaderPeriod } from './leadership.ts'
+import { type LeadershipState, leadershipAfterEvent, NO_LEADERS, type TwoLeaderPeriod } from './leadership.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 
 /** A reply that `node` sent while it and another node both believed they were the leader. */
@@ -20,7 +20,7 @@ interface LeaderOperation extends LeaderReply {
 }
 
 interface SplitBrainState {
-  readonly leadership: LeadershipClaims
+  readonly leadership: LeadershipState
   /**
    * The last `MAX_ENDED_PERIODS` two-leader periods that are over. They are kept because a write that a leader sent
    * during a period may be applied after the period ends.
@@ -118,7 +118,7 @@ const withoutOp = (
 const MAX_ENDED_PERIODS = 16
 
 /** Whether `node` still claims to be the leader, with the same term that it had during the given two-leader period. */
-const isStillInTerm = ({ leaders }: LeadershipClaims, { a, terms }: TwoLeaderPeriod, node: NodeId): boolean =>
+const isStillInTerm = ({ leaders }: LeadershipState, { a, terms }: TwoLeaderPeriod, node: NodeId): boolean =>
   leaders.get(node)?.term === (node === a ? terms[0] : terms[1])
 
 /**

@@ -2,12 +2,17 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatNodeId, formatValue, sanitizeAndElide, secondsFormat } from '../format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
 import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 import { writtenKeys } from './written-keys.ts'
-import { lastPossibleWriteOf, possibleWritesOf, succeededBeforeInvocationOf, valueWrittenBy } from './written-values.ts'
+import {
+  jsonTextWrittenBy,
+  lastPossibleWriteOf,
+  possibleWritesOf,
+  succeededBeforeInvocationOf,
+} from './written-values.ts'
 
 interface StaleReads {
   /**
@@ -40,7 +45,7 @@ const detect = (
   atIndex: number,
 ): Finding | undefined => {
   const value = canonicalJson(read.output)
-  if (value === valueWrittenBy(overwriter, read.key)) return undefined
+  if (value === jsonTextWrittenBy(overwriter, read.key)) return undefined
   const latest = lastPossibleWriteOf(context.history, read.key, value)
   if (latest !== undefined && !succeededBeforeInvocationOf(latest, overwriter)) return undefined
   const writesOfValue = possibleWritesOf(context.history, read.key, value)
@@ -54,7 +59,7 @@ const detect = (
   const gone =
     seenWrite === undefined
       ? 'the initial value was gone by then'
-      : `that write began after the write of ${formatValue(read.output)} had finished`
+      : `that write began after the write of ${formatHistoryValue(read.output)} had finished`
   return {
     name: 'stale-read',
     atUs: context.nowUs,
@@ -65,8 +70,8 @@ const detect = (
     ops: [read.id, overwriter.id, ...(seenWrite === undefined ? [] : [seenWrite.id])],
     final: true,
     evidence:
-      `${formatNodeId(read.client)} read ${sanitizeAndElide(read.key)}=${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
-      `${formatNodeId(overwriter.client)}'s write of ${formatValue(JSON.parse(valueWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${secondsFormat.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
+      `${formatNodeId(read.client)} read ${sanitizeAndElide(read.key)}=${formatHistoryValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
+      `${formatNodeId(overwriter.client)}'s write of ${formatHistoryValue(JSON.parse(jsonTextWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${secondsFormat.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
   }
 }
 
@@ -86,7 +91,7 @@ export const staleReadDetector: Detector<StaleReads> = {
     }
     for (const op of completedOperationsOf(event, context)) {
       for (const key of op.outcome === 'ok' ? writtenKeys(op) : [])
-        if (valueWrittenBy(op, key) !== undefined) latestWrites = withAcknowledgedWrite(latestWrites, op, key)
+        if (jsonTextWrittenBy(op, key) !== undefined) latestWrites = withAcknowledgedWrite(latestWrites, op, key)
       const overwriter = isRead(op) ? mustSee.get(op.id) : undefined
       if (overwriter === undefined) continue
       const rest = new Map(mustSee)

@@ -1,10 +1,10 @@
 import type { Detector } from '../finding.ts'
 import { formatNodeId, secondsFormat } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { type LeadershipClaims, leadershipAfterEvent, NO_LEADERS } from './leadership.ts'
+import { type LeadershipState, leadershipAfterEvent, NO_LEADERS } from './leadership.ts'
 
 interface TwoLeaders {
-  readonly leadership: LeadershipClaims
+  readonly leadership: LeadershipState
   readonly findings: FindingList
 }
 

@@ -1,11 +1,11 @@
 import { describeOperation, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
-import { createWriteOutcomeDetector, trackedWritesOf } from './write-outcomes.ts'
+import { createWriteFateDetector, trackedWritesOf } from './write-fate.ts'
 
 /**
  * Detects a write that was never acknowledged, although a live replica holds its value or a value derived from it. The
  * finding appears once the replicas have had time to settle, and stays tentative until the run ends.
  */
-export const unackedButKeptDetector = createWriteOutcomeDetector({
+export const unackedButKeptDetector = createWriteFateDetector({
   name: 'unacked-but-kept',
   definition:
     'A write was never acknowledged (it got no answer, or was even refused), yet in the end live replicas hold it or a value derived from it.',

@@ -7,7 +7,7 @@ import { transactionAccessesOf } from '../transaction.ts'
  * The value, as canonical JSON, that `op` wrote or (if its outcome is unknown) may have written to `key`. Undefined if
  * `op` does not replace the value, as with a failure, a cas mismatch, a read, an add or an append.
  */
-export const valueWrittenBy = (op: Operation, key = op.key): string | undefined => {
+export const jsonTextWrittenBy = (op: Operation, key = op.key): string | undefined => {
   if (op.outcome === 'fail') return undefined
   if (op.kind === 'txn') {
     const last = transactionAccessesOf(op).findLast(
@@ -22,11 +22,11 @@ export const valueWrittenBy = (op: Operation, key = op.key): string | undefined 
 
 /** The operations that may have written `value` (canonical JSON) to `key`, including those without a response. */
 export const possibleWritesOf = (history: History, key: string, value: string): History =>
-  history.filter(op => valueWrittenBy(op, key) === value)
+  history.filter(op => jsonTextWrittenBy(op, key) === value)
 
 /** The last-invoked operation that may have written `value` (canonical JSON) to `key`. */
 export const lastPossibleWriteOf = (history: History, key: string, value: string): Operation | undefined =>
-  history.findLast(op => valueWrittenBy(op, key) === value)
+  history.findLast(op => jsonTextWrittenBy(op, key) === value)
 
 export const succeededBeforeInvocationOf = (a: Operation, b: Operation): boolean =>
   a.outcome === 'ok' && a.returnedUs !== null && a.returnedUs < b.invokedUs

@@ -3,7 +3,7 @@ import { stripTags } from './edn.ts'
 import { canonicalEdn, ednToPlainText } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
-import { type EntryPair, okCompletionOf } from './pair-entries.ts'
+import { type JepsenEntryPair, okCompletionOf } from './pair-entries.ts'
 
 /**
  * Splits an entry's value into a key and a value, if it is one of Jepsen's independent tuples. Such a tuple is a list
@@ -31,7 +31,7 @@ const splitTuple = (entry: JepsenEntry, independent: boolean, file: string): Jep
  * or if `independent` is true.
  * @throws HistoryFileError
  */
-export const extractIndependentKey = (pair: EntryPair, independent: boolean, file: string): EntryPair => {
+export const splitKeyValueTuples = (pair: JepsenEntryPair, independent: boolean, file: string): JepsenEntryPair => {
   const invocation = splitTuple(pair.invocation, independent, file)
   const response = okCompletionOf(pair)
   const end = response && splitTuple(response, independent, file)
@@ -53,7 +53,7 @@ export const extractIndependentKey = (pair: EntryPair, independent: boolean, fil
  * - Every invocation is a pair, and some read, cas or transaction has a list as its second item: `[key [old new]]`.
  * @throws HistoryFileError
  */
-export const rejectUnmarkedTuples = (pairs: readonly EntryPair[], file: string): void => {
+export const rejectUnmarkedTuples = (pairs: readonly JepsenEntryPair[], file: string): void => {
   const allKeyed = pairs.every(({ invocation }) => {
     const [key, ...rest] = itemsOfList(invocation.value) ?? []
     return rest.length === 1 && isNonNil(key) && itemsOfList(key) === undefined

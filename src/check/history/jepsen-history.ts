@@ -7,12 +7,12 @@ import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { canonicalEdn, ednToJson, ednToPlainText, initialValueToEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
-import { extractIndependentKey, rejectUnmarkedTuples } from './independent.ts'
+import { rejectUnmarkedTuples, splitKeyValueTuples } from './independent.ts'
 import { InjectiveEdnConverter } from './injective-edn-converter.ts'
-import { markTransactions, microOperationsOf } from './micro-operations.ts'
-import { type EntryPair, okCompletionOf, pairEntries } from './pair-entries.ts'
+import { microOperationsOf, withInferredTransactions } from './micro-operations.ts'
+import { type JepsenEntryPair, okCompletionOf, pairEntries } from './pair-entries.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
-import { operationKeyAsEdn, rejectUnclearValues } from './unclear-values.ts'
+import { canonicalKeyTextOf, rejectUnclearValues } from './unclear-values.ts'
 
 /**
  * How failures and reads of nil are interpreted.
@@ -50,7 +50,7 @@ interface Context {
  */
 type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
 
-const isMutex = ({ kind }: EntryPair): boolean => kind === 'acquire' || kind === 'release'
+const isMutex = ({ kind }: JepsenEntryPair): boolean => kind === 'acquire' || kind === 'release'
 
 const stateOf = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): Json => {
   const bare = stripTags(value)
@@ -60,7 +60,7 @@ const stateOf = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): 
 }
 
 const transactionFieldsOf = (
-  pair: EntryPair,
+  pair: JepsenEntryPair,
   { file, convention, keyConverter, valueConverter }: Context,
 ): OperationFields => {
   const allSteps = microOperationsOf(pair, file)
@@ -80,13 +80,13 @@ const transactionFieldsOf = (
 }
 
 /** An operation's kind and input, and the output to record if its outcome is `ok`. */
-const operationFieldsOf = (pair: EntryPair, context: Context): OperationFields => {
+const operationFieldsOf = (pair: JepsenEntryPair, context: Context): OperationFields => {
   const { kind, invocation } = pair
   const { valueConverter, appendedKeys, file } = context
   if (kind === 'txn') return transactionFieldsOf(pair, context)
   if (kind === 'acquire' || kind === 'release') return { kind: 'cas', input: MUTEX_CAS_INPUTS[kind], output: true }
   const response = okCompletionOf(pair)
-  const isAppendedTo = appendedKeys.has(operationKeyAsEdn(pair))
+  const isAppendedTo = appendedKeys.has(canonicalKeyTextOf(pair))
   if (isRead({ kind })) {
     const result = response?.value ?? EDN_NIL
     return { kind, input: null, output: isAppendedTo ? ednToJson(result) : stateOf(result, context) }
@@ -108,7 +108,7 @@ interface Converted {
   readonly nilSteps: number
 }
 
-const convert = (pairs: readonly EntryPair[], context: Context): Converted => {
+const convert = (pairs: readonly JepsenEntryPair[], context: Context): Converted => {
   const knossos = context.convention === 'knossos'
   const counts = new Map<string, number>()
   const dropped = { nilReads: 0, nilSteps: 0 }
@@ -166,14 +166,14 @@ export const convertJepsenHistory = (
   { independent = false, initial }: HistoryParsingOptions,
 ): Omit<ParsedHistory, 'format'> => {
   const { pairs: recorded, timeUnit, nemesisEntryCount, unmatchedInfoCount } = pairEntries(entries, file)
-  const pairs = markTransactions(recorded.map(pair => extractIndependentKey(pair, independent, file)))
+  const pairs = withInferredTransactions(recorded.map(pair => splitKeyValueTuples(pair, independent, file)))
   const mutex = pairs.some(isMutex)
   const nonMutex = mutex ? pairs.find(pair => !isMutex(pair)) : undefined
   if (nonMutex !== undefined) {
     const reason = `a mutex has only acquire and release, and this is a ${nonMutex.kind}; check them in separate files`
     throw new HistoryFileError(file, nonMutex.invocation.line, reason)
   }
-  const appendedKeys = new Set(pairs.filter(({ kind }) => kind === 'append').map(operationKeyAsEdn))
+  const appendedKeys = new Set(pairs.filter(({ kind }) => kind === 'append').map(canonicalKeyTextOf))
   rejectUnmarkedTuples(pairs, file)
   rejectUnclearValues(pairs, appendedKeys, file)
   const converters = {

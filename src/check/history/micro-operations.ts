@@ -3,7 +3,7 @@ import { EDN_NIL, type Edn } from './edn.ts'
 import { canonicalEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry, keywordNameOf } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
-import { type EntryPair, okCompletionOf } from './pair-entries.ts'
+import { type JepsenEntryPair, okCompletionOf } from './pair-entries.ts'
 
 /** One step of a transaction. Jepsen's tests write `[:r x nil]` and `[:w x 1]`, Knossos writes `:read` and `:write`. */
 interface MicroOperation {
@@ -28,7 +28,7 @@ const hasStep = (entry: JepsenEntry | undefined, matches: (f: string) => boolean
  * nothing if the history seems just to store such lists as data. A history with an `add` is left alone too, because it
  * tests a set or a counter.
  */
-export const markTransactions = (pairs: readonly EntryPair[]): readonly EntryPair[] => {
+export const withInferredTransactions = (pairs: readonly JepsenEntryPair[]): readonly JepsenEntryPair[] => {
   const isStep = (f: string): boolean => isReadStep(f) || isWriteStep(f) || f === 'append'
   // A plain read, invoked with nil, cannot perform a write. So if one returns `[[:w x 1]]`, that list is a stored value
   // and not a transaction's steps. All such lists in the history are then taken to be plain values.
@@ -76,7 +76,7 @@ const signatureOf = (steps: readonly MicroOperation[]): string =>
  * @throws HistoryFileError if a step is not a read or a write of a register, or if the invocation and the completion do
  * not read and write the same keys.
  */
-export const microOperationsOf = (pair: EntryPair, file: string): readonly MicroOperation[] => {
+export const microOperationsOf = (pair: JepsenEntryPair, file: string): readonly MicroOperation[] => {
   const { invocation, completion } = pair
   const response = okCompletionOf(pair)
   if (!isNonNil(invocation.value) && completion?.type === 'fail') return []

@@ -2,7 +2,7 @@ import { nodeId, type RequestId } from '../../kernel/ids.ts'
 import type { Json, JsonObject } from '../../kernel/json.ts'
 import type { History, Operation, Outcome } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
-import { formatValue, sanitizeAndElide } from '../format.ts'
+import { formatHistoryValue, sanitizeAndElide } from '../format.ts'
 import { type ObjectModelName, objectModels } from '../model.ts'
 import { HistoryFileError } from './history-file-error.ts'
 
@@ -57,7 +57,7 @@ const operationOf = (value: Json, fail: (reason: string) => never): Operation =>
   const raw = asFields(value) ?? fail('an operation has to be an object')
   const text = (name: string): string => {
     const field = raw[name]
-    return typeof field === 'string' ? field : fail(`"${name}" has to be a string, not ${formatValue(field)}`)
+    return typeof field === 'string' ? field : fail(`"${name}" has to be a string, not ${formatHistoryValue(field)}`)
   }
   const time = (name: string): number => {
     const field = raw[name]
@@ -67,10 +67,10 @@ const operationOf = (value: Json, fail: (reason: string) => never): Operation =>
   }
   const outcome =
     outcomes.find(known => known === raw.outcome) ??
-    fail(`unknown outcome ${formatValue(raw.outcome)}; use one of ok, fail, unknown`)
+    fail(`unknown outcome ${formatHistoryValue(raw.outcome)}; use one of ok, fail, unknown`)
   const kind =
     OPERATION_KINDS.find(known => known === raw.kind) ??
-    fail(`unknown operation ${formatValue(raw.kind)}; use one of ${OPERATION_KINDS.join(', ')}`)
+    fail(`unknown operation ${formatHistoryValue(raw.kind)}; use one of ${OPERATION_KINDS.join(', ')}`)
   const invokedUs = time('invokedUs')
   const returnedUs = outcome === 'unknown' ? null : time('returnedUs')
   if (outcome === 'unknown' && typeof raw.returnedUs === 'number')
@@ -105,7 +105,7 @@ export const parseNetsplitHistory = (
     throw new HistoryFileError(
       file,
       1,
-      `expected "format": "${NETSPLIT_HISTORY_FORMAT}", found ${formatValue(root?.format)}`,
+      `expected "format": "${NETSPLIT_HISTORY_FORMAT}", found ${formatHistoryValue(root?.format)}`,
     )
   }
   if (!Array.isArray(root.operations)) throw new HistoryFileError(file, 1, '"operations" has to be a list')
@@ -114,7 +114,7 @@ export const parseNetsplitHistory = (
     throw new HistoryFileError(
       file,
       1,
-      `unknown model ${formatValue(root.model)}; use one of ${Object.keys(objectModels).join(', ')}`,
+      `unknown model ${formatHistoryValue(root.model)}; use one of ${Object.keys(objectModels).join(', ')}`,
     )
   }
   const seen = new Set<string>()

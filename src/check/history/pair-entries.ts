@@ -15,7 +15,7 @@ const recordedKinds: readonly RecordedKind[] = [...OPERATION_KINDS, 'acquire', '
 const types: readonly string[] = ['invoke', 'ok', 'fail', 'info']
 
 /** One operation of a Jepsen history file: its invocation and, if the file has one, its completion. */
-export interface EntryPair {
+export interface JepsenEntryPair {
   readonly kind: RecordedKind
   readonly invocation: JepsenEntry
   /** The invocation's position in the file, which serves as its time. */
@@ -26,7 +26,7 @@ export interface EntryPair {
 }
 
 interface PairingResult {
-  readonly pairs: readonly EntryPair[]
+  readonly pairs: readonly JepsenEntryPair[]
   /** The unit of `invokedAt` and `completedAt`: line numbers, or entry numbers (`records`) if entries share a line. */
   readonly timeUnit: 'lines' | 'records'
   readonly nemesisEntryCount: number
@@ -53,7 +53,7 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
   const entries = all.filter(entry => !isNemesisEntry(entry))
   const byLine = entries.every((entry, at) => entry.line > (entries[at - 1]?.line ?? 0))
   const open = new Map<string, number>()
-  const pairs: EntryPair[] = []
+  const pairs: JepsenEntryPair[] = []
   let unmatchedInfoCount = 0
   for (const [order, entry] of entries.entries()) {
     const { line, type, f } = entry
@@ -102,5 +102,5 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
 }
 
 /** The operation's completion if it is an `:ok`. A `:fail` or `:info` carries no result, so its value is of no use. */
-export const okCompletionOf = ({ completion }: EntryPair): JepsenEntry | undefined =>
+export const okCompletionOf = ({ completion }: JepsenEntryPair): JepsenEntry | undefined =>
   completion?.type === 'ok' ? completion : undefined

@@ -3,7 +3,7 @@ import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { canonicalEdn } from './edn-json.ts'
 import { isNonNil } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
-import { type EntryPair, okCompletionOf } from './pair-entries.ts'
+import { type JepsenEntryPair, okCompletionOf } from './pair-entries.ts'
 
 const partsOf = (value: Edn): readonly Edn[] | undefined => {
   const bare = stripTags(value)
@@ -15,7 +15,7 @@ const isAbridged = (value: Edn): boolean =>
   value.is === 'symbol' ? value.text === '...' : (partsOf(value)?.some(isAbridged) ?? false)
 
 /** The operation's key as canonical EDN text; empty if it has none. */
-export const operationKeyAsEdn = ({ invocation }: EntryPair): string =>
+export const canonicalKeyTextOf = ({ invocation }: JepsenEntryPair): string =>
   invocation.key === undefined ? '' : canonicalEdn(invocation.key)
 
 /**
@@ -25,7 +25,7 @@ export const operationKeyAsEdn = ({ invocation }: EntryPair): string =>
  * @throws HistoryFileError
  */
 export const rejectUnclearValues = (
-  pairs: readonly EntryPair[],
+  pairs: readonly JepsenEntryPair[],
   appendedKeys: ReadonlySet<string>,
   file: string,
 ): void => {
@@ -63,7 +63,7 @@ export const rejectUnclearValues = (
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'
       throw new HistoryFileError(file, line, reason)
     }
-    const key = operationKeyAsEdn(pair)
+    const key = canonicalKeyTextOf(pair)
     if (!appendedKeys.has(key)) continue
     if (kind !== 'append' && !types.has(key)) types.set(key, value.is)
     if (partsOf(value) !== undefined || (kind !== 'append' && types.get(key) !== value.is)) {

@@ -187,7 +187,7 @@ const MAX_EVIDENCE_OPERATIONS = 2_000
  * Finds a counterexample for an object's history that `checker` has found not to be linearizable: a non-linearizable
  * prefix, and the conflicting operations in it. Both are shrunk as far as the budget allows.
  */
-export function* findCounterexample(
+export function* findViolationEvidence(
   subhistory: Subhistory,
   checker: SubhistoryChecker,
   timeFormat?: TimeFormat,

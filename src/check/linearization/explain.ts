@@ -4,8 +4,8 @@ import { formatCount } from '../../kernel/plural.ts'
 import { explainAbortedRead } from '../aborted-read.ts'
 import {
   describeOperation,
+  formatHistoryValue,
   formatNodeId,
-  formatValue,
   sanitizeAndElide,
   secondsFormat,
   type TimeFormat,
@@ -28,7 +28,8 @@ const formatInterval = (op: Operation, timeFormat: TimeFormat): string =>
 const completedBefore = (a: Operation, b: Operation): boolean =>
   a.outcome !== 'unknown' && a.returnedUs !== null && a.returnedUs < b.invokedUs
 
-const formatResult = (read: Operation): string => formatValue(read.kind === 'get' ? (read.output ?? '') : read.output)
+const formatResult = (read: Operation): string =>
+  formatHistoryValue(read.kind === 'get' ? (read.output ?? '') : read.output)
 
 /**
  * The state of the object in which `read` would return `value`. Values are compared as states rather than as formatted
@@ -103,7 +104,7 @@ const explainStale = (read: Operation, overwriter: Operation, history: History, 
     matchingWrite === undefined
       ? `the initial value ${value} was gone by then.`
       : `${writer} had finished before that one began, ${writers.length > 1 ? 'the last ' : ''}${timeFormat.at(matchingWrite.returnedUs ?? 0)}: it was already overwritten.`
-  return `${formatNodeId(overwriter.client)}'s write of ${formatValue(intendedValueOf(overwriter))} had finished ${timeFormat.at(overwriter.returnedUs ?? 0)}, before the read began, and ${since}`
+  return `${formatNodeId(overwriter.client)}'s write of ${formatHistoryValue(intendedValueOf(overwriter))} had finished ${timeFormat.at(overwriter.returnedUs ?? 0)}, before the read began, and ${since}`
 }
 
 /**

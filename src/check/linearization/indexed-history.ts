@@ -86,7 +86,7 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
 }
 
 /** Whether `group` has an operation that is not yet linearized and was invoked before this response. */
-export const hasUnusedOperationAt = (
+export const hasUnlinearizedIndeterminateAt = (
   history: IndexedHistory,
   responseIndex: number,
   group: IndeterminateGroup,

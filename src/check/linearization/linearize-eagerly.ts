@@ -1,4 +1,4 @@
-import { type CompletedOperation, hasUnusedOperationAt, type IndexedHistory } from './indexed-history.ts'
+import { type CompletedOperation, hasUnlinearizedIndeterminateAt, type IndexedHistory } from './indexed-history.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
 
@@ -57,7 +57,7 @@ const linearizeReadsAndAdds = (
     }
     for (const [at, group] of history.indeterminateGroups.entries()) {
       const isUnusedAdd = group.transition.addedElement !== undefined && indeterminateCounts[at] === 0
-      if (!isUnusedAdd || !hasUnusedOperationAt(history, responseIndex, group, 0)) continue
+      if (!isUnusedAdd || !hasUnlinearizedIndeterminateAt(history, responseIndex, group, 0)) continue
       const add = group.operations[0]
       if (add === undefined || !lookahead.isEverRead(add)) continue
       if (!lookahead.canLinearizeAdd(responseIndex, add, linearizedMask)) continue

@@ -1,10 +1,10 @@
 import type { ObjectTransition } from '../model.ts'
 import { Frontier } from './frontier.ts'
-import { type CompletedOperation, hasUnusedOperationAt, type IndexedHistory } from './indexed-history.ts'
+import { type CompletedOperation, hasUnlinearizedIndeterminateAt, type IndexedHistory } from './indexed-history.ts'
 import { linearizeEagerly } from './linearize-eagerly.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
-import { VisitedSet } from './visited-set.ts'
+import { VisitedLinearizations } from './visited-linearizations.ts'
 
 /**
  * How many comparisons take about as long as one search step. A step extends one partial linearization. A comparison
@@ -52,7 +52,7 @@ export class WingGongSearch {
   readonly #history: IndexedHistory
   readonly #lookahead: Lookahead | undefined
   readonly #responseCount: number
-  readonly #visited = new VisitedSet()
+  readonly #visited = new VisitedLinearizations()
   readonly #frontier = new Frontier()
   /** The partial linearizations found so far in which the first `#responseCount` responses are all legal. */
   readonly #solutions: PartialLinearization[] = []
@@ -221,7 +221,7 @@ export class WingGongSearch {
       const { transition } = group
       if (overwritesUnreadWrite(transition, from) || !this.#needsBranch(transition)) continue
       const usedCount = from.indeterminateCounts[at] as number
-      if (!hasUnusedOperationAt(this.#history, responseIndex, group, usedCount)) continue
+      if (!hasUnlinearizedIndeterminateAt(this.#history, responseIndex, group, usedCount)) continue
       const state = transition.apply(from.state)
       if (state === undefined) continue
       // Prefer an operation with the same effect that has a response, because that one must be linearized anyway.
@@ -280,7 +280,7 @@ export class WingGongSearch {
     return this.#history.indeterminateGroups.some(
       (group, at) =>
         group.transition.overwritesWith === undefined &&
-        hasUnusedOperationAt(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
+        hasUnlinearizedIndeterminateAt(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
         group.transition.apply(state) !== undefined,
     )
   }

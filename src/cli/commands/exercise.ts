@@ -6,7 +6,7 @@ import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../exercise/judging-setup.ts'
 import { isGlobPattern } from '../../files/expand-folder-or-glob.ts'
 import { isFolder } from '../../files/list-files.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
-import { readProgress } from '../../progress/read-progress.ts'
+import { loadJournal } from '../../progress/load-journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { type CommandContext, requireTerminal } from '../context.ts'
@@ -21,7 +21,7 @@ const ONE_FILE_MESSAGE = `--check judges one file; ${JUDGE_MANY_REMEDY}`
 const exerciseIdsOf = ({ index }: Course): readonly string[] => index.exercises.map(({ id }) => id)
 
 const printExerciseList = ({ index }: Course, json: boolean, context: CommandContext): void => {
-  const { exercises } = foldProgress(readProgress(configDirectory(context.env)).events, Date.now())
+  const { exercises } = foldProgress(loadJournal(configDirectory(context.env)).events, Date.now())
   const rows = index.exercises.map(summary => ({
     ...summary,
     after: summary.after ?? null,

@@ -9,13 +9,13 @@ import {
   outputFormatOption,
   parseSeconds,
   requiredPositional,
-  runSetupOptions,
+  runInputOptions,
   spaceJoinedRepeatableOption,
   stringOption,
 } from '../options.ts'
 import { runWithTimeLimit } from '../run-with-time-limit.ts'
 import { quoted, UsageError } from '../usage-error.ts'
-import type { ExploreCommandOptions, ExploreReport, ExploreSearchReport } from './explore/explore-lab.ts'
+import type { ExploreCommandOptions, ExploreReport, InterleavingSearchReport } from './explore/explore-lab.ts'
 import { formatRunStory } from './run/format-run.ts'
 
 export const exploreCommand = defineCommand({
@@ -27,9 +27,9 @@ export const exploreCommand = defineCommand({
   },
   options: {
     find: { ...stringOption('The finding, such as stale-read'), demandOption: true },
-    ...runSetupOptions,
+    ...runInputOptions,
     do: {
-      ...runSetupOptions.do,
+      ...runInputOptions.do,
       describe: 'Client requests, as in "write(alice x) read(bob x)" (default: those that the lab has keys for)',
     },
     faults: spaceJoinedRepeatableOption(
@@ -128,7 +128,7 @@ const describeBounds = ({ faults, maxFaults, deliversBeforeTimers }: ExploreComm
     faults.length === 0 ? 'no faults' : `up to ${formatCount(maxFaults, 'fault')} (${faults.join(', ')})`,
   ].join('; ')
 
-const formatNotFound = (report: ExploreSearchReport, options: ExploreCommandOptions): string => {
+const formatNotFound = (report: InterleavingSearchReport, options: ExploreCommandOptions): string => {
   const { exploredStates, isExhaustive, incompleteReason } = report
   const { finding } = options
   const depth = report.depth ?? 0

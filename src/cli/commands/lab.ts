@@ -7,7 +7,7 @@ import { loadNamesOfAllLabs, looksLikeRunCode, requireLab } from '../names.ts'
 import { flagOption, optionalPositional, parseSeed, stringOption } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
-export const labCommand = defineCommand({
+export const netsplitLabCommand = defineCommand({
   command: 'lab [name]',
   describe: 'Open a cluster in the sandbox, and break it',
   positionals: { name: optionalPositional('A lesson, protocol, lab file or run code (default raft)') },

@@ -1,6 +1,6 @@
 import { allLessons, NO_PRECEDING_LESSON } from '../../course/catalogue/course.ts'
 import { findPage, formatPageList, type Lesson } from '../../course/lesson/lesson.ts'
-import { type CourseWatcher, courseFolderWatcher } from '../../course/loading/course-watcher.ts'
+import { courseFolderWatcher, type SubscribeToCourseChanges } from '../../course/loading/course-watcher.ts'
 import type { Course } from '../../course/loading/load.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { ChosenCourse } from '../../course/workshop/chosen-course.ts'
@@ -70,7 +70,11 @@ interface LearnRequest {
 export const resolveLearnTarget = async (
   request: LearnRequest,
   course: Course,
-): Promise<{ readonly course: Course; readonly start: AppStartOptions; readonly watcher?: CourseWatcher }> => {
+): Promise<{
+  readonly course: Course
+  readonly start: AppStartOptions
+  readonly watcher?: SubscribeToCourseChanges
+}> => {
   const { name, from = name, pageIdOrNumber, isWorkshop } = request
   if (!isWorkshop && from === name && allLessons(course.index).some(({ id }) => id === name))
     return {

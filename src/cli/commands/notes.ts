@@ -30,8 +30,8 @@ export const notesCommand = defineCommand({
       const { renderCheatSheet } = await import('./notes/cheat-sheet.ts')
       return context.stdout.write(renderCheatSheet(course, track))
     }
-    const { renderFullNotes } = await import('./notes/full-notes.ts')
+    const { renderLessonsAsMarkdown } = await import('./notes/full-notes.ts')
     const options = { unicode: context.unicode, folder: context.courseFolder }
-    for await (const part of renderFullNotes(course, track, options)) context.stdout.write(part)
+    for await (const part of renderLessonsAsMarkdown(course, track, options)) context.stdout.write(part)
   },
 })

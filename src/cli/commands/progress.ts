@@ -3,8 +3,8 @@ import type { JournalRecord } from '../../course/learner/progress-event.ts'
 import { systemErrorCode, UnreadableFileError } from '../../files/read-file.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
-import { formatJournal, MAX_JOURNAL_BYTES, retainedEvents } from '../../progress/journal.ts'
-import { journalPath, readProgress } from '../../progress/read-progress.ts'
+import { MAX_JOURNAL_BYTES, retainedEvents, serializeJournalRecords } from '../../progress/journal.ts'
+import { journalPath, loadJournal } from '../../progress/load-journal.ts'
 import type { SaveStatus } from '../../progress/save-status.ts'
 import { defineCommand } from '../command.ts'
 import type { CommandContext } from '../context.ts'
@@ -51,7 +51,7 @@ export const progressCommand = defineCommand({
 })
 
 const readEvents = (context: CommandContext): readonly JournalRecord[] => {
-  const { events, notice } = readProgress(configDirectory(context.env))
+  const { events, notice } = loadJournal(configDirectory(context.env))
   if (notice !== null) context.warn(notice)
   return events
 }
@@ -63,7 +63,7 @@ const readEvents = (context: CommandContext): readonly JournalRecord[] => {
 const openStore = async (context: CommandContext) => {
   const { ProgressStore } = await import('../../progress/progress-store.ts')
   const directory = configDirectory(context.env)
-  const stored = readProgress(directory)
+  const stored = loadJournal(directory)
   const requireSaved = (status: SaveStatus): void => {
     if (!status.saved) throw new UsageError(status.message)
     if (stored.notice !== null) context.warn(stored.notice)
@@ -83,7 +83,7 @@ const showProgress = async (json: boolean, context: CommandContext): Promise<voi
 
 const exportTo = async (file: string, force: boolean, context: CommandContext): Promise<void> => {
   const events = readEvents(context)
-  const text = formatJournal(events)
+  const text = serializeJournalRecords(events)
   if (file === '-') {
     context.stdout.write(text)
     return

@@ -1,14 +1,14 @@
 import { defineCommand } from '../command.ts'
 import { loadNamesOfAllLabs } from '../names.ts'
-import { outputFormatOption, requiredPositional, runSetupOptions } from '../options.ts'
+import { outputFormatOption, requiredPositional, runInputOptions } from '../options.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from './run/format-run.ts'
 
-export const runCommand = defineCommand({
+export const netsplitRunCommand = defineCommand({
   command: 'run <lab>',
   describe: 'Run a lab or replay a run code, and print the result',
   positionals: { lab: requiredPositional('A lesson, protocol, lab file or run code') },
   options: {
-    ...runSetupOptions,
+    ...runInputOptions,
     format: outputFormatOption(['text', 'story', 'json', 'history', 'svg', 'cast', 'mermaid', 'shiviz', 'summary']),
   },
   examples: [
@@ -38,7 +38,7 @@ export const runCommand = defineCommand({
       const { inferObjectModel } = await import('../../check/subhistory.ts')
       return stdout.write(formatNetsplitHistory(report.history, inferObjectModel(report.history)?.name ?? 'register'))
     }
-    const { formatRunForExport } = await import('../../tui/share/share-run.ts')
-    stdout.write(await formatRunForExport(run.lab, run, format))
+    const { simulateAndFormatRun } = await import('../../tui/share/share-run.ts')
+    stdout.write(await simulateAndFormatRun(run.lab, run, format))
   },
 })

@@ -6,7 +6,7 @@ import {
   parsePositiveInteger,
   parseSeed,
   requiredPositional,
-  runSetupOptions,
+  runInputOptions,
   stringOption,
 } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
@@ -23,8 +23,8 @@ export const sweepCommand = defineCommand({
     ),
   },
   options: {
-    ...runSetupOptions,
-    seed: { ...runSetupOptions.seed, describe: 'The seed of the first run; later runs count up from it' },
+    ...runInputOptions,
+    seed: { ...runInputOptions.seed, describe: 'The seed of the first run; later runs count up from it' },
     latency: choiceOption('For staleness: a latency profile, from measurements at LinkedIn and Yammer', [
       'lnkd-ssd',
       'lnkd-disk',

@@ -32,7 +32,7 @@ export const teachCommand = defineCommand({
     requireLearnTarget('track or lesson', track, fullCourse)
     const { resolveChosenCourse, titleOfCourse } = await import('../../course/workshop/chosen-course.ts')
     const { readGroupProgress } = await import('../workshop/group.ts')
-    const { workshopMinutesForWholeCourse, planWorkshop } = await import('../../course/workshop/plan.ts')
+    const { workshopMinutesToCoverAll, planWorkshop } = await import('../../course/workshop/plan.ts')
     const { workshopMaterialsOf } = await import('./teach/materials.ts')
     const { ACTIVITY_MINUTES } = await import('../../course/workshop/times.ts')
     const { renderWorkshopPlan } = await import('./teach/render-plan.ts')
@@ -46,7 +46,7 @@ export const teachCommand = defineCommand({
     const plan = planWorkshop(
       course,
       fullCourse.index,
-      coversFullRoute ? workshopMinutesForWholeCourse(course, earlierEvents) : minutes,
+      coversFullRoute ? workshopMinutesToCoverAll(course, earlierEvents) : minutes,
       earlierEvents,
     )
     if (plan.schedule.length === 0) {

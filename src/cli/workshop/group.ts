@@ -1,6 +1,6 @@
 import { basename, dirname, parse } from 'node:path'
 import { foldProgress, type Progress } from '../../course/learner/progress.ts'
-import { isSupportedEvent, type ProgressEvent } from '../../course/learner/progress-event.ts'
+import { isSupportedProgressEvent, type ProgressEvent } from '../../course/learner/progress-event.ts'
 import { supportedProgressEventsByTime } from '../../course/workshop/times.ts'
 import {
   fileNamesIn,
@@ -87,7 +87,7 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
 const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
   const { file, damagedLineCount } = found
   const eventIdentities = new Set(supportedProgressEventsByTime(found.events).map(({ id, at }) => `${id} ${at}`))
-  const unknown = found.events.filter(event => !isSupportedEvent(event))
+  const unknown = found.events.filter(event => !isSupportedProgressEvent(event))
   if (unknown[0] !== undefined) {
     const problem = `${describeInputFile(file)} has ${formatCount(unknown.length, 'event')} that this version cannot read, starting at the id ${quoted(unknown[0].id)}`
     const remedy = 'update netsplit, or if the file was edited, export it again with "netsplit progress export"'

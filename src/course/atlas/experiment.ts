@@ -1,8 +1,8 @@
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
-import { Session } from '../../lab/session/session.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { LabSession } from '../../lab/session/session.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import type { AtlasPreset } from './system.ts'
 
 // The atlas puts the simulation of each real system through two experiments, one with a partition and one without. In
@@ -39,7 +39,7 @@ export interface AtlasExperimentRow extends DisplayedResponse {
 /** A finished partition experiment or fault-free experiment, on the simulation of one system configuration. */
 export interface AtlasExperiment {
   /** The experiment's run, with playback positioned at its end. */
-  readonly session: Session
+  readonly session: LabSession
   readonly rows: readonly AtlasExperimentRow[]
 }
 
@@ -91,7 +91,7 @@ const formatPrices = (values: readonly unknown[]): string =>
     .sort()
     .join(' and ')
 
-const displayedResponseOf = (op: Operation | undefined, run: Session): DisplayedResponse => {
+const displayedResponseOf = (op: Operation | undefined, run: LabSession): DisplayedResponse => {
   if (op === undefined) return { responseText: 'not possible', style: 'unknown' }
   if (op.outcome !== 'ok') {
     if (isRead(op)) return { responseText: 'fails', style: 'unknown' }
@@ -113,7 +113,7 @@ const SHOW_PENDING_AFTER_US = 40_000
 const requestRow = (
   { phase, who, priceToWrite }: ClientRequest,
   op: Operation | undefined,
-  run: Session,
+  run: LabSession,
 ): AtlasExperimentRow => ({
   phase,
   request: priceToWrite === undefined ? `${who} reads` : `${who} writes $${priceToWrite}`,
@@ -122,8 +122,8 @@ const requestRow = (
   atUs: op?.returnedUs ?? (op?.invokedUs ?? run.lab.openAtMs * 1000) + SHOW_PENDING_AFTER_US,
 })
 
-const runOf = (lab: Lab, script: string, untilUs: number): Session =>
-  Session.create(lab, { commands: parseScript(script, lab.names) }).advanceTo(untilUs)
+const runOf = (lab: Lab, script: string, untilUs: number): LabSession =>
+  LabSession.create(lab, { commands: parseScript(script, lab.names) }).advanceTo(untilUs)
 
 /** An experiment begins in the first millisecond after the lab has opened for the learner. */
 const experimentStartMs = (lab: Lab): number => lab.openAtMs + 1
@@ -132,7 +132,7 @@ const experimentStartMs = (lab: Lab): number => lab.openAtMs + 1
  * The row that lists the acknowledged writes that were lost. If none was, but Alice and Bob still read different prices
  * at the end, the row says that one of those prices must go.
  */
-const lostWritesRow = (session: Session, requestRows: readonly AtlasExperimentRow[]): AtlasExperimentRow => {
+const lostWritesRow = (session: LabSession, requestRows: readonly AtlasExperimentRow[]): AtlasExperimentRow => {
   const lostIds = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
   const lostPrices = session.history.filter(({ id }) => lostIds.includes(id)).map(({ input }) => input)
   const [aliceFinalRead, bobFinalRead] = requestRows.filter(({ phase }) => phase === 'healed')

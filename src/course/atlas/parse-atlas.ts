@@ -3,9 +3,9 @@ import * as z from 'zod'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { type LabDefinition, labSchema, type RoleDefinition } from '../../lab/definition/lab-schema.ts'
 import { ContentError } from '../loading/content-error.ts'
-import type { LabValidator } from '../loading/lab-validator.ts'
+import type { LabEvaluator } from '../loading/lab-evaluator.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
-import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 import { scriptOfPartitionExperiment } from './experiment.ts'
 import type { AtlasSystem } from './system.ts'
 
@@ -130,12 +130,12 @@ const presetLab = (
 export const parseAtlas = (
   common: TextFile,
   files: readonly TextFile[],
-  labEvaluator: LabValidator,
+  labEvaluator: LabEvaluator,
 ): readonly AtlasSystem[] => {
-  const shared = validateYaml(parseYamlFile(common.file, common.text), sharedSchema)
+  const shared = parseYamlWithSchema(parseYamlFile(common.file, common.text), sharedSchema)
   return files.map(({ file, text }) => {
     const yaml = parseYamlFile(file, text)
-    const { model: defaultModel, presets, mentionedAs, ...system } = validateYaml(yaml, systemSchema)
+    const { model: defaultModel, presets, mentionedAs, ...system } = parseYamlWithSchema(yaml, systemSchema)
     return {
       id: basename(file, '.yaml'),
       ...system,

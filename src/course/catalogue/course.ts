@@ -4,7 +4,7 @@ import type { Misconceptions } from '../quiz/misconceptions.ts'
 import type { BrokenRoute, Route } from '../route/route.ts'
 
 /** The index entry of a page that learners may skip. Its lesson offers it at the end, under "Going deeper". */
-export interface OptionalPage {
+export interface OptionalPageSummary {
   readonly id: string
   readonly title: string
   /** The page's position among all pages of its lesson, from 1. */
@@ -42,7 +42,7 @@ export interface LessonSummary extends QuestionSet {
   readonly track: string
   readonly minutes: number
   readonly mainPageCount: number
-  readonly optionalPages: readonly OptionalPage[]
+  readonly optionalPages: readonly OptionalPageSummary[]
   /**
    * For each page that a route or workshop shows, its 1-based position in the full lesson. With `[1, 4, 5]`, the
    * learner's page 2 is really page 4. Set only if `Lesson.isRenumbered`.

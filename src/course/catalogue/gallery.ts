@@ -1,6 +1,6 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunCodeInputs } from '../../lab/session/run-code.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import type { Course } from '../loading/load.ts'
 import type { GalleryDemo } from './course.ts'
 

@@ -1,5 +1,5 @@
 import type * as z from 'zod'
-import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
+import { parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 import { type Exercise, exerciseFileStem } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
@@ -23,7 +23,10 @@ export const parseExerciseThatContinues = (previous: Exercise, yaml: YamlFile): 
     starter,
     ...inherited
   } = previous
-  const definition = validateYaml({ ...yaml, value: { ...inherited, ...(yaml.value as object) } }, exerciseSchema)
+  const definition = parseYamlWithSchema(
+    { ...yaml, value: { ...inherited, ...(yaml.value as object) } },
+    exerciseSchema,
+  )
   return {
     ...definition,
     file: exerciseFileStem(previous),

@@ -62,7 +62,7 @@ export interface JudgeTestSolution extends TextFile {
  * The value of a machine's `runs:` in exercise.yaml that means the learner's file, not the reference solution.ts. Any
  * other value names a function in machines.ts. Users' exercises depend on this spelling.
  */
-export const LEARNER_CODE_KEYWORD = 'solution'
+export const RUNS_LEARNER_CODE = 'solution'
 
 /**
  * The id that is reported in place of a broken rule's id if the learner's code does not compile, throws, hangs or

@@ -9,9 +9,9 @@ import { resolveMapPositions } from '../../lab/definition/resolve-map.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
-import { parseYamlFile, validateYaml, type YamlFile } from '../loading/yaml-file.ts'
+import { parseYamlFile, parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 import { parseExerciseThatContinues } from './continuing-exercise.ts'
-import { CODE_ERROR_PSEUDO_RULE, type Exercise, type JudgeTestSolution, LEARNER_CODE_KEYWORD } from './exercise.ts'
+import { CODE_ERROR_PSEUDO_RULE, type Exercise, type JudgeTestSolution, RUNS_LEARNER_CODE } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
 type ExerciseDefinition = z.infer<typeof exerciseSchema>
@@ -35,8 +35,8 @@ const validateNames = (
   for (const id of Object.keys(outline ?? {})) requireKnown('rule', id, Object.keys(rules), 'outline', id)
   if (CODE_ERROR_PSEUDO_RULE in rules)
     fail(['rules', CODE_ERROR_PSEUDO_RULE], `the id "${CODE_ERROR_PSEUDO_RULE}" is reserved; rename the rule`)
-  if (!Object.values(machines).some(({ runs }) => runs === LEARNER_CODE_KEYWORD))
-    fail(['machines'], `no machine runs the learner's code; give one "runs: ${LEARNER_CODE_KEYWORD}"`)
+  if (!Object.values(machines).some(({ runs }) => runs === RUNS_LEARNER_CODE))
+    fail(['machines'], `no machine runs the learner's code; give one "runs: ${RUNS_LEARNER_CODE}"`)
   if (new Set(keys.map(({ key }) => key)).size < keys.length) fail(['keys'], 'a key is used twice; change one')
 }
 
@@ -61,7 +61,7 @@ const mapPositionsOf = ({ machines, map }: ExerciseDefinition, yaml: YamlFile): 
  * that are already being read, to detect cycles.
  */
 const readPreviousExercise = (folder: string, yaml: YamlFile, visitedIds: readonly string[]): Exercise | undefined => {
-  const { continues } = validateYaml(yaml, exerciseSchema.pick({ continues: true }).loose())
+  const { continues } = parseYamlWithSchema(yaml, exerciseSchema.pick({ continues: true }).loose())
   if (continues === undefined) return undefined
   const fail = (message: string): never => {
     throw new ContentError(yaml.locate(['continues']), message)
@@ -79,7 +79,7 @@ const readWithEarlierExercises = (folder: string, visitedIds: readonly string[])
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
   const previous = readPreviousExercise(folder, yaml, [...visitedIds, id])
-  const definition = previous ? parseExerciseThatContinues(previous, yaml) : validateYaml(yaml, exerciseSchema)
+  const definition = previous ? parseExerciseThatContinues(previous, yaml) : parseYamlWithSchema(yaml, exerciseSchema)
   validateNames(definition, yaml)
   const read = (name: string, inherited?: TextFile): TextFile =>
     inherited && !findFile(folder, name) ? inherited : readContentFile(folder, name)
@@ -100,7 +100,7 @@ const readWithEarlierExercises = (folder: string, visitedIds: readonly string[])
 export const validatePrecedingLesson = (folder: string, lessonIds: readonly string[]): void => {
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
-  const { after } = validateYaml(yaml, exerciseSchema.pick({ after: true }).loose())
+  const { after } = parseYamlWithSchema(yaml, exerciseSchema.pick({ after: true }).loose())
   if (after === undefined || lessonIds.includes(after)) return
   const fullId = lessonIds.find(id => id.endsWith(`/${after}`)) ?? after
   const remedy = formatSuggestion(fullId, lessonIds, 'name one of "netsplit list", or remove "after"')

@@ -1,6 +1,6 @@
 import type { Json } from '../../kernel/json.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'

@@ -1,7 +1,7 @@
 import { formatNodeId } from '../../check/format.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import { runQuestionScript } from './run-question-script.ts'
 import type { SeededRandom } from './seeded-random.ts'
 

@@ -1,4 +1,4 @@
-import { randomSubstreamOf, sampleUniform } from '../../sim/random.ts'
+import { randomSubstreamIdOf, sampleUniform } from '../../sim/random.ts'
 
 /**
  * The id of the stream of random numbers that `SeededRandom` uses. It is not among the simulator's `RANDOM_STREAMS`, so
@@ -12,12 +12,12 @@ const RANDOM_STREAM = 1000
  */
 export class SeededRandom {
   readonly #seed: number
-  readonly #substream: ReturnType<typeof randomSubstreamOf>
+  readonly #substream: ReturnType<typeof randomSubstreamIdOf>
   #ordinal = 0
 
   constructor(seed: number, name: string) {
     this.#seed = seed
-    this.#substream = randomSubstreamOf(name)
+    this.#substream = randomSubstreamIdOf(name)
   }
 
   /** A number strictly between 0 and 1. */

@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithOr } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
-import { NO_ANSWER_PREFIX, NOTE_TEXTS, REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS, REPLY_PREFIXES, SILENT_NODES_REASON_PREFIX } from '../../kernel/trace-texts.ts'
 import { filterToMetricsWindow, type IncidentSimulation, METRICS_WINDOW_MS } from './incident-simulation.ts'
 import { RESTART_LOG_TEXT, type TelemetryEntry } from './telemetry.ts'
 
@@ -42,7 +42,7 @@ const LOG_MESSAGES: { readonly [note: string]: (peer: string) => string } = {
 const logLine = (entry: TelemetryEntry): string | undefined => {
   if (entry.kind !== 'note') {
     const { label } = entry.message.info
-    const prefix = REPLY_PREFIXES.fail + NO_ANSWER_PREFIX
+    const prefix = REPLY_PREFIXES.fail + SILENT_NODES_REASON_PREFIX
     if (entry.kind !== 'sent' || !label.startsWith(prefix)) return undefined
     return LOG_MESSAGES[NOTE_TEXTS.gaveUp]?.(label.slice(prefix.length))
   }

@@ -1,19 +1,19 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
-import { addCommand } from '../../lab/run/run-commands.ts'
+import { scheduleCommand } from '../../lab/run/run-commands.ts'
 import { copyRun, type RunState } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
 import { advanceClockAndEndIfDue, advanceRunByOneEvent } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import type { Incident } from './incident.ts'
 import {
+  createShopLabDefinition,
   fillDbPlaceholders,
   fillDbPlaceholdersInAction,
   type OperatorAction,
   REMEDIES,
   type RemedyName,
-  shopLab,
 } from './shop.ts'
 import {
   type CompletedCustomerRequest,
@@ -103,7 +103,7 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
   const run = copyRun(simulation.run)
   const nowMs = simulation.nowMs + INCIDENT_ROUND_MS
   const script = [...commands, ...recurringCommands(simulation.incident, simulation.nowMs)].join(' ')
-  for (const command of parseScript(script, run.constants.lab.names)) addCommand(run, command)
+  for (const command of parseScript(script, run.constants.lab.names)) scheduleCommand(run, command)
   const collector = new TelemetryCollector()
   for (
     let event = advanceRunByOneEvent(run, nowMs * 1000);
@@ -123,7 +123,7 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
 export const startIncidentSimulation = (incident: Incident): IncidentSimulation => {
   const { seed, cause, affectedDb, dbs, faultStartMs, falseLeads } = incident
   const run = startRun(
-    toRunnableLab(shopLab(dbs)),
+    toRunnableLab(createShopLabDefinition(dbs)),
     { seed, untilUs: null },
     { findings: [], tracksGoalsAndLinearizability: false },
   )

@@ -11,7 +11,7 @@ const toggleKnob = (set: { readonly [option: string]: number | boolean | string 
  * the other dbs. The `pay` node calls the bank, and retries after a timeout. The knobs exist so that an operator's
  * action can reconfigure the shop, with a command such as `set(throttleBackups=on)`.
  */
-export const shopLab = (dbs: readonly string[]): LabDefinition => ({
+export const createShopLabDefinition = (dbs: readonly string[]): LabDefinition => ({
   id: 'incidents/shop',
   title: 'The shop',
   nodes: {

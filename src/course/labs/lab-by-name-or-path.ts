@@ -1,8 +1,8 @@
 import { basename, dirname } from 'node:path'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { createLabValidator, toRunnableLab } from '../loading/lab-validator.ts'
+import { createLabEvaluator, toRunnableLab } from '../loading/lab-evaluator.ts'
 import { type Course, looksLikeLabFilePath } from '../loading/load.ts'
-import { findLab } from './labs.ts'
+import { loadLabByName } from './labs.ts'
 
 /** The file's path becomes the lab's id, which is how run codes refer to it. */
 const loadLabFile = async (file: string): Promise<Lab> => {
@@ -11,7 +11,7 @@ const loadLabFile = async (file: string): Promise<Lab> => {
     import('../loading/load-lab.ts'),
   ])
   return toRunnableLab(
-    loadLab(readContentFile(dirname(file), basename(file)), { id: file, title: basename(file) }, createLabValidator()),
+    loadLab(readContentFile(dirname(file), basename(file)), { id: file, title: basename(file) }, createLabEvaluator()),
   )
 }
 
@@ -20,4 +20,4 @@ const loadLabFile = async (file: string): Promise<Lab> => {
  * ContentError if the lab is missing or invalid.
  */
 export const labByNameOrPath = async (course: Course, name: string): Promise<Lab> =>
-  looksLikeLabFilePath(name) ? loadLabFile(name) : findLab(course, name)
+  looksLikeLabFilePath(name) ? loadLabFile(name) : loadLabByName(course, name)

@@ -4,7 +4,7 @@ import { presetsOf } from '../atlas/system.ts'
 import { allLessons } from '../catalogue/course.ts'
 import { puzzleLabId } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import type { Course } from '../loading/load.ts'
 import { RETIRED_LESSON } from '../migrations/retired-lesson.ts'
 
@@ -29,7 +29,7 @@ export const listLabs = (course: Course): readonly LabListing[] => [
  * course (`RETIRED_LESSON`) is found too, because users' scripts may still run it. Throws ContentError, with a
  * suggestion, if there is no such lab.
  */
-export const findLab = (course: Course, name: string): Lab => {
+export const loadLabByName = (course: Course, name: string): Lab => {
   const sandbox = course.labs.find(lab => lab.name === name)
   if (sandbox) return toRunnableLab(sandbox.lab)
   if (allLessons(course.index).some(lesson => lesson.id === name)) return toRunnableLab(course.lesson(name).lab)

@@ -29,7 +29,7 @@ const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> 
 
 /**
  * Resolves a run code to its lab and run in this course. `notice` warns if the lab has changed since the code was made.
- * Throws RunCodeError, or ContentError if the lab does not exist.
+ * Throws InvalidRunCodeError, or ContentError if the lab does not exist.
  */
 export const resolveRunCode = async (
   course: Course,

@@ -189,7 +189,7 @@ const checks: ReadonlyMap<unknown, readonly (readonly [string, Check])[]> = new 
 const ISO_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/
 
 /** Whether this netsplit can interpret a stored event: its format version, kind and fields are all known and valid. */
-export const isSupportedEvent = (event: JournalRecord): event is ProgressEvent & JournalRecord => {
+export const isSupportedProgressEvent = (event: JournalRecord): event is ProgressEvent & JournalRecord => {
   if (typeof event.v !== 'number' || event.v > PROGRESS_EVENT_VERSION) return false
   if (typeof event.at !== 'string' || !ISO_TIME.test(event.at)) return false
   return checks.get(event.kind)?.every(([field, check]) => check(event[field])) ?? false

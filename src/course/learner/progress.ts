@@ -3,7 +3,7 @@ import { migratedPageIdOf, migrateProgressEvent } from '../migrations/progress/m
 import type { Certainty, QuizAnswer } from '../quiz/grade.ts'
 import { type ExerciseProgress, exerciseProgressFromEvents } from './exercise-progress.ts'
 import { withPlausibleTimes } from './plausible-times.ts'
-import { isSupportedEvent, type JournalRecord, type ProgressEvent } from './progress-event.ts'
+import { isSupportedProgressEvent, type JournalRecord, type ProgressEvent } from './progress-event.ts'
 
 /**
  * How far a learner has come in a lesson. Answering the lesson's questions in a quiz does not count as starting the
@@ -107,7 +107,7 @@ export interface Progress {
   /** The id of the route on which the latest page was opened; null if that page was not on a route. */
   readonly currentRoute: string | null
   readonly calibration: CertaintyCalibration
-  /** How many stored events fail `isSupportedEvent`. They are kept, but ignored. */
+  /** How many stored events fail `isSupportedProgressEvent`. They are kept, but ignored. */
   readonly unsupportedEventCount: number
 }
 
@@ -148,7 +148,7 @@ const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
 })
 
 /** Sorts the oldest event first, and breaks ties by id. */
-export const compareEventsByTime = (left: ProgressEvent, right: ProgressEvent): number => {
+export const compareProgressEventsByTime = (left: ProgressEvent, right: ProgressEvent): number => {
   if (left.at !== right.at) return left.at < right.at ? -1 : 1
   return left.id < right.id ? -1 : left.id > right.id ? 1 : 0
 }
@@ -161,8 +161,10 @@ export const compareEventsByTime = (left: ProgressEvent, right: ProgressEvent): 
  * does not matter.
  */
 export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): Progress => {
-  const migrated = events.filter(isSupportedEvent).map(migrateProgressEvent)
-  const supported = (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(compareEventsByTime)
+  const migrated = events.filter(isSupportedProgressEvent).map(migrateProgressEvent)
+  const supported = (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(
+    compareProgressEventsByTime,
+  )
   const lessons = new Map<string, MutableLessonProgress>()
   let position: Progress['position'] = null
   for (const event of supported) {
@@ -267,7 +269,7 @@ const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration =
 
 /**
  * What the learner has done in a lesson; an empty record if nothing. Progress outside lessons is filed the same way: a
- * track's own quiz under the track's id (`answers`), and incidents under `INCIDENTS_LESSON_ID` (`incidents`).
+ * track's own quiz under the track's id (`answers`), and incidents under `INCIDENTS_PSEUDO_LESSON_ID` (`incidents`).
  */
 export const lessonProgress = (progress: Progress, lesson: string): LessonProgress =>
   progress.lessons.get(lesson) ?? emptyLessonProgress(lesson)

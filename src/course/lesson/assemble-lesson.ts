@@ -4,7 +4,7 @@ import type { LabNames } from '../../lab/language/lab-names.ts'
 import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { ContentError } from '../loading/content-error.ts'
-import type { LabValidator } from '../loading/lab-validator.ts'
+import type { LabEvaluator } from '../loading/lab-evaluator.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
 import { validateQuestionPage } from '../quiz/parse-quiz.ts'
@@ -13,13 +13,13 @@ import { validateCorePages } from './core-pages.ts'
 import type { FrontMatter } from './front-matter.ts'
 import type { Lesson } from './lesson.ts'
 import type { LessonFiles } from './lesson-files.ts'
-import { inReadingOrder, validateOptionalPages, withOptionalQuestions } from './main-path.ts'
+import { inReadingOrder, validateOptionalPages, withOptionalQuestionsPage } from './main-path.ts'
 import type { Page } from './page.ts'
-import { resolvePuzzlePage } from './puzzle-page.ts'
+import { withResolvedPuzzlePage } from './puzzle-page.ts'
 import { namesInShowList } from './show-list.ts'
 import { validateShownPanels } from './shown-panels.ts'
 import { resolveStageLinks } from './stage-links.ts'
-import { unknownNameMessage } from './unknown-name.ts'
+import { notInLabMessage } from './unknown-name.ts'
 
 /** The parts of a lesson, each parsed on its own and not yet checked against the others. */
 export interface LessonParts {
@@ -36,10 +36,10 @@ export interface LessonParts {
 }
 
 /** Checks the references between the parts of a lesson and joins them. Throws ContentError at the first error. */
-export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvaluator: LabValidator): Lesson => {
+export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {
   const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
-  const pages = resolvePuzzlePage(parts.pages, puzzleLab, files).map(page => {
+  const pages = withResolvedPuzzlePage(parts.pages, puzzleLab, files).map(page => {
     const pageLab = page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab
     validateShownPanels(page, pageLab, file)
     return resolveStageLinks(page, pageLab, file)
@@ -53,7 +53,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',
-    pages: inReadingOrder(withOptionalQuestions(pages, quiz)),
+    pages: inReadingOrder(withOptionalQuestionsPage(pages, quiz)),
     lab,
     quiz,
     ...(puzzleLab && { puzzle: puzzleLab }),
@@ -75,7 +75,7 @@ const validatePage = (page: Page, lab: LabDefinition, file: string): void => {
         : { what: '', asked: [], known: [] }
   const unknownId = names.asked.find(name => !names.known.includes(name))
   if (unknownId !== undefined)
-    throw new ContentError({ file, line: page.line }, unknownNameMessage(names.what, unknownId, names.known))
+    throw new ContentError({ file, line: page.line }, notInLabMessage(names.what, unknownId, names.known))
   const choices = { cards: Object.keys(lab.cardSets ?? {}), chart: (lab.charts ?? []).flatMap(({ id }) => id ?? []) }
   for (const [kind, what] of [
     ['cards', 'card set'],
@@ -83,11 +83,10 @@ const validatePage = (page: Page, lab: LabDefinition, file: string): void => {
   ] as const) {
     const name = namesInShowList(page.showList, kind).find(chosen => !choices[kind].includes(chosen))
     if (name !== undefined)
-      throw new ContentError({ file, line: page.line }, unknownNameMessage(what, name, choices[kind]))
+      throw new ContentError({ file, line: page.line }, notInLabMessage(what, name, choices[kind]))
   }
   const letter = page.offeredKeys.find(key => !letters.includes(key))
-  if (letter !== undefined)
-    throw new ContentError({ file, line: page.line }, unknownNameMessage('key', letter, letters))
+  if (letter !== undefined) throw new ContentError({ file, line: page.line }, notInLabMessage('key', letter, letters))
 }
 
 /** Checks that each prediction page is directly followed by its answer page. */

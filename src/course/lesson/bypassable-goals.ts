@@ -4,7 +4,7 @@ import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import { valueCombinations } from '../../lab/definition/resolve-tasks.ts'
 import { formatScript, parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from '../../lab/tasks/knob-settings.ts'
-import { type PuzzleMoves, toStaggeredCommands } from '../../lab/tasks/puzzle.ts'
+import { commandsOfKeyPresses, type PuzzleMoves } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
 import { shuffle } from '../quiz/shuffle.ts'
 import type { Page } from './page.ts'
@@ -78,7 +78,7 @@ const runWithKeyPresses = (
     seed: lab.seed,
     untilUs: goal.solution.untilUs + (hasWorkload ? 0 : keys.length * gapUs),
     settings: { ...initialInputs.settings, ...settings },
-    commands: [...initialInputs.commands, ...toStaggeredCommands(presses)],
+    commands: [...initialInputs.commands, ...commandsOfKeyPresses(presses)],
   }
 }
 

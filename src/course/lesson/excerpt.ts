@@ -1,4 +1,4 @@
-import { estimatedMinutes } from '../workshop/page-times.ts'
+import { selfStudyMinutesOfPages } from '../workshop/page-times.ts'
 import type { ExcerptPageRef } from './excerpt-page.ts'
 import type { Lesson } from './lesson.ts'
 import { areInSameOptionalGroup, inReadingOrder, mainPath } from './main-path.ts'
@@ -9,7 +9,7 @@ import { type ProseBlock, paragraphBlock } from './prose.ts'
  * Whether a workshop or route shows the page at index `at`. A prediction page and its answer page go together, so
  * listing either shows both.
  */
-export const isPageChosen = ({ task }: Page, at: number, listedIndexes: readonly number[]): boolean =>
+export const isPageShown = ({ task }: Page, at: number, listedIndexes: readonly number[]): boolean =>
   listedIndexes.includes(at) ||
   (task.kind === 'predict' && listedIndexes.includes(at + 1)) ||
   (task.kind === 'answer' && listedIndexes.includes(at - 1))
@@ -28,7 +28,7 @@ export const promoteToMainPath = (lesson: Lesson, promoted: readonly Page[]): Le
         : page,
     )
     .sort((a, b) => a.line - b.line)
-  return { ...lesson, pages, minutes: Math.round(estimatedMinutes(lesson, mainPath(pages))) }
+  return { ...lesson, pages, minutes: Math.round(selfStudyMinutesOfPages(lesson, mainPath(pages))) }
 }
 
 const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
@@ -48,7 +48,7 @@ export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPageRef[]):
   const pages = promoted.pages.map(
     (page, at): Page => ({
       ...page,
-      skipped: !isPageChosen(page, at, listedIndexes),
+      skipped: !isPageShown(page, at, listedIndexes),
       blocks: [
         ...paragraphIfAny(entryFor(page)?.introduction),
         ...page.blocks,

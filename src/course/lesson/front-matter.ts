@@ -74,7 +74,7 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
  * Throws ContentError if the id in the front matter differs from `folderId`, which is the `track/lesson` at the end of
  * the path of the lesson's folder.
  */
-export const validateLessonId = (front: FrontMatter, folderId: string, head: YamlFile): void => {
+export const validateIdMatchesFolder = (front: FrontMatter, folderId: string, head: YamlFile): void => {
   if (front.id !== folderId)
     throw new ContentError(
       head.locate(['id']),

@@ -18,7 +18,7 @@ const OPTIONAL_QUESTIONS_NUMBER = 100
  * Appends an optional page, "More questions", if the quiz has optional questions. The new page copies its stage setup
  * from the page that asks the regular questions. If the lesson has no such page, nothing is added.
  */
-export const withOptionalQuestions = (pages: readonly Page[], quiz: readonly QuizQuestion[]): readonly Page[] => {
+export const withOptionalQuestionsPage = (pages: readonly Page[], quiz: readonly QuizQuestion[]): readonly Page[] => {
   const questions = pages.find(({ task }) => task.kind === 'questions')
   if (questions === undefined || !quiz.some(({ optional }) => optional)) return pages
   return pages.concat({

@@ -2,7 +2,7 @@ import { isSeq, type Node, parseDocument, stringify, type YAMLSeq } from 'yaml'
 import { ContentError } from '../loading/content-error.ts'
 import { courseSchema } from '../loading/course-file.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
-import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 
 const DEFAULT_TRACK = 'my-lessons'
 
@@ -81,7 +81,8 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
  * created as needed, and a lesson without a track goes into the last track.
  */
 export const courseYamlWithLesson = (course: TextFile | null, name: string): CourseYamlEdit => {
-  const tracks = course === null ? [] : validateYaml(parseYamlFile(course.file, course.text), courseSchema).tracks
+  const tracks =
+    course === null ? [] : parseYamlWithSchema(parseYamlFile(course.file, course.text), courseSchema).tracks
   const lessonId = name.includes('/') ? name : `${tracks.at(-1)?.id ?? DEFAULT_TRACK}/${name}`
   const [track = '', lesson = ''] = lessonId.split('/')
   if (course === null || tracks.length === 0) {

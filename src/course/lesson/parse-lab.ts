@@ -2,8 +2,8 @@ import { LabError } from '../../lab/definition/lab-error.ts'
 import { type LabDefinition, labSchema } from '../../lab/definition/lab-schema.ts'
 import type { ChartDefinition } from '../../lab/definition/numbers-schema.ts'
 import { ContentError, withErrorLocation } from '../loading/content-error.ts'
-import type { LabValidator } from '../loading/lab-validator.ts'
-import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
+import type { LabEvaluator } from '../loading/lab-evaluator.ts'
+import { parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 
 /** A lab's id and default title, taken from the lesson or file that it belongs to. */
 export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
@@ -15,9 +15,9 @@ export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
 export const labDefinitionFromYaml = (
   yaml: YamlFile,
   { id, title }: LabIdentity,
-  labEvaluator: LabValidator,
+  labEvaluator: LabEvaluator,
 ): LabDefinition => {
-  const { title: labTitle = title, about: _, ...definition } = validateYaml(yaml, labSchema)
+  const { title: labTitle = title, about: _, ...definition } = parseYamlWithSchema(yaml, labSchema)
   const lab = { ...definition, id, title: labTitle }
   validateLab(lab, yaml, labEvaluator)
   return lab.charts === undefined ? lab : { ...lab, charts: resolveClaimBars(lab, lab.charts, yaml, labEvaluator) }
@@ -28,7 +28,7 @@ const resolveClaimBars = (
   lab: LabDefinition,
   charts: readonly ChartDefinition[],
   yaml: YamlFile,
-  labEvaluator: LabValidator,
+  labEvaluator: LabEvaluator,
 ): readonly ChartDefinition[] =>
   charts.map((chart, at) => {
     if (chart.bars === undefined) return chart
@@ -40,7 +40,7 @@ const resolveClaimBars = (
     return { ...chart, bars }
   })
 
-const validateLab = (lab: LabDefinition, yaml: YamlFile, labEvaluator: LabValidator): void => {
+const validateLab = (lab: LabDefinition, yaml: YamlFile, labEvaluator: LabEvaluator): void => {
   try {
     labEvaluator.validate(lab)
   } catch (error) {

@@ -10,7 +10,7 @@ import type { Page } from './page.ts'
  * Throws ContentError if the lesson has a puzzle page without a `puzzle.yaml`, or the reverse. Also throws if the page
  * does not end the main path, has `start:` or `at:`, or lists an unavailable key.
  */
-export const resolvePuzzlePage = (
+export const withResolvedPuzzlePage = (
   pages: readonly Page[],
   puzzleLab: LabDefinition | undefined,
   files: LessonFiles,

@@ -12,15 +12,15 @@ import { labWarnings, lessonWarnings } from '../warnings/content-warnings.ts'
 import { checkLesson, type LessonCheckResult, type LessonUiChecks } from './check-lesson.ts'
 import { ContentError, catchContentError } from './content-error.ts'
 import { listedLessonIds } from './course-file.ts'
-import { createLabValidator } from './lab-validator.ts'
+import { createLabEvaluator } from './lab-evaluator.ts'
 import type { Course } from './load.ts'
 import {
+  type CourseWideContent,
   loadSandboxLabs,
   readCourseFile,
+  readCourseWideContent,
   readLessonFiles,
-  readSharedContent,
   readTrackQuizzes,
-  type SharedContent,
   sandboxLabFiles,
   validateLessonReferences,
 } from './load-course-folder.ts'
@@ -51,11 +51,11 @@ export const coursePartsToCheck = (folder: string, checkContext: CourseCheckCont
   if (findFile(folder, 'lesson.md')) {
     const lessonFolder = resolve(folder)
     const track = dirname(lessonFolder)
-    const shared = readSharedContent(dirname(track), checkContext.bundled)
+    const shared = readCourseWideContent(dirname(track), checkContext.bundled)
     return [lessonPart(`${basename(track)}/${basename(lessonFolder)}`, folder, shared, checkContext)]
   }
   const course = readCourseFile(folder)
-  const shared = readSharedContent(folder, checkContext.bundled)
+  const shared = readCourseWideContent(folder, checkContext.bundled)
   const quizzes = readTrackQuizzes(folder, course, shared)
   const labs = join(folder, 'labs')
   const lessons = listedLessonIds(course).map(id =>
@@ -104,7 +104,7 @@ const routePart = (name: string, context: RouteContext, uiChecks: LessonUiChecks
 const labsPart = (folder: string): CoursePart => ({
   name: 'labs',
   check: () => {
-    const labs = catchContentError(() => loadSandboxLabs(folder, createLabValidator()))
+    const labs = catchContentError(() => loadSandboxLabs(folder, createLabEvaluator()))
     if (labs instanceof ContentError) return { lesson: null, errors: [labs], warnings: [] }
     return {
       lesson: null,
@@ -116,12 +116,12 @@ const labsPart = (folder: string): CoursePart => ({
   },
 })
 
-const lessonPart = (id: string, folder: string, shared: SharedContent, uiChecks: LessonUiChecks): CoursePart => ({
+const lessonPart = (id: string, folder: string, shared: CourseWideContent, uiChecks: LessonUiChecks): CoursePart => ({
   name: id,
   check: () => {
     const files = catchContentError(() => readLessonFiles(id, folder))
     if (files instanceof ContentError) return { lesson: null, errors: [files], warnings: [] }
-    const { lesson, errors } = checkLesson(files, createLabValidator(), uiChecks)
+    const { lesson, errors } = checkLesson(files, createLabEvaluator(), uiChecks)
     const sharedContentErrors = lesson === null ? [] : errorsOf(() => validateLessonReferences(lesson, files, shared))
     const trackQuizErrors = lesson === null ? [] : errorsOf(() => validateTrackQuizPages(lesson, join(folder, '..')))
     const warnings = lesson === null ? [] : lessonWarnings(lesson, files, shared.glossary)

@@ -16,7 +16,7 @@ import { inlinesOfBlock } from '../lesson/prose.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { ContentError, catchContentError } from './content-error.ts'
-import { type ClaimChecker, type LabValidator, toRunnableLab } from './lab-validator.ts'
+import { type CachedClaimChecker, type LabEvaluator, toRunnableLab } from './lab-evaluator.ts'
 import { parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 
@@ -48,7 +48,7 @@ export interface LessonUiChecks {
  */
 export const checkLesson = (
   files: LessonFiles,
-  labEvaluator: LabValidator & ClaimChecker,
+  labEvaluator: LabEvaluator & CachedClaimChecker,
   uiChecks: LessonUiChecks,
 ): LessonCheckResult => {
   const { reservedKeys, findPageProblems } = uiChecks
@@ -98,7 +98,7 @@ const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
 const checkPuzzle = (
   { puzzle, pages }: Lesson,
   files: LessonFiles,
-  { checkClaim }: ClaimChecker,
+  { checkClaim }: CachedClaimChecker,
   { reservedKeys }: LessonUiChecks,
 ): readonly ContentError[] => {
   if (puzzle === undefined || files.puzzle === undefined) return []

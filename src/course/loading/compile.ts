@@ -10,7 +10,7 @@ import { misconceptionsSchema } from '../quiz/misconceptions.ts'
 import { quizSchema } from '../quiz/quiz-question.ts'
 import { routeSchema } from '../route/route-file.ts'
 import { courseSchema } from './course-file.ts'
-import { createLabValidator } from './lab-validator.ts'
+import { createLabEvaluator } from './lab-evaluator.ts'
 import { COMPILED_COURSE_FILES } from './load.ts'
 import { loadCourseFolder } from './load-course-folder.ts'
 
@@ -30,7 +30,7 @@ const schemas = {
  * `COMPILED_COURSE_FILES`, plus JSON Schemas for editors. Throws ContentError.
  */
 export const compileCourse = (from: string, to: string): void => {
-  const course = loadCourseFolder(from, createLabValidator())
+  const course = loadCourseFolder(from, createLabEvaluator())
   const [broken] = course.index.brokenRoutes ?? []
   if (broken) throw broken.error
   const write = (file: string, value: unknown): void => writeFileSync(join(to, file), JSON.stringify(value))

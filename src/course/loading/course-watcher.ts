@@ -18,17 +18,18 @@ const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
  * A function that subscribes a listener to changes in a course's files. After each change, the listener gets the
  * reloaded course, or the error that prevents loading it.
  */
-export type CourseWatcher = (listener: (result: Course | Error) => void) => void
+export type SubscribeToCourseChanges = (listener: (result: Course | Error) => void) => void
 
 /**
- * A `CourseWatcher` for a course folder and its subfolders. It starts watching when it is given a listener, and reloads
- * the course with `read` after each change. `initial` says which subfolders to watch until the first reload.
+ * A `SubscribeToCourseChanges` for a course folder and its subfolders. It starts watching when it is given a listener,
+ * and reloads the course with `read` after each change. `initial` says which subfolders to watch until the first
+ * reload.
  *
  * It watches folders rather than files, because many editors save by replacing the file. The watchers do not keep the
  * process alive.
  */
 export const courseFolderWatcher =
-  (folder: string, initial: Course, read: () => Course): CourseWatcher =>
+  (folder: string, initial: Course, read: () => Course): SubscribeToCourseChanges =>
   listener => {
     let index = initial.index
     let watchers: readonly FSWatcher[] = []

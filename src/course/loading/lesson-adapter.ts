@@ -14,7 +14,7 @@ export interface LessonAdapter {
   readonly lab: UnvalidatedLab
   readonly quiz: YamlFile
   /**
-   * `LabValidator.statisticOfClaim`, except that a legacy lesson gets "(not measured)" if the claim cannot be run or
+   * `LabEvaluator.statisticOfClaim`, except that a legacy lesson gets "(not measured)" if the claim cannot be run or
    * does not hold.
    */
   statisticOfClaim(lab: LabDefinition, claimId: string, statistic: string): number | string

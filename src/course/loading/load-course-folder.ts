@@ -5,7 +5,7 @@ import { labSchema } from '../../lab/definition/lab-schema.ts'
 import { withLinksToAtlas } from '../atlas/links.ts'
 import { parseAtlas } from '../atlas/parse-atlas.ts'
 import type { AtlasSystem } from '../atlas/system.ts'
-import type { CourseIndex, LessonSummary, OptionalPage } from '../catalogue/course.ts'
+import type { CourseIndex, LessonSummary, OptionalPageSummary } from '../catalogue/course.ts'
 import { type GlossaryEntry, glossarySchema } from '../catalogue/glossary.ts'
 import { exerciseSummaryOf } from '../exercises/exercise.ts'
 import { exerciseDefinitionFolders, readExercises } from '../exercises/read-exercise.ts'
@@ -21,13 +21,13 @@ import { parseTrackQuiz, validateTrackQuizPages } from '../quiz/track-quiz.ts'
 import { readRoutes } from '../route/read-route.ts'
 import { ContentError } from './content-error.ts'
 import { type CourseDefinition, courseSchema } from './course-file.ts'
-import type { LabValidator } from './lab-validator.ts'
+import type { LabEvaluator } from './lab-evaluator.ts'
 import { type Course, type SandboxLab, unknownLessonError } from './load.ts'
 import { loadLabDefinition, parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
-import { type Memoize, noMemoize } from './memoize.ts'
+import { type Memoizer, noMemoize } from './memoize.ts'
 import { readContentFile, type TextFile } from './read-content-file.ts'
-import { parseYamlFile, validateYaml } from './yaml-file.ts'
+import { parseYamlFile, parseYamlWithSchema } from './yaml-file.ts'
 
 export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   id: lesson.id,
@@ -37,7 +37,7 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   about: lesson.about,
   teaches: lesson.teaches,
   mainPageCount: mainPath(lesson.pages).length,
-  optionalPages: lesson.pages.flatMap(({ id, title, task, optional, skipped }, index): OptionalPage | [] =>
+  optionalPages: lesson.pages.flatMap(({ id, title, task, optional, skipped }, index): OptionalPageSummary | [] =>
     optional && !skipped ? { id, title, position: index + 1, revealsPredictionAnswer: task.kind === 'answer' } : [],
   ),
   ...(lesson.isRenumbered && {
@@ -95,7 +95,7 @@ export const readCourseFile = (folder: string): CourseDefinition => {
     )
   const { file, text } = hasFile ? readContentFile(folder, 'course.yaml') : { file: folder, text: 'tracks: []' }
   const yaml = parseYamlFile(file, text)
-  const course = validateYaml(yaml, courseSchema)
+  const course = parseYamlWithSchema(yaml, courseSchema)
   if (course.tracks.length === 0 && !hasExercises)
     throw new ContentError(
       yaml.locate(['tracks']),
@@ -119,7 +119,7 @@ export const readLessonFiles = (id: string, folder: string): LessonFiles => ({
 
 export interface LoadCourseOptions {
   /** Caches the parsed lessons, labs, glossary and atlas. By default nothing is cached. */
-  readonly memoize?: Memoize
+  readonly memoize?: Memoizer
   /** The course that ships with netsplit, whose glossary, misconceptions, atlas and sandbox labs are inherited. */
   readonly bundled?: Course
 }
@@ -130,11 +130,11 @@ export interface LoadCourseOptions {
  */
 export const loadCourseFolder = (
   folder: string,
-  labEvaluator: LabValidator,
+  labEvaluator: LabEvaluator,
   { memoize = noMemoize, bundled }: LoadCourseOptions = {},
 ): Course => {
   const course = readCourseFile(folder)
-  const shared = readSharedContent(folder, bundled, memoize)
+  const shared = readCourseWideContent(folder, bundled, memoize)
   const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), labEvaluator, memoize)
   const lessons = new Map<string, Lesson>()
   const quizzes = readTrackQuizzes(folder, course, shared)
@@ -194,7 +194,7 @@ export const loadCourseFolder = (
 export const readTrackQuizzes = (
   folder: string,
   { tracks }: CourseDefinition,
-  { misconceptions }: SharedContent,
+  { misconceptions }: CourseWideContent,
 ): TrackQuizzes =>
   Object.fromEntries(
     tracks.map(({ id, lessons }) => {
@@ -204,7 +204,7 @@ export const readTrackQuizzes = (
     }),
   )
 
-const readAtlas = (folder: string, labEvaluator: LabValidator, memoize: Memoize): readonly AtlasSystem[] => {
+const readAtlas = (folder: string, labEvaluator: LabEvaluator, memoize: Memoizer): readonly AtlasSystem[] => {
   const systems = join(folder, 'systems')
   if (!existsSync(systems)) return []
   const common = readContentFile(folder, 'lab.yaml')
@@ -220,21 +220,21 @@ export const sandboxLabFiles = (folder: string): readonly string[] => fileNamesI
 /** Reads the sandbox labs in a folder. Each file has the format of lab.yaml, and must describe itself in `about`. */
 export const loadSandboxLabs = (
   folder: string,
-  labEvaluator: LabValidator,
-  memoize: Memoize = noMemoize,
+  labEvaluator: LabEvaluator,
+  memoize: Memoizer = noMemoize,
 ): readonly SandboxLab[] => {
   return sandboxLabFiles(folder).map(file => {
     const { name } = parse(file)
     const text = readContentFile(folder, file)
     return memoize(`Reading the lab ${name}`, [text.text], () => {
-      const { about } = validateYaml(parseAndMigrateLabYaml(text).yaml, labSchema.required({ about: true }))
+      const { about } = parseYamlWithSchema(parseAndMigrateLabYaml(text).yaml, labSchema.required({ about: true }))
       return { name, about, lab: loadLabDefinition(text, { id: name, title: name }, labEvaluator) }
     })
   })
 }
 
 /** What all lessons of a course share: the glossary, and the common misconceptions that wrong answers refer to. */
-export interface SharedContent {
+export interface CourseWideContent {
   readonly glossary: readonly GlossaryEntry[]
   readonly misconceptions: Misconceptions
 }
@@ -243,7 +243,11 @@ export interface SharedContent {
  * Reads what all lessons of a course share: the folder's glossary and misconceptions, added to those of `bundled`. That
  * is the course that ships with netsplit, or undefined if `folder` holds that course itself. Throws ContentError.
  */
-export const readSharedContent = (folder: string, bundled: Course | undefined, memoize?: Memoize): SharedContent => ({
+export const readCourseWideContent = (
+  folder: string,
+  bundled: Course | undefined,
+  memoize?: Memoizer,
+): CourseWideContent => ({
   glossary: readGlossary(folder, bundled, memoize),
   misconceptions: readMisconceptions(folder, bundled),
 })
@@ -253,14 +257,14 @@ const readMisconceptions = (folder: string, bundled: Course | undefined): Miscon
   const inherited = bundled?.index.misconceptions ?? {}
   if (bundled !== undefined && !findFile(folder, 'misconceptions.yaml')) return inherited
   const { file, text } = readContentFile(folder, 'misconceptions.yaml')
-  return { ...inherited, ...validateYaml(parseYamlFile(file, text), misconceptionsSchema) }
+  return { ...inherited, ...parseYamlWithSchema(parseYamlFile(file, text), misconceptionsSchema) }
 }
 
 /** The entries of `glossary.yaml`, followed by the bundled course's. The file is optional in a user's course. */
 const readGlossary = (
   folder: string,
   bundled: Course | undefined,
-  memoize: Memoize = noMemoize,
+  memoize: Memoizer = noMemoize,
 ): readonly GlossaryEntry[] => {
   const inherited = bundled?.glossary() ?? []
   if (bundled !== undefined && !findFile(folder, 'glossary.yaml')) return inherited
@@ -272,7 +276,7 @@ const readGlossary = (
 
 const parseGlossary = ({ file, text }: TextFile, inheritedIds: readonly string[]): readonly GlossaryEntry[] => {
   const yaml = parseYamlFile(file, text)
-  const { entries } = validateYaml(yaml, glossarySchema)
+  const { entries } = parseYamlWithSchema(yaml, glossarySchema)
   const ids = entries.map(entry => entry.id)
   const known = [...ids, ...inheritedIds]
   for (const [index, entry] of entries.entries()) {
@@ -292,7 +296,7 @@ const parseGlossary = ({ file, text }: TextFile, inheritedIds: readonly string[]
 export const validateLessonReferences = (
   lesson: Lesson,
   files: LessonFiles,
-  { glossary, misconceptions }: SharedContent,
+  { glossary, misconceptions }: CourseWideContent,
 ): void => {
   validateGlossaryLinks(lesson, glossary, files.lesson.file)
   validateMisconceptions(files.lab, 'predictions', lesson.lab.predictions ?? [], misconceptions)

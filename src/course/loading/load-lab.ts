@@ -2,7 +2,7 @@ import { type LabIdentity, labDefinitionFromYaml } from '../lesson/parse-lab.ts'
 import { isLegacyLab } from '../migrations/detect-format.ts'
 import { migrateLab, type UnvalidatedLab } from '../migrations/lab/migrate-lab.ts'
 import type { LoadedLabDefinition } from '../migrations/notices.ts'
-import type { LabValidator } from './lab-validator.ts'
+import type { LabEvaluator } from './lab-evaluator.ts'
 import type { TextFile } from './read-content-file.ts'
 import { parseYamlFile } from './yaml-file.ts'
 
@@ -16,10 +16,10 @@ export const parseAndMigrateLabYaml = ({ file, text }: TextFile): UnvalidatedLab
  * Validates a parsed lab, and returns its definition with any migration's report. May simulate claims. Throws
  * ContentError.
  */
-export const validateLabYaml = (
+export const loadParsedLab = (
   { yaml, migration }: UnvalidatedLab,
   identity: LabIdentity,
-  labEvaluator: LabValidator,
+  labEvaluator: LabEvaluator,
 ): LoadedLabDefinition => ({
   ...labDefinitionFromYaml(yaml, identity, labEvaluator),
   ...(migration && { migration }),
@@ -29,5 +29,5 @@ export const validateLabYaml = (
 export const loadLabDefinition = (
   text: TextFile,
   identity: LabIdentity,
-  labEvaluator: LabValidator,
-): LoadedLabDefinition => validateLabYaml(parseAndMigrateLabYaml(text), identity, labEvaluator)
+  labEvaluator: LabEvaluator,
+): LoadedLabDefinition => loadParsedLab(parseAndMigrateLabYaml(text), identity, labEvaluator)

@@ -2,12 +2,12 @@
  * Returns the cached result for the key `description` plus `inputs`, and calls `compute` on a miss. The result must be
  * plain JSON. `description` also serves as a progress message.
  */
-export type Memoize = <T>(description: string, inputs: readonly string[], compute: () => T) => T
+export type Memoizer = <T>(description: string, inputs: readonly string[], compute: () => T) => T
 
-export const noMemoize: Memoize = (_description, _inputs, compute) => compute()
+export const noMemoize: Memoizer = (_description, _inputs, compute) => compute()
 
 /** A get-or-compute cache in a Map. Results are never evicted. */
-export const createInMemoryMemoize = (): Memoize => {
+export const createInMemoryMemoizer = (): Memoizer => {
   const results = new Map<string, unknown>()
   return <T>(description: string, inputs: readonly string[], compute: () => T): T => {
     const key = JSON.stringify([description, ...inputs])

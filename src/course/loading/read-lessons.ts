@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { readCache, writeCache } from '../../files/cache.ts'
-import { createLabValidator } from './lab-validator.ts'
+import { createLabEvaluator } from './lab-evaluator.ts'
 import type { Course } from './load.ts'
 import { loadCourseFolder } from './load-course-folder.ts'
-import { createInMemoryMemoize, type Memoize } from './memoize.ts'
+import { createInMemoryMemoizer, type Memoizer } from './memoize.ts'
 
 /** How many files the disk cache keeps. A typical one holds a parsed lesson, which takes about 30 kB. */
 const MAX_CACHE_ENTRIES = 500
@@ -13,15 +13,15 @@ const MAX_CACHE_ENTRIES = 500
 const hashOf = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex')
 
 /**
- * Creates a `Memoize` that caches on disk, for the slow steps of loading a user's course, such as parsing a lesson. The
- * cache key includes a hash of the running bundle, so another build never reuses a result. On a cache miss,
+ * Creates a `Memoizer` that caches on disk, for the slow steps of loading a user's course, such as parsing a lesson.
+ * The cache key includes a hash of the running bundle, so another build never reuses a result. On a cache miss,
  * `onProgress` is called before the computation starts.
  */
-export const memoizeOnDisk = (onProgress: (text: string) => void): Memoize => {
+export const memoizeOnDisk = (onProgress: (text: string) => void): Memoizer => {
   const bundleHash = hashOf(readFileSync(fileURLToPath(import.meta.url)))
   // A lesson may quote several statistics of one simulation. Cache in memory too, so that the simulation runs only once
   // even if the disk cache is off.
-  const inMemory = createInMemoryMemoize()
+  const inMemory = createInMemoryMemoizer()
   return <T>(description: string, inputs: readonly string[], compute: () => T): T =>
     inMemory(description, inputs, () => {
       const file = `lesson-${hashOf(JSON.stringify([bundleHash, description, ...inputs]))}.json`
@@ -47,7 +47,7 @@ export const readUserCourse = (
 ): Course => {
   try {
     const memoize = memoizeOnDisk(onProgress)
-    return loadCourseFolder(folder, createLabValidator(memoize), { bundled, memoize })
+    return loadCourseFolder(folder, createLabEvaluator(memoize), { bundled, memoize })
   } finally {
     onProgress('')
   }

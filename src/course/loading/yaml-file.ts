@@ -122,7 +122,7 @@ const offsetOf = (root: Node | null, path: Path): number => {
  * Parses the file's value with `schema` and returns the result. If the value is invalid, throws a ContentError that
  * gives the line, the column and how to fix it.
  */
-export const validateYaml = <T>(yaml: YamlFile, schema: z.ZodType<T>): T => {
+export const parseYamlWithSchema = <T>(yaml: YamlFile, schema: z.ZodType<T>): T => {
   const result = schema.safeParse(yaml.value, { error: suggestKey })
   if (result.success) return result.data
   if (yaml.value === null) throw new ContentError(yaml.locate([]), 'the YAML here is empty; add its keys and values')

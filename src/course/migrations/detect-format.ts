@@ -6,7 +6,7 @@
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { labSchema } from '../../lab/definition/lab-schema.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
 import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'

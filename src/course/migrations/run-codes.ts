@@ -1,6 +1,6 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import { InvalidRunCodeError, type ParsedRunCode } from '../../lab/session/run-code.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import { whyLegacyRunIsUnsupported } from './lab/unsupported-inputs.ts'
 import type { LoadedLabDefinition } from './notices.ts'
 import type { ShippedLegacyLab } from './shipped-labs.ts'
@@ -20,8 +20,8 @@ export const findShippedLegacyLab = (code: ParsedRunCode, legacyLabs: readonly S
 }
 
 /**
- * Throws RunCodeError if a legacy run code uses a knob value or key binding that the migration dropped from its lab.
- * Any other run code passes.
+ * Throws InvalidRunCodeError if a legacy run code uses a knob value or key binding that the migration dropped from its
+ * lab. Any other run code passes.
  */
 export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLabDefinition): void => {
   const wasMadeAfterMigration = code.labHash.includes('.')

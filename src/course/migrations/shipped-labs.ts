@@ -1,5 +1,5 @@
 import { fileNamesIn } from '../../files/list-files.ts'
-import type { LabValidator } from '../loading/lab-validator.ts'
+import type { LabEvaluator } from '../loading/lab-evaluator.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile } from '../loading/yaml-file.ts'
 import type { LoadedLabDefinition } from './notices.ts'
@@ -15,7 +15,7 @@ export interface ShippedLegacyLab {
  * the current format, with an extra field `hash` by which those run codes identify the lab. Throws LabError if a lab
  * cannot be run.
  */
-export const readShippedLegacyLabs = (folder: string, labEvaluator: LabValidator): readonly ShippedLegacyLab[] =>
+export const readShippedLegacyLabs = (folder: string, labEvaluator: LabEvaluator): readonly ShippedLegacyLab[] =>
   fileNamesIn(folder, ['.yaml']).map(name => {
     const { file, text } = readContentFile(folder, name)
     const { hash, ...lab } = parseYamlFile(file, text).value as Pick<ShippedLegacyLab, 'hash'> & ShippedLegacyLab['lab']

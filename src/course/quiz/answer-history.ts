@@ -1,6 +1,6 @@
 import type { QuestionSet } from '../catalogue/course.ts'
 import type { Progress, QuestionProgress } from '../learner/progress.ts'
-import { compareEventsByTime, lessonProgress } from '../learner/progress.ts'
+import { compareProgressEventsByTime, lessonProgress } from '../learner/progress.ts'
 
 /** The progress event that records one answer to a question. */
 export type AnswerEvent = QuestionProgress['history'][number]
@@ -18,7 +18,7 @@ export const answersTo = (
       const { answers } = lessonProgress(progress, id)
       return questionIds.flatMap(questionId => answers.get(questionId)?.history ?? [])
     })
-    .sort(compareEventsByTime)
+    .sort(compareProgressEventsByTime)
 
 /**
  * The learner's answers since they last started a quiz over, oldest first. A repeated question marks such a restart, so
@@ -27,7 +27,7 @@ export const answersTo = (
  * `quiz` is the quiz id that was saved with the answers, such as the id of a topic. It is undefined for questions asked
  * within a lesson.
  */
-export const answersOfLatestSitting = (
+export const answersSinceQuizRestart = (
   sets: readonly Pick<QuestionSet, 'id' | 'questionIds'>[],
   quiz: string | undefined,
   progress: Progress,

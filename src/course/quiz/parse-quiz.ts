@@ -1,13 +1,13 @@
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import type { Page } from '../lesson/page.ts'
-import { unknownNameMessage } from '../lesson/unknown-name.ts'
+import { notInLabMessage } from '../lesson/unknown-name.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
+import { parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 import { type QuizQuestion, quizSchema } from './quiz-question.ts'
 
 /** Validates a lesson's questions against the schema and the lesson's lab. Throws ContentError. */
 export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizQuestion[] => {
-  const { items: questions } = validateYaml(yaml, quizSchema)
+  const { items: questions } = parseYamlWithSchema(yaml, quizSchema)
   const predictions = (lab.predictions ?? []).map(prediction => prediction.id)
   for (const [index, question] of questions.entries()) {
     const first = questions.findIndex(other => other.id === question.id)
@@ -16,7 +16,7 @@ export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizQues
     if (question.kind === 'run' && !predictions.includes(question.prediction))
       throw new ContentError(
         yaml.locate(['items', index, 'prediction']),
-        unknownNameMessage('prediction', question.prediction, predictions),
+        notInLabMessage('prediction', question.prediction, predictions),
       )
   }
   if (questions.every(({ optional }) => optional))

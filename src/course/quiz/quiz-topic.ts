@@ -74,7 +74,7 @@ export const quizMenuTopics = (course: CourseIndex): readonly QuizTopic[] => [
 ]
 
 /** The topic of the quiz that ends a route. It has only the questions that the route lists. */
-export const topicOfRoute = ({ id, title, about, questions }: Route, course: CourseIndex): QuizTopic => ({
+export const quizTopicOfRoute = ({ id, title, about, questions }: Route, course: CourseIndex): QuizTopic => ({
   id,
   title,
   about,
@@ -88,7 +88,7 @@ export const topicOfRoute = ({ id, title, about, questions }: Route, course: Cou
 /** Finds a quiz topic by its id. The id of a route or a lesson also counts as a topic. */
 export const findTopic = (course: CourseIndex, id: string): QuizTopic | undefined =>
   quizMenuTopics(course).find(topic => topic.id === id) ??
-  course.routes.filter(route => route.id === id).map(route => topicOfRoute(route, course))[0] ??
+  course.routes.filter(route => route.id === id).map(route => quizTopicOfRoute(route, course))[0] ??
   allLessons(course)
     .filter(lesson => lesson.id === id)
     .map(lesson => ({ id, title: lesson.title, about: lesson.about, handWrittenSets: [lesson], generatedKinds: [] }))[0]

@@ -17,7 +17,7 @@ export interface ScorableAnswer {
 }
 
 /** The learner's score on the questions that one lesson teaches, or on a track's questions that no lesson teaches. */
-export interface LessonScore {
+export interface LessonOrTrackScore {
   readonly id: string
   readonly title: string
   readonly asked: number
@@ -60,7 +60,7 @@ const latestScorableAnswers = (answers: readonly AnswerEvent[]): readonly Return
 export const whereQuestionIsTaught = (
   course: CourseIndex,
   ref: QuestionRef,
-): Pick<LessonScore, 'id' | 'title' | 'page'> => {
+): Pick<LessonOrTrackScore, 'id' | 'title' | 'page'> => {
   const { ownerId, questionId } =
     ref.kind === 'hand-written'
       ? ref
@@ -81,7 +81,10 @@ export const whereQuestionIsTaught = (
  * The score of each lesson that these answers cover, in order of first appearance. A question from a track's
  * `quiz.yaml` counts for the lesson that teaches it or, if there is none, for the track.
  */
-export const lessonScores = (course: CourseIndex, answers: readonly ScorableAnswer[]): readonly LessonScore[] => {
+export const lessonScores = (
+  course: CourseIndex,
+  answers: readonly ScorableAnswer[],
+): readonly LessonOrTrackScore[] => {
   const all = answers.map(answer => ({ ...answer, ...whereQuestionIsTaught(course, answer.questionRef) }))
   return [...new Map(all.map(({ id, title }) => [id, title]))].map(([id, title]) => {
     const lessonAnswers = all.filter(answer => answer.id === id)
@@ -100,13 +103,13 @@ export const lessonScores = (course: CourseIndex, answers: readonly ScorableAnsw
 }
 
 /** The scores of the lessons with a mistake, the weakest first. The screen and the JSON call them weak topics. */
-export const weakLessonScores = (scores: readonly LessonScore[]): readonly LessonScore[] =>
+export const weakLessonScores = (scores: readonly LessonOrTrackScore[]): readonly LessonOrTrackScore[] =>
   scores
     .filter(({ asked, right }) => right < asked)
     .sort((a, b) => a.right / a.asked - b.right / b.asked || b.asked - a.asked)
 
 /** `lessonScores` for the learner's latest saved answer to each question of the course. */
-export const latestLessonScores = (course: CourseIndex, progress: Progress): readonly LessonScore[] =>
+export const latestLessonScores = (course: CourseIndex, progress: Progress): readonly LessonOrTrackScore[] =>
   lessonScores(course, latestScorableAnswers(answersTo(questionSets(course.tracks), progress)))
 
 /**
@@ -122,15 +125,15 @@ export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
  *
  * A score may rest on a single answer, so check `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising a skip.
  */
-export const unstartedLessonsWithPerfectScore = (
+export const perfectScoresOfUnstartedLessons = (
   course: CourseIndex,
   progress: Progress,
-  quizScores: readonly LessonScore[],
-): readonly LessonScore[] => {
+  quizScores: readonly LessonOrTrackScore[],
+): readonly LessonOrTrackScore[] => {
   const answers = answersTo(questionSets(course.tracks), progress)
-  const isPerfectIn = (scores: readonly LessonScore[], id: string): boolean =>
+  const isPerfectIn = (scores: readonly LessonOrTrackScore[], id: string): boolean =>
     scores.some(score => score.id === id && score.rightWithoutGuessing === score.asked)
-  const isTrackScore = ({ id }: LessonScore): boolean => course.tracks.some(track => track.id === id)
+  const isTrackScore = ({ id }: LessonOrTrackScore): boolean => course.tracks.some(track => track.id === id)
   // Any wrong attempt disqualifies a lesson, even if corrected later, because by then the answer had been shown.
   const scoresOfAllAttempts = lessonScores(course, answers.map(toScorableAnswer))
   return lessonScores(course, latestScorableAnswers(answers))

@@ -24,14 +24,14 @@ const DAY_STARTS_AT_HOUR = 4
  * The local calendar day, as days since the Unix epoch. A day starts at 4 a.m., so that a mistake made late in the
  * evening is not due at midnight.
  */
-export const dayNumberOf = (time: number | string): number => {
+export const reviewDayOf = (time: number | string): number => {
   const date = new Date(time)
   const day = Date.UTC(date.getFullYear(), date.getMonth(), date.getDate()) / DAY_MS
   return date.getHours() < DAY_STARTS_AT_HOUR ? day - 1 : day
 }
 
 export const dueQuestions = (schedule: readonly ScheduledQuestion[], nowMs: number): readonly ScheduledQuestion[] =>
-  schedule.filter(({ dueDay }) => dueDay <= dayNumberOf(nowMs))
+  schedule.filter(({ dueDay }) => dueDay <= reviewDayOf(nowMs))
 
 /** Interleaves the groups round-robin, keeping the order within each group. */
 const interleaveBy = (
@@ -65,6 +65,6 @@ export const describeReviewStatus = (schedule: readonly ScheduledQuestion[], now
   if (schedule.length === 0) return 'Nothing to review yet. What you get wrong comes back a day later.'
   const due = dueQuestions(schedule, nowMs).length
   if (due > 0) return `${formatCount(due, 'question is', 'questions are')} due. There is no hurry.`
-  const days = Math.min(...schedule.map(({ dueDay }) => dueDay)) - dayNumberOf(nowMs)
+  const days = Math.min(...schedule.map(({ dueDay }) => dueDay)) - reviewDayOf(nowMs)
   return `Nothing is due now. The next review is ${days === 1 ? 'tomorrow' : `in ${days} days`}.`
 }

@@ -1,7 +1,7 @@
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { LessonSummary } from '../catalogue/course.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import type { Course } from '../loading/load.ts'
 import { gradeAnswer, type QuizAnswer } from '../quiz/grade.ts'
 import type { SelfContainedQuestion } from '../quiz/quiz-question.ts'

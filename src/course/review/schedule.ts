@@ -2,7 +2,7 @@ import { type FSRSState, fsrs, Rating } from 'ts-fsrs'
 import { type CourseIndex, questionSets } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
 import { CERTAINTY_SURE } from '../quiz/grade.ts'
-import { dayNumberOf, type ScheduledQuestion } from './due.ts'
+import { reviewDayOf, type ScheduledQuestion } from './due.ts'
 import {
   type DatedAnswer,
   type QuestionHistory,
@@ -26,7 +26,7 @@ const RATINGS = { 1: Rating.Hard, 2: Rating.Good, 3: Rating.Easy } as const
 const oneAttemptPerDay = (attempts: readonly DatedAnswer[]): ReadonlyMap<number, DatedAnswer> => {
   const days = new Map<number, DatedAnswer>()
   for (const attempt of attempts.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at))) {
-    const day = dayNumberOf(attempt.at)
+    const day = reviewDayOf(attempt.at)
     const counted = days.get(day)
     if (!Number.isNaN(day) && (counted === undefined || (counted.right && !attempt.right))) days.set(day, attempt)
   }

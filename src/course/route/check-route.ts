@@ -3,10 +3,10 @@ import { sum } from '../../kernel/sum.ts'
 import type { Page } from '../lesson/page.ts'
 import type { LessonUiChecks } from '../loading/check-lesson.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
-import { estimatedMinutes } from '../workshop/page-times.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { selfStudyMinutesOfPages } from '../workshop/page-times.ts'
 import { type RouteContext, readRoute } from './read-route.ts'
-import { excerptForStop, type Route, type RouteStop } from './route.ts'
+import { excerptForRouteStop, type Route, type RouteStop } from './route.ts'
 
 /**
  * Extra time for each lesson that a route visits (a "stop"), in which the learner gets used to that lesson's lab. A
@@ -18,8 +18,8 @@ const MINUTES_PER_QUESTION = 1
 
 const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext): number => {
   const onPages = stops.map(stop => {
-    const lesson = excerptForStop(stop, context.lesson(stop.lesson))
-    return estimatedMinutes(
+    const lesson = excerptForRouteStop(stop, context.lesson(stop.lesson))
+    return selfStudyMinutesOfPages(
       lesson,
       lesson.pages.filter(({ skipped }) => !skipped),
     )
@@ -41,7 +41,7 @@ const routeErrors = (
   const { route, errorAt } = readRoute(name, context)
   const overflows = route.stops.flatMap((stop, at) => {
     const fullLesson = context.lesson(stop.lesson)
-    const lesson = excerptForStop(stop, fullLesson)
+    const lesson = excerptForRouteStop(stop, fullLesson)
     // Report only the pages to which the route adds text, because `checkLesson` covers the rest.
     return findPageProblems(lesson, toRunnableLab(fullLesson.lab)).flatMap(({ page, problem }) => {
       const added = addedTextKeys(stop, page).join(' and ')

@@ -9,9 +9,9 @@ import { ContentError, catchContentError } from '../loading/content-error.ts'
 import type { CourseDefinition } from '../loading/course-file.ts'
 import { listedLessonIds } from '../loading/course-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
-import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
-import type { BrokenRoute, Route, RouteRecommendation, RouteStop } from './route.ts'
+import type { BrokenRoute, Route, RouteStop, SuggestionAfterRoute } from './route.ts'
 import { type RouteDefinition, routeSchema } from './route-file.ts'
 
 /** The course content against which the references in a route file are resolved. */
@@ -40,7 +40,7 @@ const readRouteFile = (
   const { file, text } = readContentFile(join(folder, 'routes'), name)
   const yaml = parseYamlFile(file, text)
   return {
-    definition: validateYaml(yaml, routeSchema),
+    definition: parseYamlWithSchema(yaml, routeSchema),
     errorAt: (path, message) => new ContentError(yaml.locate(path), message),
   }
 }
@@ -98,7 +98,7 @@ const recommendationOf = (
   { open: id, why }: RouteDefinition['next'][number],
   context: RouteContext,
   errorAt: RouteErrorFactory,
-): RouteRecommendation => {
+): SuggestionAfterRoute => {
   const route = listRouteFiles(context.folder).find(name => routeIdOfFile(name) === id)
   if (route !== undefined) {
     // An error in the recommended route's file is reported for that route, and must not break this one.
@@ -171,7 +171,7 @@ export const readRoutes = (context: RouteContext): Pick<CourseIndex, 'routes' | 
     else valid.push(result.route)
   }
   const firstLessonIndex = ({ stops }: Route): number => listedLessonIds(context).indexOf(stops[0]?.lesson ?? '')
-  const isAvailable = ({ kind, id }: RouteRecommendation): boolean =>
+  const isAvailable = ({ kind, id }: SuggestionAfterRoute): boolean =>
     kind !== 'route' || valid.some(route => route.id === id)
   const routes = valid
     .map(route => ({ ...route, next: route.next.filter(isAvailable) }))

@@ -18,7 +18,7 @@ export const statusOfRoute = (route: Route, progress: Progress): LessonStatus =>
  * The page on which the learner left a route, or its first page if they have not begun. Null if they left on the last
  * page and have read it.
  */
-export const pageToResume = (route: Route, progress: Progress): RoutePageRef | null => {
+export const routePageToContinue = (route: Route, progress: Progress): RoutePageRef | null => {
   const pages = pagesOfRoute(route)
   const saved = progress.routes.get(route.id)
   const at = pageIndexInRoute(route, saved)
@@ -34,5 +34,5 @@ export const pageToResume = (route: Route, progress: Progress): RoutePageRef | n
  */
 export const routeToContinue = (course: CourseIndex, progress: Progress): Route | undefined => {
   const route = findRoute(course, progress.currentRoute)
-  return route && (pageToResume(route, progress) !== null || !isQuizDone(route, progress)) ? route : undefined
+  return route && (routePageToContinue(route, progress) !== null || !isQuizDone(route, progress)) ? route : undefined
 }

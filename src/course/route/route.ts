@@ -17,7 +17,7 @@ export interface RouteStop {
   readonly shownPages: readonly ExcerptPageRef[]
 }
 
-export interface RouteRecommendation {
+export interface SuggestionAfterRoute {
   readonly kind: 'route' | 'track' | 'lesson' | 'exercise'
   readonly id: string
   readonly title: string
@@ -34,7 +34,7 @@ export interface Route {
   readonly stops: readonly RouteStop[]
   /** The closing quiz. A question's owner is the lesson or track whose `quiz.yaml` holds it. */
   readonly questions: readonly { readonly ownerId: string; readonly questionId: string }[]
-  readonly next: readonly RouteRecommendation[]
+  readonly next: readonly SuggestionAfterRoute[]
 }
 
 /** A route whose file failed to load, kept so that its error can be shown. */
@@ -63,7 +63,7 @@ export const pageIndexInRoute = (route: Route, wanted: RoutePageRef | undefined)
   pagesOfRoute(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
 /** The lesson with the stop's title and pages. Unlike `lessonOnRoute`, it does not set `Lesson.route`. */
-export const excerptForStop = ({ title, shownPages }: RouteStop, lesson: Lesson): Lesson => ({
+export const excerptForRouteStop = ({ title, shownPages }: RouteStop, lesson: Lesson): Lesson => ({
   ...excerptOf(lesson, shownPages),
   title,
 })
@@ -71,5 +71,5 @@ export const excerptForStop = ({ title, shownPages }: RouteStop, lesson: Lesson)
 /** The lesson as it is shown on this route. A lesson that the route does not visit is returned unchanged. */
 export const lessonOnRoute = (route: Route | undefined, lesson: Lesson): Lesson => {
   const stop = route?.stops.find(candidate => candidate.lesson === lesson.id)
-  return route && stop ? { ...excerptForStop(stop, lesson), route: route.id } : lesson
+  return route && stop ? { ...excerptForRouteStop(stop, lesson), route: route.id } : lesson
 }

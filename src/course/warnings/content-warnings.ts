@@ -9,10 +9,10 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import type { Page } from '../lesson/page.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { toRunnableLab } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-evaluator.ts'
 import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
-import { factLabelsIn, referencesToSpellCheck } from './name-references.ts'
+import { factLabelsIn, undeclaredNameUsesIn } from './name-references.ts'
 import { slowDiskWarnings } from './slow-disk-warnings.ts'
 import { findUnknownNames } from './unknown-names.ts'
 import { unknownNodeWarnings } from './unknown-nodes.ts'
@@ -44,7 +44,7 @@ export const labWarnings = (
   const lab = toRunnableLab(definition)
   const { yaml, migration } = parseAndMigrateLabYaml(labFile)
   // Skip the names in a migrated lab's `cards`. The migration generates those, so the author cannot correct them.
-  const inLab = referencesToSpellCheck(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
+  const inLab = undeclaredNameUsesIn(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
   const inPages = pages.flatMap(({ startScript, jumpToCondition, line }) =>
     [startScript, jumpToCondition]
       .flatMap(setting => factLabelsIn(setting ?? '', lab))

@@ -8,7 +8,7 @@ import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 /**
  * A name that a lab file uses but need not declare, unlike `LabNames`. Its spelling is checked by simulating the lab.
  */
-export interface NameReference {
+export interface UndeclaredNameUse {
   /**
    * - `fact`: the label of a value that a node reports, as used in a condition or measure.
    * - `card`: the `x` of `{x}` in a card template, which is a fact or a data key.
@@ -47,7 +47,7 @@ export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly stri
   })
 }
 
-const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly NameReference[] => {
+const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly UndeclaredNameUse[] => {
   const placeholders = splitPlaceholders(text).filter((_, index) => index % 2 === 1)
   const withoutFormats = placeholders.map(placeholder => placeholder.replace(/\|.*/, ''))
   if (path[0] === 'cards' || path[0] === 'cardSets') return withoutFormats.map(name => ({ kind: 'card', name, path }))
@@ -57,13 +57,13 @@ const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly Na
   })
   const facts = [text, ...withoutFormats].flatMap(expression => factLabelsIn(expression.trim(), lab))
   return [
-    ...fields.map((name): NameReference => ({ kind: 'field', name, path })),
-    ...[...new Set(facts)].map((name): NameReference => ({ kind: 'fact', name, path })),
+    ...fields.map((name): UndeclaredNameUse => ({ kind: 'field', name, path })),
+    ...[...new Set(facts)].map((name): UndeclaredNameUse => ({ kind: 'fact', name, path })),
   ]
 }
 
 /** Every use of an undeclared name in the lab file, to compare with `ObservedNames`. */
-export const referencesToSpellCheck = (lab: Lab): readonly NameReference[] => [
+export const undeclaredNameUsesIn = (lab: Lab): readonly UndeclaredNameUse[] => [
   ...stringsIn(lab.definition).flatMap(([path, text]) => referencesIn(text, path, lab)),
-  ...Object.keys(lab.story).map((name): NameReference => ({ kind: 'event', name, path: ['story', name] })),
+  ...Object.keys(lab.story).map((name): UndeclaredNameUse => ({ kind: 'event', name, path: ['story', name] })),
 ]

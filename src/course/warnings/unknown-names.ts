@@ -4,10 +4,10 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { possibleProtocols } from '../../lab/definition/possible-protocols.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../../lab/story/default-sentences.ts'
-import type { NameReference } from './name-references.ts'
+import type { UndeclaredNameUse } from './name-references.ts'
 import { collectNamesBySimulating, type ObservedNames } from './observed-names.ts'
 
-type Reference = Pick<NameReference, 'kind' | 'name'>
+type Reference = Pick<UndeclaredNameUse, 'kind' | 'name'>
 
 const REQUEST_EVENTS = ['asks', 'answered', 'refused', 'unanswered'].flatMap(event => [
   event,

@@ -4,7 +4,7 @@ import type { Exercise, ExerciseSummary } from '../exercises/exercise.ts'
 import { INCIDENT_CAUSES } from '../incidents/causes.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { ChosenCourse } from './chosen-course.ts'
-import { type PastWorkshopEvents, type TimedPage, timedPagesOf } from './page-times.ts'
+import { type PastEventsByParticipant, type TimedPage, timedPagesOf } from './page-times.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
 /** `number` is the lesson's 1-based position in the workshop. */
@@ -65,7 +65,7 @@ const exercisesAfter = (
  */
 export const candidateActivitiesOf = (
   course: ChosenCourse,
-  pastWorkshop: PastWorkshopEvents,
+  pastWorkshop: PastEventsByParticipant,
 ): readonly WorkshopActivity[] => {
   const exercises = course.prescribedExercises ?? nonProjectExercises(course)
   const lessons = allLessons(course.index).flatMap(({ id }, at) => {
@@ -95,7 +95,7 @@ export const nonProjectExercisesUpTo = (
 }
 
 /** The incidents listed under `incidents:`. Empty for an `incident` activity, which has no pages. */
-export const incidentsIn = (activity: WorkshopActivity): readonly number[] =>
+export const incidentNumbersOnPagesOf = (activity: WorkshopActivity): readonly number[] =>
   'pages' in activity
     ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))
     : []
@@ -103,7 +103,7 @@ export const incidentsIn = (activity: WorkshopActivity): readonly number[] =>
 /** Creates an `incident` activity for each incident that no page of `activities` offers. */
 export const activitiesForUnusedIncidents = (activities: readonly WorkshopActivity[]): readonly WorkshopActivity[] =>
   INCIDENT_CAUSES.flatMap((_, at) =>
-    activities.flatMap(incidentsIn).includes(at + 1)
+    activities.flatMap(incidentNumbersOnPagesOf).includes(at + 1)
       ? []
       : { kind: 'incident', number: at + 1, minutes: ACTIVITY_MINUTES.incident },
   )

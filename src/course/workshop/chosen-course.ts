@@ -4,25 +4,25 @@ import { findFile, hasExtension } from '../../files/list-files.ts'
 import { allLessons, NO_PRECEDING_LESSON } from '../catalogue/course.ts'
 import { type Exercise, type ExerciseSummary, exerciseSummaryOf } from '../exercises/exercise.ts'
 import { exerciseDefinitionFolders, readExercise } from '../exercises/read-exercise.ts'
-import { isPageChosen, promoteToMainPath } from '../lesson/excerpt.ts'
+import { isPageShown, promoteToMainPath } from '../lesson/excerpt.ts'
 import { findPage, formatPageList, type Lesson } from '../lesson/lesson.ts'
 import { inReadingOrder } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { createLabValidator } from '../loading/lab-validator.ts'
+import { createLabEvaluator } from '../loading/lab-evaluator.ts'
 import type { Course } from '../loading/load.ts'
 import {
   lessonSummaryOf,
   loadCourseFolder,
+  readCourseWideContent,
   readLessonFiles,
-  readSharedContent,
   validateLessonReferences,
 } from '../loading/load-course-folder.ts'
 import { loadLesson } from '../loading/load-lesson.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
-import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 import { shuffledOrder } from '../quiz/shuffle.ts'
-import { excerptForStop, findRoute, type Route } from '../route/route.ts'
+import { excerptForRouteStop, findRoute, type Route } from '../route/route.ts'
 import { throwIfRouteFile } from '../route/throw-if-route-file.ts'
 import { resolveWorkshopSelection } from './selection.ts'
 import { splitOffSelectionSuffix } from './split-selection.ts'
@@ -152,7 +152,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const { file, text } = readContentFile('', path)
   const yaml = parseYamlFile(file, text)
   throwIfRouteFile(path, yaml)
-  const { title, lessons } = validateYaml(yaml, workshopSchema)
+  const { title, lessons } = parseYamlWithSchema(yaml, workshopSchema)
   const courses = course.bundled ? [course, course.bundled] : [course]
   const courseExercises = courses.flatMap(owner => owner.exercises())
   const localExercises = readLocalExercises(path, lessons, courseExercises)
@@ -186,7 +186,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
     )
     // Pages inherit codes in file order, so assign them before `inReadingOrder` moves the optional pages to the end.
     const pages = lesson.pages.map((page, at): Page => {
-      const skipped = wanted !== undefined && !isPageChosen(page, at, wanted)
+      const skipped = wanted !== undefined && !isPageShown(page, at, wanted)
       if (locked?.includes(at)) {
         if (skipped) throw errorAt('locked', `page ${page.number} is locked but not chosen; add it to "pages"`)
         unlockCode = unlockCodeOf(lesson, page)
@@ -210,9 +210,9 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
 const readSingleLesson = (folder: string, course: Course): Course => {
   const files = readLessonFiles('', folder)
   const id = /^id: *["']?([\w/-]+)/m.exec(files.lesson.text)?.[1] ?? ''
-  const lesson = loadLesson({ ...files, id }, createLabValidator())
+  const lesson = loadLesson({ ...files, id }, createLabEvaluator())
   const courseFolder = join(folder, '..', '..')
-  const shared = readSharedContent(findFile(courseFolder, 'course.yaml') ? courseFolder : folder, course)
+  const shared = readCourseWideContent(findFile(courseFolder, 'course.yaml') ? courseFolder : folder, course)
   validateLessonReferences(lesson, files, shared)
   const index = { ...course.index, misconceptions: shared.misconceptions }
   return courseWithOnlyLessons({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
@@ -220,7 +220,7 @@ const readSingleLesson = (folder: string, course: Course): Course => {
 
 /** Reads a user's own course. If it has no lessons, the workshop consists of all its exercises. */
 const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
-  const loaded = loadCourseFolder(folder, createLabValidator(), { bundled })
+  const loaded = loadCourseFolder(folder, createLabEvaluator(), { bundled })
   const course = withOrphanExercisesAtEnd(loaded, loaded)
   if (allLessons(course.index).length > 0) return course
   return { ...course, title: 'Your exercises', hasFixedContent: true, prescribedExercises: course.index.exercises }
@@ -240,7 +240,7 @@ export const pathOfCourseArgument = (argument: string): string => {
  * order (`hasFixedContent`), because the text that a route adds to a page assumes that the earlier pages were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
-  const lessons = stops.map(stop => excerptForStop(stop, course.lesson(stop.lesson)))
+  const lessons = stops.map(stop => excerptForRouteStop(stop, course.lesson(stop.lesson)))
   return {
     ...courseWithOnlyLessons({ ...course, index: { ...course.index, exercises: [] } }, title, lessons),
     title,

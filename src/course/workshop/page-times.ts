@@ -18,13 +18,13 @@ export interface TimedPage {
 }
 
 /** What the participants of an earlier workshop exported. Empty if there was no such workshop. */
-export type PastWorkshopEvents = readonly (readonly ProgressEvent[])[]
+export type PastEventsByParticipant = readonly (readonly ProgressEvent[])[]
 
 /**
  * Estimates the time for `pages` as a share of the lesson's `minutes`, which is the time for its main path. Pages are
  * weighted by a heuristic: a plain page or a question counts 1, a goal or puzzle 3, and an incident 6.
  */
-export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number => {
+export const selfStudyMinutesOfPages = (lesson: Lesson, pages: readonly Page[]): number => {
   const weight = (page: Page): number =>
     page.task.kind === 'incidents'
       ? 6 * page.task.incidents.length
@@ -36,14 +36,14 @@ export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number
 
 /** The minutes that a learner working alone needs for a lesson. If it `isExcerpt`, only the shown pages count. */
 export const selfStudyMinutes = (lesson: Lesson): number =>
-  lesson.isExcerpt ? Math.round(estimatedMinutes(lesson, pagesCountedForNumbering(lesson))) : lesson.minutes
+  lesson.isExcerpt ? Math.round(selfStudyMinutesOfPages(lesson, pagesCountedForNumbering(lesson))) : lesson.minutes
 
 /**
  * How long a workshop needs for each page that is neither optional nor skipped. This is the median time that the
  * participants of `pastWorkshop` took, or an estimate if none of them finished the page. A prediction gets added time
  * for discussion, unless the measured time includes a discussion already.
  */
-export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly TimedPage[] => {
+export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastEventsByParticipant): readonly TimedPage[] => {
   const people = pastWorkshop.map(events => ({
     spent: minutesOnPages(events, lesson.id),
     // In a workshop, participants vote on a prediction, discuss it with a neighbour and vote again. A second vote
@@ -64,7 +64,7 @@ export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): 
       }),
     )
     const minMinutes = task.kind === 'goal' || task.kind === 'puzzle' ? ACTIVITY_MINUTES[task.kind] : 1
-    const estimate = Math.max(minMinutes, estimatedMinutes(lesson, [page])) + discussion([])
+    const estimate = Math.max(minMinutes, selfStudyMinutesOfPages(lesson, [page])) + discussion([])
     return {
       page,
       displayedNumber: displayedPageNumber(lesson, page),

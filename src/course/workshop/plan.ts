@@ -9,7 +9,7 @@ import {
   type WorkshopActivity,
 } from './activities.ts'
 import { type ChosenCourse, narrowCourseToSelection } from './chosen-course.ts'
-import type { PastWorkshopEvents } from './page-times.ts'
+import type { PastEventsByParticipant } from './page-times.ts'
 import { minutesForCorePages, selectActivitiesWithinBudget } from './select-activities.ts'
 import { formatWorkshopSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
@@ -144,7 +144,7 @@ const shortestWorkshopFor = (neededMinutes: number, minMinutes: number): number 
  * The length of the shortest workshop that covers everything in `course`, including the welcome, the breaks and the
  * closing. Page times measured in `pastWorkshop` replace the estimates.
  */
-export const workshopMinutesForWholeCourse = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): number =>
+export const workshopMinutesToCoverAll = (course: ChosenCourse, pastWorkshop: PastEventsByParticipant): number =>
   shortestWorkshopFor(totalMinutes(candidateActivitiesOf(course, pastWorkshop)), 1)
 
 const buildPlan = (
@@ -193,7 +193,7 @@ export const planWorkshop = (
   course: ChosenCourse,
   fullIndex: CourseIndex,
   minutes: number,
-  pastWorkshop: PastWorkshopEvents,
+  pastWorkshop: PastEventsByParticipant,
 ): WorkshopPlan => {
   const candidates = candidateActivitiesOf(course, pastWorkshop)
   const budgetMinutes = usableMinutes(minutes)

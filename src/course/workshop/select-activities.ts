@@ -4,7 +4,7 @@ import { corePageCandidates } from '../lesson/core-pages.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { Course } from '../loading/load.ts'
 import { totalMinutes, type WorkshopActivity } from './activities.ts'
-import { type PastWorkshopEvents, timedPagesOf } from './page-times.ts'
+import { type PastEventsByParticipant, timedPagesOf } from './page-times.ts'
 import { type SelectedLesson, shortenLesson, type WorkshopSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
@@ -27,14 +27,14 @@ const essentialLessons = (lessons: readonly NumberedLesson[]): readonly Numbered
   return essential.length > 0 ? essential : lessons
 }
 
-const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastWorkshopEvents): number =>
+const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastEventsByParticipant): number =>
   totalMinutes(timedPagesOf(shortenLesson(lesson, selection), pastWorkshop))
 
 /**
  * How many minutes a workshop needs for the core pages (the short version) of all lessons that are not marked
  * `supplementary`. It uses the page times measured in `pastWorkshop`, where there are any.
  */
-export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEvents): number =>
+export const minutesForCorePages = (course: Course, pastWorkshop: PastEventsByParticipant): number =>
   sum(
     essentialLessons(numberedLessons(course)).map(({ lesson, number }) =>
       minutesFor(lesson, { number, isShortenedToCorePages: true }, pastWorkshop),
@@ -43,11 +43,11 @@ export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEv
 
 class WorkshopSelectionBuilder {
   readonly #budgetMinutes: number
-  readonly #pastWorkshop: PastWorkshopEvents
+  readonly #pastWorkshop: PastEventsByParticipant
   readonly #lessons = new Map<number, { readonly selection: SelectedLesson; readonly minutes: number }>()
   readonly #exercises = new Set<ExerciseActivity>()
 
-  constructor(budgetMinutes: number, pastWorkshop: PastWorkshopEvents) {
+  constructor(budgetMinutes: number, pastWorkshop: PastEventsByParticipant) {
     this.#budgetMinutes = budgetMinutes
     this.#pastWorkshop = pastWorkshop
   }
@@ -130,7 +130,7 @@ export const selectActivitiesWithinBudget = (
   course: Course,
   candidates: readonly WorkshopActivity[],
   budgetMinutes: number,
-  pastWorkshop: PastWorkshopEvents,
+  pastWorkshop: PastEventsByParticipant,
 ): WorkshopSelection => {
   const builder = new WorkshopSelectionBuilder(budgetMinutes, pastWorkshop)
   const lessons = numberedLessons(course)

@@ -1,5 +1,5 @@
-import { compareEventsByTime } from '../learner/progress.ts'
-import { isSupportedEvent, type JournalRecord, type ProgressEvent } from '../learner/progress-event.ts'
+import { compareProgressEventsByTime } from '../learner/progress.ts'
+import { isSupportedProgressEvent, type JournalRecord, type ProgressEvent } from '../learner/progress-event.ts'
 import { migrateProgressEvent } from '../migrations/progress/migrate-events.ts'
 
 /** The fixed durations, minimums and allowances that a workshop plan uses. */
@@ -26,7 +26,7 @@ export const MAX_IDLE_MINUTES = 10
 
 /** Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. */
 export const supportedProgressEventsByTime = (events: readonly JournalRecord[]): readonly ProgressEvent[] =>
-  events.filter(isSupportedEvent).map(migrateProgressEvent).sort(compareEventsByTime)
+  events.filter(isSupportedProgressEvent).map(migrateProgressEvent).sort(compareProgressEventsByTime)
 
 /**
  * The minutes that one person spent on each page of a lesson, the first time through. Pages that they never finished

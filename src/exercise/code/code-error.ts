@@ -9,12 +9,12 @@ export interface CodeLocation {
 /**
  * Describes a failure of the code itself, as opposed to a broken rule: a syntax error, exception, hang or API misuse.
  */
-export interface CodeError extends CodeLocation {
+export interface CodeErrorInfo extends CodeLocation {
   readonly text: string
 }
 
 /** Formats an error as `pay-once.ts:8: message`. */
-export const formatCodeError = ({ file, line, text }: CodeError): string =>
+export const formatCodeError = ({ file, line, text }: CodeErrorInfo): string =>
   replaceUnprintable(`${file}${line === null ? '' : `:${line}`}: ${text}`)
 
 /**
@@ -22,9 +22,9 @@ export const formatCodeError = ({ file, line, text }: CodeError): string =>
  * compiled. The file may be the learner's or one of the exercise's.
  */
 export class UnusableCodeError extends Error {
-  readonly codeError: CodeError
+  readonly codeError: CodeErrorInfo
 
-  constructor(codeError: CodeError) {
+  constructor(codeError: CodeErrorInfo) {
     super(formatCodeError(codeError))
     this.codeError = codeError
   }

@@ -1,4 +1,4 @@
-import type { CodeError, CodeLocation } from './code-error.ts'
+import type { CodeErrorInfo, CodeLocation } from './code-error.ts'
 
 /** The most steps (loop iterations and function calls) that handling one event may take. */
 const MAX_STEPS_PER_EVENT = 1_000_000
@@ -25,7 +25,7 @@ export const WATCHDOG_MEMORY_INDEXES = { beat: 0, line: 1 } as const
 const HALT = new Error('the run has ended')
 
 /** A dummy `codeError` for `withCodeBlocked`. While any error is set, instrumented code throws as soon as it runs. */
-const CODE_BLOCKED: CodeError = { file: '', line: null, text: '' }
+const CODE_BLOCKED: CodeErrorInfo = { file: '', line: null, text: '' }
 
 /**
  * The functions through which instrumented code reports what it does. compile.ts refers to them by name inside strings,
@@ -53,7 +53,7 @@ export interface InstrumentationHooks {
  * `codeError` is set, all instrumented code is halted.
  */
 export class ExecutionMonitor {
-  codeError: CodeError | null = null
+  codeError: CodeErrorInfo | null = null
   steps = 0
   /**
    * For each returned object, the line of its latest `return`, to show where a reply was made. Null unless the run is

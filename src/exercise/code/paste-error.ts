@@ -1,7 +1,7 @@
 import { tokenizer } from 'acorn'
-import type { CodeError } from './code-error.ts'
+import type { CodeErrorInfo } from './code-error.ts'
 
-type PasteError = Omit<CodeError, 'file'>
+type PasteError = Omit<CodeErrorInfo, 'file'>
 
 const INVISIBLE = /[\p{Cf}\p{Cc}\p{Z}\p{Default_Ignorable_Code_Point}\u2800\ufffc]/u
 const CURLY_QUOTE = /[\u2018-\u201f\u00ab\u00bb\u00b4\u2032\u2033]/

@@ -2,13 +2,13 @@ import { inspect, types } from 'node:util'
 import { constants, createContext, runInContext, Script } from 'node:vm'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { type CodeError, type CodeLocation, sanitizeAndTruncate, UnusableCodeError } from './code-error.ts'
+import { type CodeErrorInfo, type CodeLocation, sanitizeAndTruncate, UnusableCodeError } from './code-error.ts'
 import { compileAndInstrument } from './compile.ts'
 import { ExecutionMonitor, type InstrumentationHooks } from './execution-monitor.ts'
 import { formatCodePoint } from './paste-error.ts'
 import { sealAndSnapshotBuiltIns, watchHandledRejections } from './supplied/built-ins.ts'
 import { ADVICE_BY_MISSING_GLOBAL } from './supplied/globals.ts'
-import { copyIntoRealm, createNodeModuleStandIn, installGlobals } from './supplied/install.ts'
+import { createNodeModuleStandIn, installGlobals, recreateFunctionsInRealm } from './supplied/install.ts'
 import { createRealmHost, type MachineRuntime, type RealmHost } from './supplied/realm-host.ts'
 
 type ModuleExports = Readonly<Record<string, unknown>>
@@ -88,7 +88,7 @@ export class Realm {
     }
     this.#host = createRealmHost(currentRuntime)
     installGlobals(this.#context, this.#host)
-    const [watchInRealm, sealInRealm, createIntrinsics] = copyIntoRealm(
+    const [watchInRealm, sealInRealm, createIntrinsics] = recreateFunctionsInRealm(
       this.#context,
       watchHandledRejections,
       sealAndSnapshotBuiltIns,
@@ -152,7 +152,7 @@ export class Realm {
    * The likeliest bug among the errors that the solution has caught in the current run, described for the learner. It
    * is the first ReferenceError or, failing that, the first TypeError.
    */
-  get swallowedError(): CodeError | null {
+  get swallowedError(): CodeErrorInfo | null {
     const error = this.monitor.swallowedError
     if (error === null) return null
     const remedy = remedyFor(error)

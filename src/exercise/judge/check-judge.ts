@@ -1,6 +1,6 @@
 import type { Exercise, JudgeTestSolution } from '../../course/exercises/exercise.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { type CodeError, formatCodeError } from '../code/code-error.ts'
+import { type CodeErrorInfo, formatCodeError } from '../code/code-error.ts'
 import type { Realm } from '../code/realm.ts'
 import { findScenarioProblem, withLearnerInjectedFault } from '../run/scenario.ts'
 import { FAULT_FREE_RUN_COUNT, SolutionRunner } from './solution-runner.ts'
@@ -56,9 +56,9 @@ export const checkJudge = async (
   exercise: Exercise,
   samples: readonly JudgeTestSolution[],
   options: JudgeCheckOptions,
-): Promise<CodeError[]> => {
+): Promise<CodeErrorInfo[]> => {
   const { files, starter, runs, keys } = exercise
-  const problems: CodeError[] = []
+  const problems: CodeErrorInfo[] = []
   const report = (file: string, expectation: string, mismatch: string | null): void => {
     if (mismatch !== null) problems.push({ file, line: null, text: `${expectation}, but ${mismatch}` })
   }

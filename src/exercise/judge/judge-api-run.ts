@@ -4,7 +4,7 @@ import { objectModels } from '../../check/model.ts'
 import { nodeId, requestId } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
-import type { Cluster } from '../run/cluster.ts'
+import type { ExerciseCluster } from '../run/cluster.ts'
 
 const OUTCOMES = { ok: 'ok', refused: 'fail', timeout: 'unknown', open: 'unknown' } as const
 
@@ -23,7 +23,15 @@ const operationOf = ({ call, kind, key = '', value = null }: Access, index: numb
 })
 
 /** A finished run as the rules of an exercise's judge.ts receive it. */
-export const toJudgeApiRun = ({ scenario, simulation, requests, network, notes, faults, recorder }: Cluster): Run => ({
+export const toJudgeApiRun = ({
+  scenario,
+  simulation,
+  requests,
+  network,
+  notes,
+  faults,
+  recorder,
+}: ExerciseCluster): Run => ({
   setup: scenario.setup,
   endMs: simulation.nowMs,
   requests: [...requests.started],

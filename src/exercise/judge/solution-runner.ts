@@ -3,11 +3,11 @@ import type { Breach, Day, Random, Rules } from '../../../lessons/exercises/nets
 import { CODE_ERROR_PSEUDO_RULE, type Exercise } from '../../course/exercises/exercise.ts'
 import { SeededRandom } from '../../course/generated/seeded-random.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
-import { type CodeError, sanitizeAndTruncate, UnusableCodeError } from '../code/code-error.ts'
+import { type CodeErrorInfo, sanitizeAndTruncate, UnusableCodeError } from '../code/code-error.ts'
 import { findJsonProblem } from '../code/json-problem.ts'
 import { type CompiledModule, describeThrown, type Realm } from '../code/realm.ts'
 import { MACHINE_INSPECT_PROBLEMS, VariableInspector } from '../replay/variable-inspector.ts'
-import { Cluster } from '../run/cluster.ts'
+import { ExerciseCluster } from '../run/cluster.ts'
 import type { CompiledExercise, InvariantWatcherFactory } from '../run/compiled-exercise.ts'
 import { callErrorReportOf, uncaughtErrorOf } from '../run/machine/call-error.ts'
 import { type ExerciseScenario, findScenarioProblem, toExerciseScenario } from '../run/scenario.ts'
@@ -40,12 +40,12 @@ export interface ScenarioResult {
    * code error (`CODE_ERROR_PSEUDO_RULE`) or broken rule that ended it.
    */
   readonly breaches: ReadonlyMap<string, Breach>
-  readonly codeError: CodeError | null
+  readonly codeError: CodeErrorInfo | null
   /**
    * A ReferenceError or TypeError that the solution has caught, which may be due to a typo. Always null unless the run
    * is recorded.
    */
-  readonly swallowedError: CodeError | null
+  readonly swallowedError: CodeErrorInfo | null
   /** The computing effort that the run took, roughly in simulated events. */
   readonly costInEvents: number
 }
@@ -116,7 +116,7 @@ export class SolutionRunner {
 
   /** Runs the scenario and checks the exercise's correctness rules, without making a recording. */
   run(scenario: ExerciseScenario): Promise<ScenarioResult> {
-    return this.#outcomeOf(new Cluster(this.#compiled, scenario, false))
+    return this.#outcomeOf(new ExerciseCluster(this.#compiled, scenario, false))
   }
 
   /**
@@ -124,7 +124,7 @@ export class SolutionRunner {
    * the first broken rule in the exercise's order. If every rule holds, the recording covers the whole run.
    */
   async record(scenario: ExerciseScenario, preferredRule = ''): Promise<ExerciseReplay> {
-    const cluster = new Cluster(this.#compiled, scenario, true)
+    const cluster = new ExerciseCluster(this.#compiled, scenario, true)
     const { breaches, codeError, swallowedError } = await this.#outcomeOf(cluster)
     const [rule = null] = breaches.has(preferredRule) ? [preferredRule] : breaches.keys()
     const { text, atMs } = breaches.get(rule ?? '') ?? { text: 'Every rule holds in this run' }
@@ -154,7 +154,7 @@ export class SolutionRunner {
    * variables cannot affect the verdict or the story.
    */
   async inspect(replay: ExerciseReplay): Promise<ExerciseReplay> {
-    const cluster = new Cluster(this.#compiled, replay.scenario, true)
+    const cluster = new ExerciseCluster(this.#compiled, replay.scenario, true)
     const recorder = cluster.recorder!
     recorder.inspector = new VariableInspector()
     await collectRejections(() => cluster.run())
@@ -182,7 +182,7 @@ export class SolutionRunner {
     throw new UnusableCodeError({ file: this.#compiled.solution.file, line: null, text })
   }
 
-  async #outcomeOf(cluster: Cluster): Promise<ScenarioResult> {
+  async #outcomeOf(cluster: ExerciseCluster): Promise<ScenarioResult> {
     const { realm, solution } = this.#compiled
     const rejections = await collectRejections(() => cluster.run())
     realm.restoreBuiltIns()
@@ -213,7 +213,7 @@ export class SolutionRunner {
     }
   }
 
-  #breachesOf(cluster: Cluster): ScenarioResult['breaches'] {
+  #breachesOf(cluster: ExerciseCluster): ScenarioResult['breaches'] {
     const { breach: invariantBreach } = cluster.invariantMonitor ?? {}
     // If an invariant was broken, the run ended early, so the other rules cannot be judged.
     if (invariantBreach) return new Map([[invariantBreach.rule, invariantBreach]])

@@ -1,4 +1,4 @@
-import type { CodeError } from '../code/code-error.ts'
+import type { CodeErrorInfo } from '../code/code-error.ts'
 import type { ExerciseRecording } from '../run/recording.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 
@@ -10,12 +10,12 @@ export interface ExerciseReplay extends ExerciseRecording {
   readonly scenario: ExerciseScenario
   /** The id of the broken rule, or null if the run passes. It is `CODE_ERROR_PSEUDO_RULE` if `codeError` is set. */
   readonly rule: string | null
-  readonly codeError: CodeError | null
+  readonly codeError: CodeErrorInfo | null
   /**
    * A ReferenceError or TypeError that the solution has caught, and that may have caused the failure. Null in a passing
    * run.
    */
-  readonly swallowedError: CodeError | null
+  readonly swallowedError: CodeErrorInfo | null
   /**
    * The 1-based position of the entry that breaks the rule, in the list that the exercise draws (`panel.list` in
    * exercise.yaml), such as a Raft log.
@@ -38,7 +38,7 @@ export interface ExerciseVerdict {
   readonly runs: number
   /** For each rule id, the number of runs that broke the rule. */
   readonly broken: Readonly<Record<string, number>>
-  readonly codeError: CodeError | null
+  readonly codeError: CodeErrorInfo | null
   /**
    * The runs for the learner to watch, in order. If the solution fails, they are shrunk failing runs. If it passes,
    * there is at most one run, preferably with faults.

@@ -1,6 +1,6 @@
 import type { Exercise, JudgeTestSolution } from '../../course/exercises/exercise.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
-import type { CodeError } from '../code/code-error.ts'
+import type { CodeErrorInfo } from '../code/code-error.ts'
 import type { JudgeCheckOptions } from '../judge/check-judge.ts'
 import type { JudgeOptions } from '../judge/judge.ts'
 import type { ExerciseVerdict } from '../judge/verdict.ts'
@@ -32,7 +32,7 @@ export type JudgeJob = {
 /** What the judge's process has reported so far. */
 export interface JudgeJobReport extends ExerciseVerdict {
   /** For a `check-judge` job, the mistakes found in the exercise's files. */
-  readonly problems?: readonly CodeError[]
+  readonly problems?: readonly CodeErrorInfo[]
   /**
    * Whether the process has begun to read the solution's variables for display, through the learner's `machine.inspect`
    * callbacks. These may hang, so if the process dies once this is set, the job is retried with `skipsInspect`.
@@ -44,7 +44,7 @@ export interface JudgeJobReport extends ExerciseVerdict {
  * The `file` of the code error that is reported if the job's process dies. A `check-judge` job runs several solutions,
  * so it gives the exercise's id instead.
  */
-export const sourceNameToBlame = (job: JudgeJob): string =>
+export const fileLabelForJudgeCrash = (job: JudgeJob): string =>
   job.kind === 'check-judge' ? job.exercise.id : job.source.file
 
 /** The watchdog kills a judge process whose resident memory exceeds this. */

@@ -5,11 +5,11 @@ import { deserialize } from 'node:v8'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { PENDING_VERDICT } from '../judge/verdict.ts'
 import {
+  fileLabelForJudgeCrash,
   type JudgeJob,
   type JudgeJobReport,
   MAX_JUDGE_MEMORY_MB,
   OUT_OF_MEMORY_MESSAGE,
-  sourceNameToBlame,
 } from './job.ts'
 
 interface RunJobOptions {
@@ -86,7 +86,7 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       const text = isOutOfMemory ? OUT_OF_MEMORY_MESSAGE : `The judge stopped without a verdict (${reason}); try again.`
       apply({
         status: isOutOfMemory ? 'failed' : 'unusable',
-        codeError: { file: sourceNameToBlame(job), line: null, text },
+        codeError: { file: fileLabelForJudgeCrash(job), line: null, text },
       })
       resolve(report)
     })

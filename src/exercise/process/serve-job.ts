@@ -10,7 +10,7 @@ import { judgeSolution } from '../judge/judge.ts'
 import { SolutionRunner } from '../judge/solution-runner.ts'
 import type { ExerciseReplay } from '../judge/verdict.ts'
 import { MACHINE_INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
-import { type JudgeJob, type JudgeJobReport, sourceNameToBlame } from './job.ts'
+import { fileLabelForJudgeCrash, type JudgeJob, type JudgeJobReport } from './job.ts'
 import { JudgeWorkerPool, type JudgeWorkerResult } from './judge-worker-pool.ts'
 import { startWatchdog } from './watchdog.ts'
 
@@ -83,7 +83,7 @@ export const serveJudgeJob = async (): Promise<void> => {
   // Turns off V8's inlining. Every run creates new closures, and this process ends before inlining would pay off.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=0')
   try {
-    await perform(job, new Realm(startWatchdog(sourceNameToBlame(job))))
+    await perform(job, new Realm(startWatchdog(fileLabelForJudgeCrash(job))))
   } catch (error) {
     if (!(error instanceof UnusableCodeError)) throw error
     report({ status: 'unusable', codeError: error.codeError, broken: {}, replays: [] })

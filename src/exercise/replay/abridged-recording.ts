@@ -11,7 +11,7 @@ import type {
 } from '../run/recording.ts'
 import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
 import { type RunLogEntry, textOfRunLogEntry } from './run-log-entry.ts'
-import { type RunLogSummary, summariseRunLog } from './summarise-run-log.ts'
+import { type SummaryEntries, summariseRunLog } from './summarise-run-log.ts'
 
 /**
  * The number of log entries to which a recording is reduced. The scenario's requests and faults, and the last
@@ -29,7 +29,7 @@ const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 const MAX_SENTENCE_LENGTH = 120
 const MAX_SUMMARY_SENTENCE_LENGTH = 240
 
-const selectEntries = (entries: readonly RunLogEntry[], summary: RunLogSummary): ReadonlySet<RunLogEntry> => {
+const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries): ReadonlySet<RunLogEntry> => {
   // An entry's priority. Rank 0 is always kept: the scenario's requests, its faults such as crashes, and the end of the
   // run. The other ranks are kept in this order while there is room:
   // 1. entries that the run's summary shows

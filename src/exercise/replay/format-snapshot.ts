@@ -3,7 +3,7 @@ import { replaceUnprintable } from '../../check/format.ts'
 import {
   CLASS_NAME_KEY,
   containerKindOf,
-  entriesOfSnapshot,
+  entriesOfContainer,
   type InspectedVariables,
   isContainerValue,
 } from './snapshot.ts'
@@ -25,7 +25,7 @@ const formatScalar = (value: unknown, isBrief: boolean): string => {
 const bracketsAndItemsOf = (value: object, isBrief: boolean): readonly [string, readonly string[], string] => {
   const kind = containerKindOf(value)
   const name = kind === 'object' ? Reflect.get(value, CLASS_NAME_KEY) : undefined
-  const items = entriesOfSnapshot(value)
+  const items = entriesOfContainer(value)
     .filter(([key]) => name === undefined || key !== CLASS_NAME_KEY)
     .map(([key, item]) => {
       const text = formatValueSnapshot(item, isBrief)
@@ -101,7 +101,7 @@ const describeItemChanges = (
 }
 
 const describeKeyedChanges = (name: string, before: object, after: object): readonly string[] => {
-  const [old, now] = [new Map(entriesOfSnapshot(before)), new Map(entriesOfSnapshot(after))]
+  const [old, now] = [new Map(entriesOfContainer(before)), new Map(entriesOfContainer(after))]
   const gone = [...old.keys()].filter(key => !now.has(key))
   const changes = [...now].flatMap(([key, item]) => {
     const text = formatValueSnapshotToFit(key, MAX_VALUE_LENGTH)

@@ -31,7 +31,7 @@ export const isContainerValue = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isPlaceholder(value)
 
 /** The key-value pairs of a container that `Snapshotter` has copied. For an array or a Set, the keys are indexes. */
-export const entriesOfSnapshot = (value: object): readonly Pair[] => {
+export const entriesOfContainer = (value: object): readonly Pair[] => {
   if (value instanceof Map) return [...value]
   return value instanceof Set || Array.isArray(value) ? [...[...value].entries()] : Object.entries(value)
 }
@@ -134,7 +134,7 @@ export class Snapshotter {
   }
 
   #copyContainer(value: object, kind: ContainerKind, before: unknown, parents: object[]): unknown {
-    const old = isContainerValue(before) && containerKindOf(before) === kind ? entriesOfSnapshot(before) : null
+    const old = isContainerValue(before) && containerKindOf(before) === kind ? entriesOfContainer(before) : null
     const [entries, count] = liveEntriesOf(value, kind)
     const pairs: Pair[] = []
     for (const [key, item] of entries) {

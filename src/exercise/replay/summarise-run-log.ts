@@ -15,7 +15,7 @@ const MIN_REPEATED_FAILURES = MIN_REPEATS - 1
 const MIN_GROUPED_FAULTS = 3
 
 /** The log entries that a run's summary shows. Where several are merged, the first has a `mergedText` for them all. */
-export type RunLogSummary = Map<RunLogEntry, { readonly mergedText?: string }>
+export type SummaryEntries = Map<RunLogEntry, { readonly mergedText?: string }>
 
 /** For an entry about a reply, the call that the reply answers. For any other entry, its own packet. */
 const initiatingPacketOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
@@ -38,7 +38,7 @@ const describeRepeats = (repeats: readonly RunLogEntry[]): string => {
  * Adds the entries between two of the scenario's requests or faults to the summary. If `MIN_REPEATS` or more share a
  * `repeatKey`, the first and the last are kept, and a count replaces the rest.
  */
-const addSegment = (segment: readonly RunLogEntry[], summary: RunLogSummary): void => {
+const addSegment = (segment: readonly RunLogEntry[], summary: SummaryEntries): void => {
   const groups = [...groupBy(segment, ({ repeatKey }) => repeatKey).values()]
   const retries = groups.filter(group => group.length >= MIN_REPEATS && sendsInitiatingPacket(group[0]!))
   const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(initiatingPacketOf)))
@@ -58,8 +58,8 @@ const addSegment = (segment: readonly RunLogEntry[], summary: RunLogSummary): vo
  * Selects the entries for a run's summary, the short form of its story: requests, faults, changes of variables and what
  * the machines do. Background traffic is left out, and a count replaces repeats.
  */
-export const summariseRunLog = (entries: readonly RunLogEntry[]): RunLogSummary => {
-  const summary: RunLogSummary = new Map()
+export const summariseRunLog = (entries: readonly RunLogEntry[]): SummaryEntries => {
+  const summary: SummaryEntries = new Map()
   // The summary shows messages between the solution's machines only if the run has no change of variables to show
   // instead.
   const showsPeerMessages = entries.every(({ kind, text }) => kind !== 'change' || text === null)

@@ -1,4 +1,4 @@
-import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
+import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 import type { FaultGroupTag, RunLogEntry } from './run-log-entry.ts'
 
@@ -31,7 +31,7 @@ export class TrafficTracker {
   }
 
   isBetweenSolutionMachines({ from, to }: ExercisePacket): boolean {
-    return this.#machines[from]?.runs === LEARNER_CODE_KEYWORD && this.#machines[to]?.runs === LEARNER_CODE_KEYWORD
+    return this.#machines[from]?.runs === RUNS_LEARNER_CODE && this.#machines[to]?.runs === RUNS_LEARNER_CODE
   }
 
   recordDelay(packet: ExercisePacket): void {

@@ -7,7 +7,7 @@ import { FaultSampler } from './faults/fault-sampler.ts'
 import { NoteTriggeredFaultScheduler } from './faults/note-triggered-fault-scheduler.ts'
 import { InvariantMonitor } from './invariant-monitor.ts'
 import { MachineIncarnation } from './machine/incarnation.ts'
-import { Quota } from './machine/quota.ts'
+import { SolutionResourceQuota } from './machine/quota.ts'
 import { ExerciseNetwork } from './network.ts'
 import { NoteLog } from './note-log.ts'
 import { ExerciseRecorder } from './recorder.ts'
@@ -19,7 +19,7 @@ import { ExerciseSimulation } from './simulation.ts'
  * The simulated machines, network and faults of one run of an exercise. The cluster wires up these parts, plays the
  * scenario's requests and faults, and decides when the run ends. None of the parts refers back to the cluster.
  */
-export class Cluster {
+export class ExerciseCluster {
   readonly scenario: ExerciseScenario
   readonly simulation: ExerciseSimulation
   /** Null unless the run is recorded for the learner to replay. */
@@ -30,7 +30,7 @@ export class Cluster {
   readonly notes: NoteLog
   /** Null unless the exercise has invariants, which its judge.ts declares by exporting `watch`. */
   readonly invariantMonitor: InvariantMonitor | null
-  readonly quota: Quota
+  readonly quota: SolutionResourceQuota
   readonly #compiled: CompiledExercise
   readonly #injector: FaultInjector
 
@@ -55,7 +55,7 @@ export class Cluster {
     const invariantMonitor = compiled.createWatcher
       ? new InvariantMonitor(compiled.createWatcher, compiled, simulation, notes, recorder)
       : null
-    const quota = new Quota(compiled.realm.monitor, simulation)
+    const quota = new SolutionResourceQuota(compiled.realm.monitor, simulation)
     const environment = {
       compiled,
       scenario,

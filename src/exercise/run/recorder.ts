@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
+import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
@@ -338,7 +338,7 @@ export class ExerciseRecorder {
   }
 
   #runsSolution(id: string | null | undefined): id is string {
-    return this.#exercise.machines[id ?? '']?.runs === LEARNER_CODE_KEYWORD
+    return this.#exercise.machines[id ?? '']?.runs === RUNS_LEARNER_CODE
   }
 
   #logLoss(packet: ExercisePacket, where: string, faultGroup: FaultGroupTag | undefined): void {

@@ -5,7 +5,7 @@ import type { Lab, LabKeyBinding } from './lab.ts'
  * The entry of the lab's `keys` that a `key` command presses. Undefined if the command is of another kind, or if its
  * letter is bound to a knob.
  */
-export const keyBindingOf = ({ keys }: Lab, command: Command): LabKeyBinding | undefined =>
+export const labKeyBindingOf = ({ keys }: Lab, command: Command): LabKeyBinding | undefined =>
   command.verb === 'key' ? keys.find(({ letter }) => letter === command.key) : undefined
 
 /**
@@ -13,4 +13,4 @@ export const keyBindingOf = ({ keys }: Lab, command: Command): LabKeyBinding | u
  * run as soon as possible.
  */
 export const expandKeyPress = (lab: Lab, command: Command): readonly ScheduledCommand[] =>
-  keyBindingOf(lab, command)?.commands ?? [{ do: command, when: { type: 'soon' } }]
+  labKeyBindingOf(lab, command)?.commands ?? [{ do: command, when: { type: 'soon' } }]

@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import type { ObjectModelName } from '../../check/model.ts'
-import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModel } from '../../check/verdict.ts'
+import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModelName } from '../../check/verdict.ts'
 import type { Json } from '../../kernel/json.ts'
 import { CATEGORICAL_COLOURS } from '../panels/label.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
 import { labDefaults, nodeDefaults } from './defaults.ts'
-import { durationSchema, linkPropertiesSchema, linksSchema, networkSchema } from './network-schema.ts'
+import { createDurationDistributionSchema, linkPropertiesSchema, linksSchema, networkSchema } from './network-schema.ts'
 import { chartSchema, pricesSchema, tradeoffChartSchema } from './numbers-schema.ts'
 import { panelSchema } from './panels/panel-schema.ts'
 import { claimSchema, goalSchema, predictionSchema, puzzleSchema } from './task-schema.ts'
@@ -37,7 +37,7 @@ const node = z.strictObject({
     })
     .exactOptional()
     .describe('A clock that is wrong from the start.'),
-  syncMs: durationSchema(
+  syncMs: createDurationDistributionSchema(
     "How long a disk takes to make data durable. Above 0, a crash loses what was not synced, and a protocol's `awaitSync` is on by default. `lesson check` warns if the protocol does not wait for the disk.",
     nodeDefaults.syncMs,
   ),
@@ -111,7 +111,9 @@ const workload = z
       .enum(['even', 'random'])
       .exactOptional()
       .describe('How the requests of `ratePerS` are spaced (default `random`).'),
-    thinkMs: durationSchema('Instead of a rate: how long a client waits after an answer before its next request.'),
+    thinkMs: createDurationDistributionSchema(
+      'Instead of a rate: how long a client waits after an answer before its next request.',
+    ),
     mix: z
       .partialRecord(z.enum(['read', 'write', 'get', 'put', 'append', 'add']), atLeastZero)
       .refine(mix => Object.values(mix).some(weight => weight > 0), 'give an operation a weight, as in {write: 1}')
@@ -266,7 +268,7 @@ export const labSchema = z.strictObject({
   tradeoff: tradeoffChartSchema.exactOptional(),
   prices: pricesSchema.exactOptional(),
   verdicts: z
-    .array(z.enum(Object.keys(CONSISTENCY_MODEL_DESCRIPTIONS) as readonly ConsistencyModel[]))
+    .array(z.enum(Object.keys(CONSISTENCY_MODEL_DESCRIPTIONS) as readonly ConsistencyModelName[]))
     .exactOptional()
     .describe(`The checkers whose verdict is shown (default \`${labDefaults.verdicts.join(', ')}\`).`),
   predictions: z.array(predictionSchema).exactOptional().describe('Questions that a run decides.'),

@@ -336,7 +336,7 @@ export interface LabChart {
  * `knob` gives one point: `writer` writes `key` to a quorum store, and `readers` read it `afterMs` after the write is
  * acknowledged.
  */
-export interface TradeoffChart {
+export interface TradeoffChartSetup {
   readonly knob: Knob
   readonly writer: NodeId
   readonly readers: readonly NodeId[]
@@ -395,7 +395,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** The panels by name: those of the lab file, or else the default ones of the lab's protocols. */
   readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
-  readonly tradeoffChart: TradeoffChart | null
+  readonly tradeoffChart: TradeoffChartSetup | null
   readonly prices: readonly ResourcePrice[]
   readonly predictions: readonly Prediction[]
   readonly goals: readonly Goal[]

@@ -22,7 +22,7 @@ const optionSchema = <Value extends Json>({ accepts, expects, doc }: OptionDecla
  * The schema of an optional duration in ms: a constant, or a distribution that is sampled on each use. `doc` and
  * `defaultValue` only go into its description. Whoever reads the field has to apply the default.
  */
-export const durationSchema = (doc: string, defaultValue?: number) =>
+export const createDurationDistributionSchema = (doc: string, defaultValue?: number) =>
   optionSchema(durationDistributionOption({ default: 0, doc }), defaultValue)
 
 const property = <Value extends Json>(option: OptionDeclaration<Value>) => optionSchema(option, option.default)

@@ -1,8 +1,8 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { type MeasureSelector, parseMeasureSelector } from '../language/measure-selector.ts'
-import { RATE_COUNTER_BY_MEASURE } from '../run/rate-chart-counts.ts'
-import type { Lab, LabChart, TradeoffChart } from './lab.ts'
+import { COUNTED_NODES_BY_RATE_MEASURE } from '../run/rate-chart-counts.ts'
+import type { Lab, LabChart, TradeoffChartSetup } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { ChartDefinition, TradeoffChartDefinition } from './numbers-schema.ts'
 import { requireNode } from './resolve-nodes.ts'
@@ -24,15 +24,15 @@ const resolveTable = (
 })
 
 /**
- * Parses the measure of a series in a chart of rates. Throws LabError unless it is one of `RATE_COUNTER_BY_MEASURE`,
- * without a statistic such as `p99`.
+ * Parses the measure of a series in a chart of rates. Throws LabError unless it is one of
+ * `COUNTED_NODES_BY_RATE_MEASURE`, without a statistic such as `p99`.
  */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureSelector => {
   const selector = withLabErrorPath(path, () => parseMeasureSelector(measure, names))
-  if (selector.name in RATE_COUNTER_BY_MEASURE && selector.statistic === undefined) return selector
+  if (selector.name in COUNTED_NODES_BY_RATE_MEASURE && selector.statistic === undefined) return selector
   throw new LabError(
     path,
-    `"${measure}" has no rate; use one of ${Object.keys(RATE_COUNTER_BY_MEASURE).join(', ')}, without a statistic.`,
+    `"${measure}" has no rate; use one of ${Object.keys(COUNTED_NODES_BY_RATE_MEASURE).join(', ')}, without a statistic.`,
   )
 }
 
@@ -61,7 +61,7 @@ export const resolveCharts = (charts: readonly ChartDefinition[], names: LabName
 export const resolveTradeoffChart = (
   { knob: name, writer, readers, afterMs = 0, key = 'x' }: TradeoffChartDefinition,
   { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,
-): TradeoffChart => {
+): TradeoffChartSetup => {
   const knob = knobs.find(candidate => candidate.name === name)
   if (knob === undefined) {
     const names = knobs.map(candidate => candidate.name)

@@ -1,6 +1,6 @@
 import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
-import { nodeOfTransition } from './transitions.ts'
+import { nodeIndexOfTransition } from './transitions.ts'
 
 /** `netsplit explore --count` prints this as JSON, so the fields must keep their names. */
 export interface InterleavingCounts {
@@ -51,7 +51,7 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
     }
     const enabled = new Set(successors.map(([transition]) => transition))
     for (const [transition, after] of successors) {
-      const node = nodeOfTransition(transition, space.tables)
+      const node = nodeIndexOfTransition(transition, space.tables)
       if (!isCanonical(transition, node)) continue
       path.push({ transition, node, enabled })
       const isWithinLimits = visit(after)

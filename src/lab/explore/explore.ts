@@ -47,9 +47,9 @@ import type { RequestCommand } from './requests.ts'
 import { createSearchOrigin } from './search-origin.ts'
 import {
   findRunByTryingSeeds,
-  findRunWithoutHeldMessages,
   MAX_SEED_ATTEMPTS,
   shrinkIfReproduced,
+  tryRemovingMessageHolds,
   withLateRead,
 } from './seed-search.ts'
 import { StateSpace } from './state-space.ts'
@@ -158,7 +158,7 @@ function* reproduce(
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shrinkIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
-        if (found !== null) return yield* findRunWithoutHeldMessages(options, found)
+        if (found !== null) return yield* tryRemovingMessageHolds(options, found)
       }
     }
     // Further seeds help only if the simulator could not follow `path`. Here it did follow the path, but saw no
@@ -251,7 +251,7 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
  * result of `explore`. It is `complete` unless the caller stops the work, and `found` is null if the run does not
  * reproduce the finding.
  */
-export function* shrinkCounterexample(
+export function* shrinkCommandsAsExploration(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,

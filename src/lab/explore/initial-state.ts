@@ -3,7 +3,7 @@ import { isAwaitingReply } from '../../kernel/operation.ts'
 import { toSimulationTimeRange } from '../../sim/timers.ts'
 import type { LocalTransitionCache } from './local-transition-cache.ts'
 import { envelopesInFlight, type SearchOrigin } from './search-origin.ts'
-import { FIRST_CLIENT_SLOT, MONITOR_SLOT, NEVER_US, NOW_SLOT, type StateVectorCodec } from './state-vectors.ts'
+import { FINDING_MONITOR_SLOT, FIRST_CLIENT_SLOT, NEVER_US, NOW_SLOT, type StateVectorCodec } from './state-vectors.ts'
 import { pendingSyncs } from './sync-timers.ts'
 
 /** What `initialStateVectorOf` needs from a `StateSpace` to build a state vector. */
@@ -51,7 +51,7 @@ export const initialStateVectorOf = (
   }
   const waiting = clients.map(client => (world.history.some(op => op.client === client && isAwaitingReply(op)) ? 1 : 0))
   const head = new Array<number>(FIRST_CLIENT_SLOT).fill(0)
-  head[MONITOR_SLOT] = initialMonitorStateId
+  head[FINDING_MONITOR_SLOT] = initialMonitorStateId
   if (isTimed) head[NOW_SLOT] = world.nowUs
   const messages = envelopesInFlight(world).flatMap(
     ({ record, content }) => localTransitions.internMessage(record.from, record.to, content) ?? [],

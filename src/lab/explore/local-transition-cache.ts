@@ -12,7 +12,7 @@ import type { World } from '../../sim/world.ts'
 import { Interner } from './interner.ts'
 import type { ModelCheckerMessage, NodeLocalState } from './local-state.ts'
 import { RecordingOutbox } from './recording-outbox.ts'
-import { OLDEST_SYNC_TIMER } from './sync-timers.ts'
+import { OLDEST_DISK_SYNC_TIMER_NAME } from './sync-timers.ts'
 
 /** An input to one node in the model checker. `message` is the id of an interned message. */
 export type NodeInput =
@@ -207,7 +207,8 @@ export class LocalTransitionCache {
         : copyJson(before.state as ProtocolState<Json, Json>)
     const out = new RecordingOutbox(this, this.#spec.seed, id, before, clock.ratePpm)
     if (input.type === 'start') out.effects.push({ type: 'status', node: id, status: 'up' })
-    const syncedDisk = input.type === 'timer' && input.timer === OLDEST_SYNC_TIMER ? out.finishSync() : undefined
+    const syncedDisk =
+      input.type === 'timer' && input.timer === OLDEST_DISK_SYNC_TIMER_NAME ? out.finishSync() : undefined
     const now = wallClockUs(clock, nowUs)
     out.immediateEvents.push(this.#eventOf(input))
     if (input.type === 'timer' && syncedDisk === undefined) out.cancelTimer(input.timer)
@@ -240,7 +241,7 @@ export class LocalTransitionCache {
       case 'start':
         return { type: 'started', restarted: true } as const
       case 'timer':
-        return input.timer === OLDEST_SYNC_TIMER ? ({ type: 'synced' } as const) : input
+        return input.timer === OLDEST_DISK_SYNC_TIMER_NAME ? ({ type: 'synced' } as const) : input
       default:
         return { type: 'request', request: copyJson(input.request) } as const
     }

@@ -3,13 +3,13 @@ import { nextEventUs } from '../../sim/simulator.ts'
 import type { QueueEntry } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
-import { addCommand, isCommandDoneOrAwaitingCondition } from '../run/run-commands.ts'
+import { isCommandDoneOrAwaitingCondition, scheduleCommand } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
 import { advanceClockAndEndIfDue, advanceRunByOneEvent, currentRunPosition, stepRun } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 import type { ModelCheckerMessage } from './local-state.ts'
 import type { RequestCommand } from './requests.ts'
-import { OLDEST_SYNC_TIMER } from './sync-timers.ts'
+import { OLDEST_DISK_SYNC_TIMER_NAME } from './sync-timers.ts'
 import type { SearchTransition } from './transitions.ts'
 
 type MessageCommand = Extract<Command, { readonly verb: 'message' }>['do']
@@ -137,7 +137,7 @@ class PathReplayer {
     const run = this.#run
     const scheduled: ScheduledCommand = { do: command, when: { type: 'at', ...currentRunPosition(run) } }
     this.commands.push(scheduled)
-    addCommand(run, scheduled)
+    scheduleCommand(run, scheduled)
     while (!isCommandDoneOrAwaitingCondition(run, scheduled))
       if (stepRun(run, run.world.nowUs) === 'nothing-due') return false
     return run.commandLog.at(-1)?.state === 'done'
@@ -162,7 +162,7 @@ class PathReplayer {
 
   #waitFor(node: NodeId, timer: string): boolean {
     const isTarget = ({ event }: QueueEntry): boolean =>
-      timer === OLDEST_SYNC_TIMER
+      timer === OLDEST_DISK_SYNC_TIMER_NAME
         ? event.type === 'synced' && event.node === node
         : event.type === 'timer' && event.node === node && event.timer === timer
     return this.#advanceTo(isTarget) === 'reached'

@@ -101,7 +101,7 @@ const holdsBack = ({ do: command }: ScheduledCommand): boolean =>
  * back can be removed from `found`. Returns the run with that seed, or `found` unchanged if the search fails. The
  * generator yields between attempts, so that the caller can pause.
  */
-export function* findRunWithoutHeldMessages(
+export function* tryRemovingMessageHolds(
   { lab, finding }: Omit<SearchTarget, 'inputs'>,
   found: RunInputs,
 ): Generator<void, RunInputs, void> {

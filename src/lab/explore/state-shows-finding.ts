@@ -1,6 +1,6 @@
 import type { FindingGracePeriod } from './finding-monitor.ts'
 import type { StateSpace } from './state-space.ts'
-import { MONITOR_SLOT } from './state-vectors.ts'
+import { FINDING_MONITOR_SLOT } from './state-vectors.ts'
 
 /**
  * The most transitions to simulate during a finding's grace period. Messages take no time in a search, so nodes that
@@ -17,7 +17,7 @@ const MAX_GRACE_PERIOD_TRANSITIONS = 5000
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayBoundedSearch = false): boolean => {
   const { monitor } = space
-  if (monitor.isFound(state[MONITOR_SLOT] as number)) return true
+  if (monitor.isFound(state[FINDING_MONITOR_SLOT] as number)) return true
   const { gracePeriod } = monitor
   if (gracePeriod === undefined || (isDelayBoundedSearch && space.mayWithholdMessages)) return false
   return isFoundAtEnd(space, state, gracePeriod) && outlastsGracePeriod(space, state, gracePeriod)
@@ -30,7 +30,7 @@ export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayB
  */
 const isFoundAtEnd = (space: StateSpace, state: Int32Array, { requiresNoFaults }: FindingGracePeriod): boolean => {
   if ((requiresNoFaults && space.inspector.hasActiveFault(state)) || !space.inspector.isQuiet(state)) return false
-  return space.monitor.isFoundAtEnd(state[MONITOR_SLOT] as number, space.inspector.clusterViewOf(state))
+  return space.monitor.isFoundAtEnd(state[FINDING_MONITOR_SLOT] as number, space.inspector.clusterViewOf(state))
 }
 
 /**

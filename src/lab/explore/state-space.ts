@@ -10,14 +10,14 @@ import { StateInspector } from './state-inspector.ts'
 import {
   BLOCKED_LINKS_SLOT,
   FAULT_COUNT_SLOT,
+  FINDING_MONITOR_SLOT,
   FIRST_CLIENT_SLOT,
-  MONITOR_SLOT,
   NEVER_US,
   NOW_SLOT,
   type StateDelta,
   StateVectorCodec,
 } from './state-vectors.ts'
-import { isBlockedSyncTimer } from './sync-timers.ts'
+import { isBlockedDiskSyncTimer } from './sync-timers.ts'
 import {
   KIND_CRASH,
   KIND_CUT,
@@ -257,7 +257,7 @@ export class StateSpace {
       for (const name of this.#codec.timersOf(state, node)) {
         const earliestInUs = state[index] as number
         index += 2
-        if (earliestInUs <= latest && earliestInUs !== NEVER_US && !isBlockedSyncTimer(name))
+        if (earliestInUs <= latest && earliestInUs !== NEVER_US && !isBlockedDiskSyncTimer(name))
           enabled.push({ node, name, earliestInUs })
       }
     }
@@ -365,13 +365,13 @@ export class StateSpace {
         if (index >= 0) next[FIRST_CLIENT_SLOT + index] = (next[FIRST_CLIENT_SLOT + index] as number) & ~1
       }
       if (monitor.isRelevant(localTransition))
-        next[MONITOR_SLOT] = monitor.advance(state[MONITOR_SLOT] as number, localTransition, () =>
+        next[FINDING_MONITOR_SLOT] = monitor.advance(state[FINDING_MONITOR_SLOT] as number, localTransition, () =>
           this.inspector.clusterViewOf(next.subarray(0, length)),
         )
     } else if (networkAction !== undefined && monitor.readsClusterState) {
       const cluster = this.inspector.clusterViewOf(next.subarray(0, length))
-      next[MONITOR_SLOT] = monitor.advance(
-        state[MONITOR_SLOT] as number,
+      next[FINDING_MONITOR_SLOT] = monitor.advance(
+        state[FINDING_MONITOR_SLOT] as number,
         DUMMY_PARTITION_TRANSITIONS[networkAction],
         () => cluster,
       )

@@ -14,7 +14,7 @@ export const BLOCKED_LINKS_SLOT = 1
 /** The slot of a state vector (see `StateVectorCodec`) that counts the faults injected so far. */
 export const FAULT_COUNT_SLOT = 2
 /** The slot of a state vector that holds the id of the `FindingMonitor`'s state. */
-export const MONITOR_SLOT = 3
+export const FINDING_MONITOR_SLOT = 3
 /**
  * Where the clients' slots start in a state vector (see `StateVectorCodec`). Each client that makes requests has one
  * slot. It holds twice the number of requests that the client has sent, plus 1 while the client waits for a response.

@@ -12,10 +12,11 @@ const PREFIX = '#sync '
 export const diskSyncTimerName = (position: number): string => `${PREFIX}${position}`
 
 /** Of a node's sync timers, only this one can fire, because syncs finish in order. */
-export const OLDEST_SYNC_TIMER = diskSyncTimerName(0)
+export const OLDEST_DISK_SYNC_TIMER_NAME = diskSyncTimerName(0)
 
 /** Whether the timer stands for a disk sync that has to wait for an older one. */
-export const isBlockedSyncTimer = (timer: string): boolean => timer !== OLDEST_SYNC_TIMER && timer.startsWith(PREFIX)
+export const isBlockedDiskSyncTimer = (timer: string): boolean =>
+  timer !== OLDEST_DISK_SYNC_TIMER_NAME && timer.startsWith(PREFIX)
 
 /** A node's unfinished disk syncs in the simulator, oldest first, each with its `diskSyncTimerName`. */
 export const pendingSyncs = (

@@ -101,7 +101,7 @@ export interface TransitionTables {
 }
 
 /** Returns -1 if the encoded transition happens at no node, as with `cut` and `heal`. */
-export const nodeOfTransition = (transition: number, { nodeIds, messages, clients }: TransitionTables): number => {
+export const nodeIndexOfTransition = (transition: number, { nodeIds, messages, clients }: TransitionTables): number => {
   const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
   const kind = transition % TRANSITION_KIND_COUNT
   if (kind === KIND_DELIVER || kind === KIND_DROP) return messages.at(operand).to
@@ -113,7 +113,7 @@ export const nodeOfTransition = (transition: number, { nodeIds, messages, client
 export const decodeTransition = (transition: number, tables: TransitionTables): SearchTransition => {
   const type = KINDS[transition % TRANSITION_KIND_COUNT] as (typeof KINDS)[number]
   const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
-  const node = tables.nodeIds[nodeOfTransition(transition, tables)] as NodeId
+  const node = tables.nodeIds[nodeIndexOfTransition(transition, tables)] as NodeId
   switch (type) {
     case 'deliver':
     case 'drop':

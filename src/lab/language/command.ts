@@ -4,7 +4,7 @@ import type { LinkSpec } from '../../sim/spec.ts'
 import type { Condition } from './condition.ts'
 import type { LinkSides } from './link-text.ts'
 import type { MessageSelector } from './message-selector.ts'
-import type { NodeSet } from './node-set.ts'
+import type { NodeSetExpression } from './node-set.ts'
 
 /**
  * An action on a run. Its targets are still words such as `n1` or `leader`, which are resolved to nodes when the
@@ -28,40 +28,40 @@ export type Command =
    * these links.
    */
   | ({ readonly verb: 'link'; readonly set: Partial<LinkSpec> | 'default' } & LinkSides)
-  | { readonly verb: 'crash'; readonly nodes: NodeSet }
-  | { readonly verb: 'restart'; readonly nodes: NodeSet; readonly disk: 'kept' | 'lost' }
-  | { readonly verb: 'pause'; readonly nodes: NodeSet; readonly forMs?: number }
-  | { readonly verb: 'resume'; readonly nodes: NodeSet }
+  | { readonly verb: 'crash'; readonly nodes: NodeSetExpression }
+  | { readonly verb: 'restart'; readonly nodes: NodeSetExpression; readonly disk: 'kept' | 'lost' }
+  | { readonly verb: 'pause'; readonly nodes: NodeSetExpression; readonly forMs?: number }
+  | { readonly verb: 'resume'; readonly nodes: NodeSetExpression }
   /** Makes the nodes spend `costMs` of processing time on every event. 0 makes them fast again. */
-  | { readonly verb: 'slow'; readonly nodes: NodeSet; readonly costMs: number }
+  | { readonly verb: 'slow'; readonly nodes: NodeSetExpression; readonly costMs: number }
   /**
    * Makes the nodes lose each message that they send or receive, depending on `direction`, with the given probability.
    */
   | {
       readonly verb: 'omit'
-      readonly nodes: NodeSet
+      readonly nodes: NodeSetExpression
       readonly direction: 'send' | 'receive'
       readonly probability: number
     }
   /** Moves the nodes' clocks by `stepMs`, and sets their drift to `ratePpm` parts per million. */
-  | { readonly verb: 'clock'; readonly nodes: NodeSet; readonly stepMs?: number; readonly ratePpm?: number }
+  | { readonly verb: 'clock'; readonly nodes: NodeSetExpression; readonly stepMs?: number; readonly ratePpm?: number }
   /** Overwrites the part of the nodes' state at `path`, such as `disk/currentTerm`. */
   | {
       readonly verb: 'corrupt'
-      readonly nodes: NodeSet
+      readonly nodes: NodeSetExpression
       readonly path: readonly (string | number)[]
       readonly value: Json
     }
   /** Flips one bit of an integer in the node's state. Bit 0 is the least significant. */
   | {
       readonly verb: 'flip'
-      readonly nodes: NodeSet
+      readonly nodes: NodeSetExpression
       readonly path: readonly (string | number)[]
       readonly bit: number
     }
   /** Makes the nodes Byzantine until an `honest` command. `strategy` names how they lie, such as `equivocate`. */
-  | { readonly verb: 'lie'; readonly nodes: NodeSet; readonly strategy: string }
-  | { readonly verb: 'honest'; readonly nodes: NodeSet }
+  | { readonly verb: 'lie'; readonly nodes: NodeSetExpression; readonly strategy: string }
+  | { readonly verb: 'honest'; readonly nodes: NodeSetExpression }
   | { readonly verb: 'set'; readonly knob: string; readonly value: string }
   /**
    * Each of the clients makes this request. Writes without a `value` get generated values in turn: 1, 2, 3, or A, B, C
@@ -69,7 +69,7 @@ export type Command =
    */
   | {
       readonly verb: 'request'
-      readonly clients: NodeSet
+      readonly clients: NodeSetExpression
       readonly kind: OperationKind
       readonly key: string
       readonly value?: Json

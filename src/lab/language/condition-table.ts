@@ -1,11 +1,11 @@
 import { allDetectors } from '../../check/findings/detectors.ts'
-import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModel } from '../../check/verdict.ts'
+import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModelName } from '../../check/verdict.ts'
 import { scanCommandVerb } from './command-text.ts'
 import type { Condition, OperationStatusFilter } from './condition.ts'
 import { scanKnobSetting } from './knob-text.ts'
 import { scanMeasureSelector } from './measure-selector.ts'
 import { scanMessageSelector } from './message-selector.ts'
-import { type NodeSet, scanClients, scanNodeSet } from './node-set.ts'
+import { type NodeSetExpression, scanClients, scanNodeSet } from './node-set.ts'
 import { type Scanner, type SyntaxExamples, withoutUndefined } from './scanner.ts'
 
 const scanFindingCondition = (scanner: Scanner): Condition => {
@@ -42,7 +42,7 @@ const messageSyntax = (happened: 'sent' | 'delivered' | 'lost', examples: Syntax
   read: scanner => ({ type: 'message', happened, selector: scanMessageSelector(scanner) }),
 })
 
-const verdictSyntax = (consistency: ConsistencyModel, examples: SyntaxExamples): ConditionSyntax => ({
+const verdictSyntax = (consistency: ConsistencyModelName, examples: SyntaxExamples): ConditionSyntax => ({
   examples,
   read: scanner => ({
     type: 'verdict',
@@ -94,7 +94,7 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
   ...Object.fromEntries(
     Object.entries(CONSISTENCY_MODEL_DESCRIPTIONS).map(([name, definition]) => [
       name,
-      verdictSyntax(name as ConsistencyModel, { [`${name} holds`]: definition }),
+      verdictSyntax(name as ConsistencyModelName, { [`${name} holds`]: definition }),
     ]),
   ),
 }
@@ -102,7 +102,7 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
 interface NodeConditionSyntax {
   readonly examples: SyntaxExamples
   /** Parses what follows the node set and the keyword, such as the word `leader` in `n1 is leader`. */
-  readonly read: (scanner: Scanner, nodes: NodeSet) => Condition
+  readonly read: (scanner: Scanner, nodes: NodeSetExpression) => Condition
 }
 
 /** The conditions that start with a node set, by the keyword that follows it. */

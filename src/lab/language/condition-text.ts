@@ -5,7 +5,7 @@ import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_SYNTAX } from
 import type { LabNames } from './lab-names.ts'
 import { formatMeasureSelector } from './measure-selector.ts'
 import { formatMessageSelector } from './message-selector.ts'
-import { formatNodeSet, type NodeSet, requireNoServers, scanNodeSet } from './node-set.ts'
+import { formatNodeSet, type NodeSetExpression, requireOnlyClients, scanNodeSet } from './node-set.ts'
 import { formatOperationSelector, scanOperationSelector } from './operation-selector.ts'
 import { formatScriptValue, Scanner, withoutUndefined } from './scanner.ts'
 
@@ -13,7 +13,7 @@ import { formatScriptValue, Scanner, withoutUndefined } from './scanner.ts'
 const eatKeyword = <Entry>(scanner: Scanner, table: { readonly [word: string]: Entry }): Entry | undefined =>
   table[scanner.eatOneOf(Object.keys(table)) ?? '']
 
-const scanOperationCondition = (scanner: Scanner, clients: NodeSet): Condition => {
+const scanOperationCondition = (scanner: Scanner, clients: NodeSetExpression): Condition => {
   const selector = scanOperationSelector(scanner, clients)
   const statuses = Object.keys(OPERATION_STATUS_SYNTAX) as readonly OperationStatusFilter[]
   const is = scanner.eatOneOf(statuses)
@@ -38,7 +38,7 @@ const scanNodeOrOperationCondition = (scanner: Scanner): Condition => {
   const nodes = scanNodeSet(scanner, 'a condition')
   const syntax = eatKeyword(scanner, NODE_CONDITION_SYNTAX)
   if (syntax !== undefined) return syntax.read(scanner, nodes)
-  return scanOperationCondition(scanner, requireNoServers(scanner, nodes, start))
+  return scanOperationCondition(scanner, requireOnlyClients(scanner, nodes, start))
 }
 
 const scanAtom = (scanner: Scanner): Condition => {
@@ -78,7 +78,7 @@ export const parseCondition = (text: string, names: LabNames | null = null): Con
   return condition
 }
 
-const formatOption = (word: string, value: string | number | NodeSet | undefined): string =>
+const formatOption = (word: string, value: string | number | NodeSetExpression | undefined): string =>
   value === undefined ? '' : ` ${word} ${typeof value === 'object' ? formatNodeSet(value) : value}`
 
 const formatSee = (c: Extract<Condition, { type: 'see' }>): string =>

@@ -1,10 +1,10 @@
 import type { FindingName } from '../../check/finding.ts'
-import type { ConsistencyModel } from '../../check/verdict.ts'
+import type { ConsistencyModelName } from '../../check/verdict.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { MeasureSelector } from './measure-selector.ts'
 import type { MessageSelector } from './message-selector.ts'
-import type { NodeSet } from './node-set.ts'
+import type { NodeSetExpression } from './node-set.ts'
 import type { OperationSelector } from './operation-selector.ts'
 
 /**
@@ -28,9 +28,9 @@ export type Condition =
       readonly type: 'see'
       readonly finding: FindingName
       /** Counts only findings that affected one of these clients, such as the reader of a stale value. */
-      readonly by?: NodeSet
+      readonly by?: NodeSetExpression
       /** Counts only findings that involve one of these nodes. */
-      readonly at?: NodeSet
+      readonly at?: NodeSetExpression
       readonly key?: string
       readonly min?: number
       /** Exclusive bounds on the time of a finding, from the start of the run. */
@@ -46,28 +46,28 @@ export type Condition =
       readonly value?: Json
       readonly key?: string
       /** Counts only operations that one of these nodes served. */
-      readonly servedBy?: NodeSet
+      readonly servedBy?: NodeSetExpression
       /** Counts only operations invoked since the last command with this verb, such as `heal`. */
       readonly after?: string
       readonly min?: number
     }
   /** Every node of the set currently has this protocol role (such as `leader`) or status (such as `down`). */
-  | { readonly type: 'is'; readonly nodes: NodeSet; readonly is: NodeStatus | string }
+  | { readonly type: 'is'; readonly nodes: NodeSetExpression; readonly is: NodeStatus | string }
   /** Every node of the set currently stores this value for the key, possibly as one of several concurrent versions. */
-  | { readonly type: 'has'; readonly nodes: NodeSet; readonly key: string; readonly value: Json }
+  | { readonly type: 'has'; readonly nodes: NodeSetExpression; readonly key: string; readonly value: Json }
   /** Every node of the set currently shows `value` on its card, under the label `fact`, such as `commitIndex`. */
-  | { readonly type: 'shows'; readonly nodes: NodeSet; readonly fact: string; readonly value: string }
+  | { readonly type: 'shows'; readonly nodes: NodeSetExpression; readonly fact: string; readonly value: string }
   /**
    * No link from a node in `nodes` to a node in `to` is cut. Also false if either set names a protocol role that no
    * node has now, such as `leader` during an election.
    */
-  | { readonly type: 'reaches'; readonly nodes: NodeSet; readonly to: NodeSet }
+  | { readonly type: 'reaches'; readonly nodes: NodeSetExpression; readonly to: NodeSetExpression }
   /** The latest event sent, delivered or lost a matching message. */
   | { readonly type: 'message'; readonly happened: 'sent' | 'delivered' | 'lost'; readonly selector: MessageSelector }
   /** The consistency checker currently gives this answer for the run's history. */
   | {
       readonly type: 'verdict'
-      readonly consistency: ConsistencyModel
+      readonly consistency: ConsistencyModelName
       readonly answer: 'holds' | 'violated' | 'unknown'
     }
   | { readonly type: 'knob'; readonly knob: string; readonly value: string }

@@ -3,7 +3,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { LinkSpec } from '../../sim/spec.ts'
 import type { NodeNames } from './lab-names.ts'
 import { linkPropertyDeclarations } from './link-properties.ts'
-import { formatNodeSet, type NodeSet, scanAndResolveStaticNodeSet, scanNodeSet } from './node-set.ts'
+import { formatNodeSet, type NodeSetExpression, scanAndResolveStaticNodeSet, scanNodeSet } from './node-set.ts'
 import { formatScriptValue, Scanner } from './scanner.ts'
 
 /**
@@ -11,7 +11,7 @@ import { formatScriptValue, Scanner } from './scanner.ts'
  * side to another.
  */
 export interface LinkSides {
-  readonly sides: readonly NodeSet[]
+  readonly sides: readonly NodeSetExpression[]
   /** Whether only the links from the first side to the second are meant. */
   readonly oneWay: boolean
 }

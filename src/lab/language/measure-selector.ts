@@ -1,5 +1,5 @@
 import type { LabNames } from './lab-names.ts'
-import { formatNodeSet, type NodeSet, scanNodeSet } from './node-set.ts'
+import { formatNodeSet, type NodeSetExpression, scanNodeSet } from './node-set.ts'
 import { formatScriptValue, Scanner, withoutUndefined } from './scanner.ts'
 
 const STATISTICS = ['count', 'sum', 'mean', 'median', 'p90', 'p95', 'p99', 'max', 'min'] as const
@@ -76,7 +76,7 @@ export interface MeasureSelector {
    * The nodes to measure (default all). For example, `latency of alice` covers Alice's requests, and `messages of n1`
    * covers what n1 sent.
    */
-  readonly of?: NodeSet
+  readonly of?: NodeSetExpression
   /**
    * The id of the entry in the lab file's `prices` list whose cost is measured, such as `traffic` in `cost of traffic`.
    * If omitted, the costs of all entries are added up.

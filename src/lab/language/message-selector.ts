@@ -4,8 +4,8 @@ import type { MessageRecord } from '../../kernel/trace.ts'
 import {
   formatNodeSet,
   isInNodeSet,
-  type NodeSet,
   type NodeSetContext,
+  type NodeSetExpression,
   scanNodeSet,
   validateNodeSet,
 } from './node-set.ts'
@@ -29,8 +29,8 @@ export type MessageSelector =
       readonly op?: OperationSelector
       /** Matches only messages whose label starts with this text. A script writes it as `like TEXT`. */
       readonly like?: string
-      readonly from?: NodeSet
-      readonly to?: NodeSet
+      readonly from?: NodeSetExpression
+      readonly to?: NodeSetExpression
     }
 
 /** What a message can be for, in any protocol. A selector can filter by purpose, as in `reply to alice`. */

@@ -16,7 +16,7 @@ import type { Scanner } from './scanner.ts'
  *
  * A role never selects a node that is down.
  */
-export type NodeSet = readonly string[]
+export type NodeSetExpression = readonly string[]
 
 const SET_KEYWORDS: readonly string[] = ['servers', 'clients', 'all', 'others']
 const ROLE_ENTRIES: readonly string[] = [
@@ -48,7 +48,7 @@ export const validateNodeSet = (scanner: Scanner, entries: readonly string[], st
 }
 
 /** Scans a node set such as `n1,n2`, `n1..n3` or `leader`. `what` describes the expected set, for the error message. */
-export const scanNodeSet = (scanner: Scanner, what: string): NodeSet => {
+export const scanNodeSet = (scanner: Scanner, what: string): NodeSetExpression => {
   const set: string[] = []
   do {
     scanner.skipSpace()
@@ -64,19 +64,19 @@ export const scanNodeSet = (scanner: Scanner, what: string): NodeSet => {
 }
 
 /** Returns `set`, or throws ScriptError at the text offset `start` if the set names a server. */
-export const requireNoServers = (scanner: Scanner, set: NodeSet, start: number): NodeSet => {
+export const requireOnlyClients = (scanner: Scanner, set: NodeSetExpression, start: number): NodeSetExpression => {
   const server = scanner.names?.servers.find(node => set.includes(node))
   if (server !== undefined) scanner.fail(`${server} is a server and cannot make requests; name a client.`, start)
   return set
 }
 
 /** Parses the set of clients at the cursor, such as `alice` or `c1..c3`. */
-export const scanClients = (scanner: Scanner): NodeSet => {
+export const scanClients = (scanner: Scanner): NodeSetExpression => {
   const start = scanner.at
-  return requireNoServers(scanner, scanNodeSet(scanner, 'a client'), start)
+  return requireOnlyClients(scanner, scanNodeSet(scanner, 'a client'), start)
 }
 
-export const formatNodeSet = (set: NodeSet): string => set.join(',')
+export const formatNodeSet = (set: NodeSetExpression): string => set.join(',')
 
 /** The lab's node and group names, plus the nodes' current state, which is needed to resolve a role like `leader`. */
 export interface NodeSetContext extends NodeNames {
@@ -111,7 +111,7 @@ const resolveStaticEntry = (
  * Whether the set is sure to select the same nodes throughout a run. A role such as `leader` can move, and `others`
  * depends on the command's other sets, which may name a role. An omitted set is static.
  */
-export const isStaticNodeSet = (set: NodeSet | undefined, names: NodeNames): boolean =>
+export const isStaticNodeSet = (set: NodeSetExpression | undefined, names: NodeNames): boolean =>
   set === undefined || set.every(entry => resolveStaticEntry(entry, names) !== null)
 
 const nodesInRole = (role: string, context: NodeSetContext): readonly NodeId[] =>
@@ -136,7 +136,7 @@ const resolveEntry = (entry: string, context: NodeSetContext, namedNodes: readon
  * The entry `others` selects all servers except `namedNodes` (n1 in `cut(n1|others)`), and is never missing.
  */
 export const resolveNodeSet = (
-  set: NodeSet,
+  set: NodeSetExpression,
   context: NodeSetContext,
   namedNodes: readonly NodeId[] = [],
 ): { readonly nodes: readonly NodeId[] } | { readonly missing: string } => {
@@ -152,15 +152,15 @@ export const resolveNodeSet = (
 /**
  * Like `resolveNodeSet`, but skips an entry that selects no node, and keeps duplicates. `others` selects all servers.
  */
-export const resolveNodeSetLeniently = (set: NodeSet, context: NodeSetContext): readonly NodeId[] =>
+export const resolveNodeSetLeniently = (set: NodeSetExpression, context: NodeSetContext): readonly NodeId[] =>
   set.flatMap(entry => resolveEntry(entry, context, []))
 
 /** Whether the set names a role that no node has now, such as `leader` during an election. */
-export const hasVacantProtocolRole = (set: NodeSet, context: NodeSetContext): boolean =>
+export const hasVacantProtocolRole = (set: NodeSetExpression, context: NodeSetContext): boolean =>
   set.some(entry => ROLE_ENTRIES.includes(entry) && resolveEntry(entry, context, []).length === 0)
 
 /** Whether the set selects this node now. */
-export const isInNodeSet = (node: NodeId, set: NodeSet, context: NodeSetContext): boolean =>
+export const isInNodeSet = (node: NodeId, set: NodeSetExpression, context: NodeSetContext): boolean =>
   set.some(entry => entry === node || resolveEntry(entry, context, []).includes(node))
 
 /**

@@ -1,7 +1,7 @@
 import { parseRequestId } from '../../kernel/ids.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
-import { formatNodeSet, isInNodeSet, type NodeSet, type NodeSetContext, scanClients } from './node-set.ts'
+import { formatNodeSet, isInNodeSet, type NodeSetContext, type NodeSetExpression, scanClients } from './node-set.ts'
 import { type Scanner, withoutUndefined } from './scanner.ts'
 
 /**
@@ -9,7 +9,7 @@ import { type Scanner, withoutUndefined } from './scanner.ts'
  * clients, and `alice.write#2` Alice's second write.
  */
 export interface OperationSelector {
-  readonly clients: NodeSet
+  readonly clients: NodeSetExpression
   readonly kind?: OperationKind
   /**
    * Selects only the n-th operation of each client, counting from 1. If `kind` is set, only operations of that kind are
@@ -22,7 +22,10 @@ export interface OperationSelector {
  * Parses a selector such as `alice.write#2` at the cursor. Pass `clients` if the clients' names have already been
  * scanned.
  */
-export const scanOperationSelector = (scanner: Scanner, clients: NodeSet = scanClients(scanner)): OperationSelector => {
+export const scanOperationSelector = (
+  scanner: Scanner,
+  clients: NodeSetExpression = scanClients(scanner),
+): OperationSelector => {
   const start = scanner.at
   const word = scanner.eat('.') ? scanner.word('the kind of operation') : undefined
   const kind = OPERATION_KINDS.find(candidate => candidate === word)

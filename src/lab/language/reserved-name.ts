@@ -9,10 +9,10 @@ export const reservedNameMessage = (name: string = PROTO): string =>
  * Searches a JSON value for a key or string `__proto__`, and returns the path to the first one, or null. Strings count
  * because they may later be used as keys.
  */
-export const findPathToProtoName = (value: unknown): readonly string[] | null => {
+export const findPathToProto = (value: unknown): readonly string[] | null => {
   if (typeof value !== 'object' || value === null) return value === PROTO ? [] : null
   for (const [name, field] of Object.entries(value)) {
-    const rest = name === PROTO ? [] : findPathToProtoName(field)
+    const rest = name === PROTO ? [] : findPathToProto(field)
     if (rest !== null) return [name, ...rest]
   }
   return null

@@ -10,7 +10,7 @@ import { createElectionDataSource } from './sources/logs-election.ts'
 import { createVotesDataSource } from './sources/logs-votes.ts'
 import { createQuorumDataSource } from './sources/quorum.ts'
 import { createRequestsDataSource } from './sources/requests.ts'
-import { createStatesDataSource } from './sources/states.ts'
+import { createStateDiagramDataSource } from './sources/states.ts'
 import { createStillPictureDataSource } from './sources/still.ts'
 import { createTableDataSource } from './sources/table.ts'
 import { createTimelinePanelDataSource } from './sources/timeline.ts'
@@ -28,7 +28,7 @@ const DATA_SOURCE_FACTORIES: {
   gossip: createGossipDataSource,
   requests: createRequestsDataSource,
   tree: createTreeDataSource,
-  states: createStatesDataSource,
+  states: createStateDiagramDataSource,
   chain: createChainDataSource,
   breaker: createBreakerDataSource,
   workers: createWorkersDataSource,

@@ -10,7 +10,7 @@ export interface DiagramStateChange {
 }
 
 /** The most recent change of state, given that the diagram is now in `state`. */
-export const stateChangeAfter = (
+export const updateLatestStateChange = (
   latest: DiagramStateChange | undefined,
   state: string | undefined,
 ): DiagramStateChange | undefined => (latest?.to === state ? latest : { from: latest?.to, to: state })

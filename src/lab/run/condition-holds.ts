@@ -1,6 +1,6 @@
 import type { DetectorContext } from '../../check/detector-context.ts'
 import type { Finding, FindingName } from '../../check/finding.ts'
-import type { ConsistencyModel, ConsistencyVerdict } from '../../check/verdict.ts'
+import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
@@ -15,8 +15,8 @@ import { matchesMessage } from '../language/message-selector.ts'
 import {
   hasVacantProtocolRole,
   isInNodeSet,
-  type NodeSet,
   type NodeSetContext,
+  type NodeSetExpression,
   resolveNodeSet,
   resolveNodeSetLeniently,
 } from '../language/node-set.ts'
@@ -31,7 +31,7 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
   readonly lastExecutedUs: { readonly [verb: string]: number }
   isCut(from: NodeId, to: NodeId): boolean
   findingsOf(name: FindingName): readonly Finding[]
-  verdict(consistency: ConsistencyModel): ConsistencyVerdict
+  verdict(consistency: ConsistencyModelName): ConsistencyVerdict
   measure(selector: MeasureSelector): number | null
   /** How many operations match the condition. The required number (`condition.min`) is ignored. */
   countOperations(condition: OperationCondition): number
@@ -122,7 +122,7 @@ const matchingOperationsOfClient = (
 }
 
 const everyNode = (
-  set: NodeSet,
+  set: NodeSetExpression,
   context: ConditionContext,
   holds: (view: NodeView, status: string) => boolean,
 ): boolean => {

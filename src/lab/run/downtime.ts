@@ -43,7 +43,7 @@ const unavailability = (spec: SimSpec, from: NodeId, to: NodeId): number => {
  *
  * The calculation uses unavailability rather than availability, because 1 minus a tiny number loses precision.
  */
-export const yearlyDowntimeMs = (spec: SimSpec, client: NodeId): number => {
+export const expectedYearlyDowntimeMs = (spec: SimSpec, client: NodeId): number => {
   const config = (spec.nodes.find(({ id }) => id === client)?.config ?? {}) as { readonly servers?: readonly NodeId[] }
   const server = config.servers?.[0]
   return server === undefined ? YEAR_MS : YEAR_MS * unavailability(spec, client, server)

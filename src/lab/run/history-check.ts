@@ -9,7 +9,7 @@ import { type ObjectModel, objectModels } from '../../check/model.ts'
 import { checkSequential } from '../../check/sequential.ts'
 import { checkSessionGuarantee } from '../../check/sessions.ts'
 import { inferObjectModel } from '../../check/subhistory.ts'
-import type { ConsistencyModel, ConsistencyVerdict } from '../../check/verdict.ts'
+import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { History } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -33,7 +33,7 @@ const supportsHistory = (model: ObjectModel, history: History): boolean =>
  * operations, another one is inferred from the history.
  */
 export const checkRunHistory = (
-  consistency: ConsistencyModel,
+  consistency: ConsistencyModelName,
   history: History,
   lab: Lab,
   budget: number,

@@ -26,7 +26,7 @@ const completedWith =
  * Those of `MEASURES` that can be charted as a rate. Each function returns the nodes at which an event counts, with one
  * entry per occurrence.
  */
-export const RATE_COUNTER_BY_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
+export const COUNTED_NODES_BY_RATE_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
   // Clients' requests count at the client. One that is made at a paused or busy client appears in the trace again,
   // with `waited`, when the client resumes.
   operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),
@@ -49,7 +49,7 @@ export const rateChartCountsAfterEvent = (
   let rateCounts = before
   for (const { rates, intervalUs } of charts)
     for (const rate of rates) {
-      const nodes = RATE_COUNTER_BY_MEASURE[rate.measure.name]?.(event) ?? []
+      const nodes = COUNTED_NODES_BY_RATE_MEASURE[rate.measure.name]?.(event) ?? []
       if (nodes.length === 0) continue
       const interval = Math.floor(event.atUs / intervalUs)
       const intervals = rateCounts.get(rate)?.slice(-MAX_CHART_INTERVALS) ?? []

@@ -2,7 +2,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { MessageId, NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
-import { withCurrentFieldNames } from '../../protocols/former-state-names.ts'
+import { migrateStatePath } from '../../protocols/former-state-names.ts'
 import type { DirectedLink } from '../../sim/link-actions.ts'
 import type { ActionRefusal, LinkSpec, SimAction, SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
@@ -11,7 +11,7 @@ import type { Command } from '../language/command.ts'
 import { linkPropertyDeclarations } from '../language/link-properties.ts'
 import { linksBetween } from '../language/link-text.ts'
 import { formatMessageSelector, type MessageSelector, matchesMessage } from '../language/message-selector.ts'
-import { type NodeSet, resolveNodeSet } from '../language/node-set.ts'
+import { type NodeSetExpression, resolveNodeSet } from '../language/node-set.ts'
 import { nextKnobValue } from '../tasks/knob-settings.ts'
 import type { RunView } from './run-view.ts'
 
@@ -28,7 +28,11 @@ type Resolution =
 type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
 type Found<T> = { readonly found: T } | { readonly missing: string }
 
-const nodesOf = (set: NodeSet, run: RunView, namedNodes: readonly NodeId[] = []): Found<readonly NodeId[]> => {
+const nodesOf = (
+  set: NodeSetExpression,
+  run: RunView,
+  namedNodes: readonly NodeId[] = [],
+): Found<readonly NodeId[]> => {
   const resolved = resolveNodeSet(set, run, namedNodes)
   return 'nodes' in resolved ? { found: resolved.nodes } : { missing: `there is no ${resolved.missing} at this moment` }
 }
@@ -37,9 +41,9 @@ const nodesOf = (set: NodeSet, run: RunView, namedNodes: readonly NodeId[] = [])
  * Resolves the sides of a partition to nodes. If only one side is given, the remaining servers form the other. A client
  * that no side names joins the side of the server to which it is attached.
  */
-const sidesOf = (nodeSets: readonly NodeSet[], run: RunView): Found<readonly (readonly NodeId[])[]> => {
+const sidesOf = (nodeSets: readonly NodeSetExpression[], run: RunView): Found<readonly (readonly NodeId[])[]> => {
   const sides: (readonly NodeId[])[] = []
-  const isOthers = (side: NodeSet): boolean => side.includes('others')
+  const isOthers = (side: NodeSetExpression): boolean => side.includes('others')
   const explicitNodes = nodesOf(nodeSets.filter(side => !isOthers(side)).flat(), run)
   if ('missing' in explicitNodes) return explicitNodes
   for (const side of nodeSets.length === 1 ? [...nodeSets, ['others']] : nodeSets) {
@@ -83,14 +87,14 @@ const resolveLink = (command: CommandOf<'link'>, run: RunView): Resolution => {
   return { acts: links.map(link => ({ act: 'link', links: [link], set: linkSpecOf(spec, ...link) })) }
 }
 
-const resolvePerNode = (set: NodeSet, run: RunView, toAction: (node: NodeId) => SimAction): Resolution => {
+const resolvePerNode = (set: NodeSetExpression, run: RunView, toAction: (node: NodeId) => SimAction): Resolution => {
   const nodes = nodesOf(set, run)
   return 'missing' in nodes ? nodes : { acts: nodes.found.map(toAction) }
 }
 
 const resolveCorruption = (command: CommandOf<'corrupt' | 'flip'>, run: RunView): Resolution =>
   resolvePerNode(command.nodes, run, node => {
-    const path = withCurrentFieldNames(run.world.nodes[node]?.state, command.path)
+    const path = migrateStatePath(run.world.nodes[node]?.state, command.path)
     return command.verb === 'flip'
       ? { act: 'flip', node, path, bit: command.bit }
       : { act: 'corrupt', node, path, value: command.value }

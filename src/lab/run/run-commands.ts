@@ -29,7 +29,7 @@ const createWaitingCommand = ({ id, command }: CommandLogEntry): WaitingCommand 
 })
 
 /** Schedules a command. It runs after the commands already scheduled for the same moment. */
-export const addCommand = (run: RunState, command: ScheduledCommand): void => {
+export const scheduleCommand = (run: RunState, command: ScheduledCommand): void => {
   const commandsBefore = run.commandLog.filter(entry => !entry.isScheduledByKeyPress).length
   const entry = createLogEntry(String(commandsBefore), command, false)
   run.commandLog = [...run.commandLog, entry]
@@ -103,7 +103,7 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
     // cannot match an event from before the command began to wait.
     const { event } = run
     run.event = null
-    markDueCommands(run)
+    assignDueTimes(run)
     run.event = event
     return
   }
@@ -136,7 +136,7 @@ const canStartNow = (command: Command, view: RunView): boolean => {
  * Sets `dueUs` for the waiting commands that have no fixed time. A `@when(…)` command is due once its condition holds,
  * plus any delay. A command without a timing (`soon`) is due once all nodes have started and its target exists.
  */
-export const markDueCommands = (run: RunState): void => {
+export const assignDueTimes = (run: RunState): void => {
   if (!run.waitingCommands.some(({ dueUs, command }) => dueUs === null && command.when.type !== 'at')) return
   const view = new RunView(run)
   const { nowUs, nextIndex } = run.world

@@ -13,7 +13,7 @@ import { startRun } from './start-run.ts'
  * `startRun` creates the world and schedules the commands. The scheduler (scheduler.ts) then performs one thing at a
  * time: a command, a client's request or a simulator event. After each event, `updateRunAfterEvent` updates what is
  * derived from the run, and the returned view exposes the results. The screen shows the same run, event for event,
- * because `Session` uses the same scheduler and merely pauses between steps.
+ * because `LabSession` uses the same scheduler and merely pauses between steps.
  */
 export const runLab = (
   lab: Lab,

@@ -1,6 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 import type { EventSkippingDetector } from '../../check/findings/event-skipping.ts'
-import type { ConsistencyModel, ConsistencyVerdict } from '../../check/verdict.ts'
+import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdict.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -25,7 +25,7 @@ export interface RunInputs {
   readonly commands?: readonly ScheduledCommand[]
   /**
    * When the run ends, in microseconds. If it is null or omitted, `runLab` uses the lab's end time, whereas a run from
-   * `startRun` or a `Session` is open-ended.
+   * `startRun` or a `LabSession` is open-ended.
    */
   readonly untilUs?: number | null
 }
@@ -97,7 +97,7 @@ export interface WaitingCommand {
    */
   readonly isConditionArmed: boolean
   /**
-   * When the command is due, as worked out by `markDueCommands`; null until then. A command with a fixed time or event
+   * When the command is due, as worked out by `assignDueTimes`; null until then. A command with a fixed time or event
    * index does not use this field.
    */
   readonly dueUs: number | null
@@ -168,7 +168,7 @@ export interface RunState {
   cachedHasActiveFault: boolean | undefined
   linearizabilityCheck: LinearizabilityCheckState
   /** Caches the verdicts on the current history, each with the limit on search steps that its checker was given. */
-  verdictCache: Map<ConsistencyModel, { readonly budget: number; readonly verdict: ConsistencyVerdict }>
+  verdictCache: Map<ConsistencyModelName, { readonly budget: number; readonly verdict: ConsistencyVerdict }>
   /**
    * Caches two kinds of number that goals read after every event: the value of a measure, such as the median latency,
    * and the number of operations that match a condition such as `alice ok`. The cache is valid until the history,

@@ -1,6 +1,6 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
 import { type OperationTally, tallyOperations } from '../../check/findings/operation-tally.ts'
-import type { ConsistencyModel, ConsistencyVerdict } from '../../check/verdict.ts'
+import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdict.ts'
 import type { NodeDetails } from '../../kernel/details.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
@@ -31,7 +31,7 @@ import {
   type OperationCondition,
 } from './condition-holds.ts'
 import type { RunCounters } from './counters.ts'
-import { yearlyDowntimeMs } from './downtime.ts'
+import { expectedYearlyDowntimeMs } from './downtime.ts'
 import { checkRunHistory, incrementalLinearizabilityVerdict } from './history-check.ts'
 import { evaluateMeasure, HISTORY_ONLY_MEASURES } from './measure.ts'
 import type { CommandLogEntry, GoalCompletion, RunState } from './run-state.ts'
@@ -44,7 +44,7 @@ export class RunView implements ConditionContext {
   protected readonly run: RunState
   /**
    * The events that were kept, oldest first. `runLab` keeps every event if its `trace` option is set, and none
-   * otherwise. A `Session` keeps only the latest events.
+   * otherwise. A `LabSession` keeps only the latest events.
    */
   readonly trace: readonly TraceEvent[]
   #cache: {
@@ -169,7 +169,7 @@ export class RunView implements ConditionContext {
   }
   /** A client's expected downtime per year, calculated from the lab's network with the current knob values. */
   downtimeMs(client: NodeId): number {
-    return yearlyDowntimeMs(buildSimSpec(this.lab, this.settings, this.seed), client)
+    return expectedYearlyDowntimeMs(buildSimSpec(this.lab, this.settings, this.seed), client)
   }
   status(node: NodeId): NodeStatus {
     return this.run.world.nodes[node]?.status ?? 'down'
@@ -246,7 +246,7 @@ export class RunView implements ConditionContext {
    * can. Otherwise the whole history is checked, and the verdict is cached until the history changes. `budget` limits
    * the steps of that check (see `checkRunHistory`).
    */
-  verdict(consistency: ConsistencyModel, budget: number = DEFAULT_STEP_BUDGET): ConsistencyVerdict {
+  verdict(consistency: ConsistencyModelName, budget: number = DEFAULT_STEP_BUDGET): ConsistencyVerdict {
     const { history, run, lab } = this
     const live =
       consistency === 'linearizable' ? incrementalLinearizabilityVerdict(run.linearizabilityCheck, history, lab) : null

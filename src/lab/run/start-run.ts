@@ -6,7 +6,7 @@ import type { Lab } from '../definition/lab.ts'
 import { buildSimSpec, settingsForEveryKnob } from '../definition/lab-spec.ts'
 import { EMPTY_STORY } from '../story/story.ts'
 import { createRunCounters } from './counters.ts'
-import { addCommand } from './run-commands.ts'
+import { scheduleCommand } from './run-commands.ts'
 import type { AnalysisOptions, RunConstants, RunInputs, RunState } from './run-state.ts'
 import { startWorkloads } from './workloads.ts'
 
@@ -67,6 +67,6 @@ export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions =
     rateChartCounts: new Map(),
     panelStates: new Map(),
   }
-  for (const command of [...lab.script, ...constants.commands]) addCommand(run, command)
+  for (const command of [...lab.script, ...constants.commands]) scheduleCommand(run, command)
   return run
 }

@@ -7,7 +7,7 @@ import { goalHoldsNow } from './condition-holds.ts'
 import { updateRunCounters } from './counters.ts'
 import { linearizabilityCheckStateAfterEvent } from './history-check.ts'
 import { rateChartCountsAfterEvent } from './rate-chart-counts.ts'
-import { markDueCommands } from './run-commands.ts'
+import { assignDueTimes } from './run-commands.ts'
 import type { RunState } from './run-state.ts'
 import { RunView } from './run-view.ts'
 import { workloadStatesAfterEvent } from './workloads.ts'
@@ -51,7 +51,7 @@ export const recordEndOfRun = (run: RunState): void => {
     // `view.ended`, not from this timer's node or name.
     const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
     const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
-    // Replace the array: `run` may be a shallow copy (see `seekRun`) that shares it with an older `Session`.
+    // Replace the array: `run` may be a shallow copy (see `seekRun`) that shares it with an older `LabSession`.
     run.detectorStates = run.constants.detectors.map((detector, i) =>
       detector.observe(run.detectorStates[i], event, view),
     )
@@ -84,6 +84,6 @@ export const updateRunAfterEvent = (run: RunState, event: TraceEvent): TraceEven
     run.panelStates = panelStatesAfterEvent(run.panelStates, event, view)
   }
   recordReachedGoals(run, view)
-  markDueCommands(run)
+  assignDueTimes(run)
   return event
 }

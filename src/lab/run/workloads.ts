@@ -3,7 +3,7 @@ import type { OperationKind } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { sampleDistributionMs } from '../../sim/distribution.ts'
-import { randomSubstreamOf, sampleUniform } from '../../sim/random.ts'
+import { randomSubstreamIdOf, sampleUniform } from '../../sim/random.ts'
 import type { Workload } from '../definition/lab.ts'
 
 /**
@@ -27,7 +27,7 @@ export interface WorkloadState {
 }
 
 const sample = (seed: number, stream: number, { workload, client, sentRequestCount }: WorkloadState): number =>
-  sampleUniform(seed, stream, randomSubstreamOf(`${workload.name}/${client}`), sentRequestCount)
+  sampleUniform(seed, stream, randomSubstreamIdOf(`${workload.name}/${client}`), sentRequestCount)
 
 const dueIfWithinLimits = (state: WorkloadState, us: number): number | null =>
   us > state.workload.endUs || state.sentRequestCount >= state.workload.maxOperationsPerClient ? null : us

@@ -1,7 +1,7 @@
 import type { MessageId, NodeId } from '../../kernel/ids.ts'
 import { canGarble } from '../../sim/simulator.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
-import type { Session } from './session.ts'
+import type { LabSession } from './session.ts'
 
 /** A node, link or message that the learner can select on the map of the cluster. */
 export type SelectableMapItem =
@@ -20,7 +20,7 @@ const menuItem = (label: string, command: Command): CommandMenuItem => ({
   command: { do: command, when: { type: 'soon' } },
 })
 
-const clientMenuItems = (session: Session, client: NodeId): readonly CommandMenuItem[] => {
+const clientMenuItems = (session: LabSession, client: NodeId): readonly CommandMenuItem[] => {
   const keys = [...new Set([...session.lab.workloads.flatMap(load => load.keys), ...session.history.map(op => op.key)])]
   return (keys.length === 0 ? ['x'] : keys.slice(0, 3)).flatMap(key => [
     menuItem(`write ${key}`, { verb: 'request', clients: [client], kind: 'write', key }),
@@ -34,7 +34,7 @@ const restartMenuItems = (nodes: readonly NodeId[]): readonly CommandMenuItem[] 
 ]
 
 /** The common faults come first, because a page of the menu has only nine items. */
-const nodeMenuItems = (session: Session, node: NodeId): readonly CommandMenuItem[] => {
+const nodeMenuItems = (session: LabSession, node: NodeId): readonly CommandMenuItem[] => {
   const nodes = [node]
   const state = session.world.nodes[node]
   const isServer = session.servers.includes(node)
@@ -76,17 +76,17 @@ const nodeMenuItems = (session: Session, node: NodeId): readonly CommandMenuItem
   ]
 }
 
-const isIsolated = (session: Session, node: NodeId): boolean =>
+const isIsolated = (session: LabSession, node: NodeId): boolean =>
   [...session.servers, ...session.clients].every(
     other => other === node || (session.isCut(node, other) && session.isCut(other, node)),
   )
 
-const lieMenuItems = (session: Session, node: NodeId): readonly CommandMenuItem[] =>
+const lieMenuItems = (session: LabSession, node: NodeId): readonly CommandMenuItem[] =>
   session.world.nodes[node]?.byzantine === undefined
     ? session.strategies.map(strategy => menuItem(`make it lie: ${strategy}`, { verb: 'lie', nodes: [node], strategy }))
     : [menuItem('make it honest again', { verb: 'honest', nodes: [node] })]
 
-const linkMenuItems = (session: Session, from: NodeId, to: NodeId): readonly CommandMenuItem[] => {
+const linkMenuItems = (session: LabSession, from: NodeId, to: NodeId): readonly CommandMenuItem[] => {
   const sides = [[from], [to]]
   const forward = { sides, oneWay: true }
   const [isCutForward, isCutBackward] = [session.isCut(from, to), session.isCut(to, from)]
@@ -107,7 +107,7 @@ const linkMenuItems = (session: Session, from: NodeId, to: NodeId): readonly Com
   ]
 }
 
-const messageMenuItems = (session: Session, id: MessageId): readonly CommandMenuItem[] => {
+const messageMenuItems = (session: LabSession, id: MessageId): readonly CommandMenuItem[] => {
   const flight = session.messagesInFlight.find(candidate => candidate.message.id === id)
   if (flight === undefined) return []
   const messageItem = (label: string, action: Extract<Command, { verb: 'message' }>['do']): CommandMenuItem =>
@@ -122,7 +122,7 @@ const messageMenuItems = (session: Session, id: MessageId): readonly CommandMenu
 }
 
 /** The items of the sandbox's menu: the commands that can be applied to the selected node, link or message now. */
-export const commandMenuItemsFor = (session: Session, selection: SelectableMapItem): readonly CommandMenuItem[] => {
+export const commandMenuItemsFor = (session: LabSession, selection: SelectableMapItem): readonly CommandMenuItem[] => {
   switch (selection.type) {
     case 'node':
       return nodeMenuItems(session, selection.node)

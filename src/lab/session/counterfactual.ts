@@ -1,12 +1,12 @@
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { runLab } from '../run/run-lab.ts'
-import { Session } from './session.ts'
+import { LabSession } from './session.ts'
 
 /** What would have happened without one of a session's commands, and where that run diverges from the original. */
 export interface Counterfactual {
   /** The run without the command, played up to the same simulated time as the original. */
-  readonly without: Session
+  readonly without: LabSession
   /**
    * The first point at which the runs with and without the command differ, apart from the events that the command
    * itself produced. Null if they have not differed so far.
@@ -36,10 +36,10 @@ const comparisonKey = (event: TraceEvent | undefined): string | undefined =>
  * original. The two differ only in what the command caused, because each random sample is keyed by its purpose rather
  * than drawn from a shared sequence.
  */
-export const runWithoutCommand = (session: Session, commandIndex: number): Counterfactual => {
+export const counterfactualWithoutCommand = (session: LabSession, commandIndex: number): Counterfactual => {
   const { lab, seed, nowUs, commands, initialSettings: settings } = session
   const remaining = commands.toSpliced(commandIndex, 1)
-  const without = Session.create(lab, { seed, settings, commands: remaining }).advanceTo(nowUs)
+  const without = LabSession.create(lab, { seed, settings, commands: remaining }).advanceTo(nowUs)
   const runWith = (script: typeof commands) =>
     runLab(
       lab,

@@ -2,10 +2,10 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { Lab, LabKeyBinding } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
-import type { NodeSet } from '../language/node-set.ts'
+import type { NodeSetExpression } from '../language/node-set.ts'
 
 /** The node sets that a command names, such as the two sides of a cut. */
-const namedNodes = (command: Command): readonly NodeSet[] => {
+const namedNodes = (command: Command): readonly NodeSetExpression[] => {
   switch (command.verb) {
     case 'cut':
     case 'heal':

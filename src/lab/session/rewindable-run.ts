@@ -1,17 +1,17 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { addCommand } from '../run/run-commands.ts'
+import { scheduleCommand } from '../run/run-commands.ts'
 import { copyRun, type RunState } from '../run/run-state.ts'
 import { advanceClockAndEndIfDue, isAnythingDue, stepRun } from '../run/scheduler.ts'
-import type { IssuedCommand } from './undo-stack.ts'
+import type { UndoStackEntry } from './undo-stack.ts'
 
 /** A run's state at one moment. It includes the learner's commands up to and including `lastIssued`. */
 interface Snapshot {
   readonly run: RunState
-  readonly lastIssued: IssuedCommand | null
+  readonly lastIssued: UndoStackEntry | null
 }
 
 /**
- * The playback part of a `Session`: a run with snapshots to rewind to. `run` is its state at the playback position.
+ * The playback part of a `LabSession`: a run with snapshots to rewind to. `run` is its state at the playback position.
  * Immutable: `seekRun` returns a new one.
  */
 export interface RewindableRun extends Snapshot {
@@ -23,7 +23,7 @@ export interface RewindableRun extends Snapshot {
 
 /**
  * Limits on `RewindableRun.events`, a sliding window of recent events. The maximum bounds memory use. The minimum
- * ensures that `Session.trace` still has a recent past to show after a rewind.
+ * ensures that `LabSession.trace` still has a recent past to show after a rewind.
  */
 const MAX_RETAINED_EVENTS = 4096
 export const MIN_RETAINED_EVENTS = 256
@@ -59,14 +59,16 @@ const thinSnapshots = (snapshots: readonly Snapshot[], playbackIndex: number): r
   )
 }
 
-const commandAfter = (previous: IssuedCommand | null, commands: readonly IssuedCommand[]): IssuedCommand | undefined =>
-  commands[previous === null ? 0 : previous.stackIndex + 1]
+const commandAfter = (
+  previous: UndoStackEntry | null,
+  commands: readonly UndoStackEntry[],
+): UndoStackEntry | undefined => commands[previous === null ? 0 : previous.stackIndex + 1]
 
 /**
  * Whether a snapshot agrees with the learner's current `commands`. It must include exactly the commands that were
  * issued before the point at which it was taken. An undo or a new command can invalidate later snapshots.
  */
-const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }: Snapshot): boolean => {
+const isSnapshotValid = (commands: readonly UndoStackEntry[], { run, lastIssued }: Snapshot): boolean => {
   if (lastIssued !== null && commands[lastIssued.stackIndex] !== lastIssued) return false
   const next = commandAfter(lastIssued, commands)
   if (next === undefined) return true
@@ -79,12 +81,12 @@ const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }
  * Returns the run moved to the state from which a seek starts to replay. That is the latest state before the seek's
  * target that still agrees with `commands`: either a snapshot or the current state.
  *
- * `Session.trace` needs a recent past to show. So if a rewind would keep fewer than `MIN_RETAINED_EVENTS` events, the
- * replay starts from an earlier snapshot and produces those events again.
+ * `LabSession.trace` needs a recent past to show. So if a rewind would keep fewer than `MIN_RETAINED_EVENTS` events,
+ * the replay starts from an earlier snapshot and produces those events again.
  */
 const moveToReplayStart = (
   rewindable: RewindableRun,
-  commands: readonly IssuedCommand[],
+  commands: readonly UndoStackEntry[],
   isBeforeTarget: (snapshot: Snapshot) => boolean,
 ): RewindableRun => {
   const snapshots = rewindable.snapshots.filter(snapshot => isSnapshotValid(commands, snapshot))
@@ -117,7 +119,7 @@ export interface SeekTarget {
  */
 export const seekRun = (
   rewindable: RewindableRun,
-  commands: readonly IssuedCommand[],
+  commands: readonly UndoStackEntry[],
   { eventCount: targetCount = Number.POSITIVE_INFINITY, shouldStop = () => false, ...target }: SeekTarget,
 ): RewindableRun => {
   const us = Math.max(0, target.us)
@@ -134,7 +136,7 @@ export const seekRun = (
   while (run.world.nextIndex < targetCount && !shouldStop(run)) {
     const nextCommand = commandAfter(lastIssued, commands)
     if (nextCommand !== undefined && nextCommand.atEventIndex === run.world.nextIndex && nextCommand.atUs <= untilUs) {
-      addCommand(run, nextCommand.command)
+      scheduleCommand(run, nextCommand.command)
       lastIssued = nextCommand
     }
     const event = stepRun(run, untilUs)

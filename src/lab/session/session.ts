@@ -27,7 +27,7 @@ import {
 // - `RunState` (run/run-state.ts): a world, its commands, and everything derived from them so far. Mutable.
 // - `RunView` (run/run-view.ts): read-only access to a `RunState`, valid until that state advances.
 // - `RewindableRun` (session/rewindable-run.ts): a `RunState`, plus earlier snapshots to rewind to.
-// - `Session` (this file): a `RewindableRun`, plus the learner's commands. A `RunView` that stays valid.
+// - `LabSession` (this file): a `RewindableRun`, plus the learner's commands. A `RunView` that stays valid.
 // - `StageRun` (tui/stage/stage-run.ts): a session on the screen, with its playback state and the story so far.
 //
 // When the learner presses `p`, which in this example stands for `cut(left|right)`:
@@ -47,7 +47,7 @@ import {
  * every method that changes something returns a new session. The lab, the seed, the knob settings and the commands
  * determine the run, and the playback position says how far it has been played.
  */
-export class Session extends RunView {
+export class LabSession extends RunView {
   readonly #rewindable: RewindableRun
   readonly #undoStack: UndoStack
 
@@ -58,12 +58,12 @@ export class Session extends RunView {
   }
 
   /** Creates a session positioned before the first event. The run is open-ended unless `untilUs` is given. */
-  static create(lab: Lab, inputs: RunInputs = {}): Session {
-    return new Session(createRewindableRun(startRun(lab, inputs, { collectsDisplayData: true })), EMPTY_UNDO_STACK)
+  static create(lab: Lab, inputs: RunInputs = {}): LabSession {
+    return new LabSession(createRewindableRun(startRun(lab, inputs, { collectsDisplayData: true })), EMPTY_UNDO_STACK)
   }
 
-  #goTo(target: SeekTarget, undoStack: UndoStack = this.#undoStack): Session {
-    return new Session(seekRun(this.#rewindable, commandsUpTo(undoStack.last), target), undoStack)
+  #goTo(target: SeekTarget, undoStack: UndoStack = this.#undoStack): LabSession {
+    return new LabSession(seekRun(this.#rewindable, commandsUpTo(undoStack.last), target), undoStack)
   }
 
   /**
@@ -83,16 +83,16 @@ export class Session extends RunView {
     return panelDataSourcesOf(this.lab).get(panel)?.picture(this, pageContext, this.run.panelStates.get(panel))
   }
 
-  stepForward(): Session {
+  stepForward(): LabSession {
     return this.seek({ eventCount: this.eventCount + 1 })
   }
 
-  stepBack(): Session {
+  stepBack(): LabSession {
     return this.seek({ eventCount: this.eventCount - 1 })
   }
 
   /** Moves the playback position to just after the first `to.eventCount` events, or to the time `to.us`. */
-  seek(to: { readonly eventCount: number } | { readonly us: number }): Session {
+  seek(to: { readonly eventCount: number } | { readonly us: number }): LabSession {
     return this.#goTo('us' in to ? to : { us: Number.POSITIVE_INFINITY, eventCount: to.eventCount })
   }
 
@@ -103,7 +103,7 @@ export class Session extends RunView {
   advanceTo(
     us: number,
     stop: { readonly events?: number; isAt?(event: TraceEvent, view: RunView): boolean } = {},
-  ): Session {
+  ): LabSession {
     const { events = Number.POSITIVE_INFINITY, isAt = () => false } = stop
     const shouldStop = (run: RunState): boolean =>
       run.world.nextIndex > this.eventCount && run.event !== null && isAt(run.event, new RunView(run))
@@ -114,7 +114,7 @@ export class Session extends RunView {
    * Issues a command at the playback position. It is executed immediately, unless it waits for a condition or is
    * scheduled for a later time. If the session was rewound, the commands issued after this position are dropped.
    */
-  issueCommand({ do: action, when }: ScheduledCommand): Session {
+  issueCommand({ do: action, when }: ScheduledCommand): LabSession {
     const { nowUs, eventCount } = this
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
     const previous = this.#rewindable.lastIssued
@@ -123,16 +123,16 @@ export class Session extends RunView {
   }
 
   /** Presses one of the lab's keyboard keys at the playback position. A key runs commands or cycles a knob. */
-  press(key: string): Session {
+  press(key: string): LabSession {
     return this.issueCommand({ do: { verb: 'key', key }, when: { type: 'soon' } })
   }
 
   /** Removes the last command that the learner issued, and replays the run to the current time without it. */
-  undo(): Session {
+  undo(): LabSession {
     return this.#goTo({ us: this.nowUs }, undoLastCommand(this.#undoStack))
   }
   /** Restores the command that was last undone, and replays the run to the current time with it. */
-  redo(): Session {
+  redo(): LabSession {
     return this.#goTo({ us: this.nowUs }, redoLastCommand(this.#undoStack))
   }
   get canUndo(): boolean {
@@ -150,9 +150,9 @@ export class Session extends RunView {
     settings,
     seed = this.seed,
     commands = this.run.constants.commands,
-  }: Pick<RunInputs, 'settings' | 'seed' | 'commands'> = {}): Session {
+  }: Pick<RunInputs, 'settings' | 'seed' | 'commands'> = {}): LabSession {
     const { untilUs } = this.run.constants
-    return Session.create(this.lab, { seed, settings: { ...this.initialSettings, ...settings }, commands, untilUs })
+    return LabSession.create(this.lab, { seed, settings: { ...this.initialSettings, ...settings }, commands, untilUs })
   }
 
   /**

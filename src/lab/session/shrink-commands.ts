@@ -11,16 +11,14 @@ import type { RunInputs } from '../run/run-state.ts'
  *
  * `unacked-but-kept` is always accepted: even if the write were lost later, it did take effect unacknowledged.
  */
-export const isConfirmedAtEndOfRun = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
+export const isConclusiveFinding = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 
 /**
  * Runs the lab, and returns whether the finding occurs. A tentative finding does not count, such as a write that looks
  * lost but might still turn up.
  */
 export const reproducesFinding = (lab: Lab, inputs: RunInputs, finding: FindingName): boolean =>
-  runLab(lab, inputs, { findings: [finding], tracksGoalsAndLinearizability: false }).findings.some(
-    isConfirmedAtEndOfRun,
-  )
+  runLab(lab, inputs, { findings: [finding], tracksGoalsAndLinearizability: false }).findings.some(isConclusiveFinding)
 
 /**
  * Shrinks a run's commands until each remaining one is needed to produce the finding, and simplifies their times. It

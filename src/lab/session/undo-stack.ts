@@ -1,12 +1,12 @@
 import type { ScheduledCommand } from '../language/command.ts'
 
 /** A command that the learner issued at `atUs`, just before the event with the index `atEventIndex`. */
-export interface IssuedCommand {
+export interface UndoStackEntry {
   readonly command: ScheduledCommand
   readonly atUs: number
   readonly atEventIndex: number
   /** The entry below this one. */
-  readonly previous: IssuedCommand | null
+  readonly previous: UndoStackEntry | null
   /** 0 at the bottom. */
   readonly stackIndex: number
 }
@@ -17,22 +17,22 @@ export interface IssuedCommand {
  */
 export interface UndoStack {
   /** The latest command that has not been undone, if any. */
-  readonly last: IssuedCommand | null
+  readonly last: UndoStackEntry | null
   /** The redo stack, with the next command to restore at the end. */
-  readonly undone: readonly IssuedCommand[]
+  readonly undone: readonly UndoStackEntry[]
 }
 
 export const EMPTY_UNDO_STACK: UndoStack = { last: null, undone: [] }
 
 /** `last` and all the commands issued before it, oldest first. */
-export const commandsUpTo = (last: IssuedCommand | null): readonly IssuedCommand[] => {
-  const commands: IssuedCommand[] = []
+export const commandsUpTo = (last: UndoStackEntry | null): readonly UndoStackEntry[] => {
+  const commands: UndoStackEntry[] = []
   for (let command = last; command !== null; command = command.previous) commands.push(command)
   return commands.reverse()
 }
 
 /** Returns an undo stack that has `issued` on top of `issued.previous`, and nothing to redo. */
-export const undoStackEndingWith = (issued: Omit<IssuedCommand, 'stackIndex'>): UndoStack => ({
+export const undoStackEndingWith = (issued: Omit<UndoStackEntry, 'stackIndex'>): UndoStack => ({
   last: { ...issued, stackIndex: issued.previous === null ? 0 : issued.previous.stackIndex + 1 },
   undone: [],
 })

@@ -6,7 +6,7 @@ import { quorumStore } from '../../protocols/quorum/quorum.ts'
 import { replicasOfKey } from '../../protocols/quorum/state.ts'
 import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { SimSpec } from '../../sim/spec.ts'
-import type { KnobSettings, Lab, TradeoffChart } from '../definition/lab.ts'
+import type { KnobSettings, Lab, TradeoffChartSetup } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
 import { fractionAtMost, histogramPercentileMs } from './histogram.ts'
 import { runStalenessTrials } from './wars.ts'
@@ -19,7 +19,10 @@ export interface TradeoffChartPoint {
   readonly label: string
   /** The sum of the median write latency and the median read latency. */
   readonly writePlusReadMs: number
-  /** The fraction of reads that return the old value, if they start `TradeoffChart.afterMs` after the write returns. */
+  /**
+   * The fraction of reads that return the old value, if they start `TradeoffChartSetup.afterMs` after the write
+   * returns.
+   */
   readonly staleFraction: number
 }
 
@@ -36,7 +39,7 @@ const medianMs = (spec: SimSpec, from: NodeId, to: NodeId): number =>
  */
 const estimateWriteThenRead = (
   { lab, spec }: { readonly lab: Lab; readonly spec: SimSpec },
-  { writer, afterMs, key }: TradeoffChart,
+  { writer, afterMs, key }: TradeoffChartSetup,
   reader: NodeId,
 ): Pick<TradeoffChartPoint, 'writePlusReadMs' | 'staleFraction'> | null => {
   const nodeOf = (id: NodeId | null | undefined) => spec.nodes.find(node => node.id === id)
@@ -77,7 +80,7 @@ const estimateWriteThenRead = (
   }
 }
 
-const pointsOf = (lab: Lab, tradeoff: TradeoffChart, settings: KnobSettings): readonly TradeoffChartPoint[] =>
+const pointsOf = (lab: Lab, tradeoff: TradeoffChartSetup, settings: KnobSettings): readonly TradeoffChartPoint[] =>
   tradeoff.knob.values.flatMap(({ name, label }) => {
     const spec = buildSimSpec(lab, { ...settings, [tradeoff.knob.name]: name }, SEED)
     const results = tradeoff.readers.flatMap(reader => estimateWriteThenRead({ lab, spec }, tradeoff, reader) ?? [])

@@ -15,7 +15,7 @@ export const isBackgroundTraffic = ({ purpose, op }: MessageInfo): boolean =>
  * fault or repair is applied (`act`), a node's status changes, or a node applies a write (an `applied` note in the
  * trace). Heartbeats and other background traffic count only if `showBackgroundTraffic` is set.
  */
-export const isVisibleEvent = ({ cause, effects }: TraceEvent, showBackgroundTraffic: boolean): boolean => {
+export const isEventVisibleOnMap = ({ cause, effects }: TraceEvent, showBackgroundTraffic: boolean): boolean => {
   if (cause.type === 'act' || cause.type === 'invoke') return true
   if (cause.type === 'deliver' && (showBackgroundTraffic || !isBackgroundTraffic(cause.message.info))) return true
   return effects.some(effect => {

@@ -1,13 +1,13 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { formatPercent } from '../../kernel/format-number.ts'
 import type { MessageId } from '../../kernel/ids.ts'
-import { keyBindingOf } from '../definition/key-press.ts'
+import { labKeyBindingOf } from '../definition/key-press.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
-import { formatNodeSet, type NodeSet } from '../language/node-set.ts'
+import { formatNodeSet, type NodeSetExpression } from '../language/node-set.ts'
 
-const formatNodes = (set: NodeSet): string => formatNodeSet(set).replaceAll(',', ' ')
+const formatNodes = (set: NodeSetExpression): string => formatNodeSet(set).replaceAll(',', ' ')
 
 /** Templates for the commands that act on messages; `_` stands for the messages. */
 const MESSAGE_TEMPLATES = {
@@ -94,9 +94,9 @@ export const describeCommand = (command: Command): string => {
  * Like `describeCommand`, but describes a key press by the first command that the key runs. If that command is a
  * client's request, or the key cycles a knob, the label from the lab file is used instead.
  */
-export const describeCommandInLab = (lab: Lab, command: Command): string => {
+export const describeCommandResolvingKeys = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)
-  const pressed = keyBindingOf(lab, command)
+  const pressed = labKeyBindingOf(lab, command)
   const first = pressed?.commands[0]?.do
   if (first !== undefined && first.verb !== 'request') return describeCommand(first)
   const keyOrKnob = pressed ?? lab.knobs.find(({ key }) => key === command.key)

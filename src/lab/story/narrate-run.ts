@@ -3,7 +3,7 @@ import { formatNodeId } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isLinkCut } from '../../sim/simulator.ts'
-import { keyBindingOf } from '../definition/key-press.ts'
+import { labKeyBindingOf } from '../definition/key-press.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.ts'
@@ -60,7 +60,7 @@ const describeKnobChange = ({ lab }: RunConstants, settings: KnobSettings, comma
 export const narrateCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
   const { lab } = run.constants
-  const key = keyBindingOf(lab, command)
+  const key = labKeyBindingOf(lab, command)
   const description = key?.label ?? describeCommand(command)
   // Scripted commands were not issued by the learner, so their sentences do not start with "You".
   const isByLearner = ![...lab.script, ...run.constants.commands].some(scripted => scripted.do === command)
@@ -145,7 +145,7 @@ export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly Sched
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]
     .map(({ do: command, when }): StoryLine | undefined => {
       if (when.type !== 'at') return undefined
-      const key = keyBindingOf(lab, command)
+      const key = labKeyBindingOf(lab, command)
       const first = key?.commands[0]?.do ?? command
       const line = { atUs: when.atUs, index: Number.MAX_SAFE_INTEGER, arrows: [], cuts: NO_CUT_LINKS }
       if (first.verb !== 'request') {

@@ -10,7 +10,7 @@ import { runSeedBatch, type SeedSweepResults } from './lab-runs.ts'
  * The work that a worker thread repeats, as plain data: Monte Carlo trials of a quorum store's staleness, or the runs
  * of a `SeedSweep`.
  */
-export type SweepJob =
+export type SweepWorkerJob =
   | { readonly kind: 'staleness-trials'; readonly model: WarsModel; readonly seed: number }
   | { readonly kind: 'lab-runs'; readonly lab: LabDefinition; readonly inputs: RunInputs & { readonly seed: number } }
 
@@ -22,7 +22,7 @@ export type SweepJob =
 export type SweepBatchRunner = (first: number, count: number) => StalenessTrialResults | SeedSweepResults
 
 /** Returns a function that runs batches of this sweep. A lab is resolved only once, for all batches. */
-export const createBatchRunner = (job: SweepJob): SweepBatchRunner => {
+export const createBatchRunner = (job: SweepWorkerJob): SweepBatchRunner => {
   if (job.kind === 'staleness-trials') return (first, count) => runStalenessTrials(job.model, job.seed, first, count)
   const lab = resolveLab(job.lab, protocolsByName)
   return (first, count) => runSeedBatch(lab, job.inputs, first, count)

@@ -14,7 +14,7 @@ import {
   type LatencyHistogram,
   mergeHistograms,
 } from '../staleness/histogram.ts'
-import { violatesLinearizability } from './violates-linearizability.ts'
+import { isRuledOutByStrongConsistency } from './strong-consistency.ts'
 
 /** A run to repeat `count` times, with consecutive seeds. */
 export interface SeedSweep {
@@ -158,7 +158,7 @@ export const proportionsOfFindings = ({ count, findings }: SeedSweepResults): re
   allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),
-    breaksPromise: violatesLinearizability(name),
+    breaksPromise: isRuledOutByStrongConsistency(name),
   }))
 
 /** The proportion of a sweep's runs (one per seed) that are not linearizable. */

@@ -2,7 +2,7 @@ import type { Goal, Knob } from '../definition/lab.ts'
 import { settingsForEveryKnob } from '../definition/lab-spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { runToGoal } from '../run/run-lab.ts'
-import type { Session } from '../session/session.ts'
+import type { LabSession } from '../session/session.ts'
 import { whyGoalIsUnreachable } from './unreachable-goal.ts'
 
 /** What the learner should do next to reach a goal from the current state of the run. */
@@ -29,7 +29,7 @@ interface SolutionPress {
  * The key presses of the goal's solution, in order. Null if the learner could not repeat the solution by keys alone: it
  * has a press without a fixed time, or another command that `session` lacks.
  */
-const solutionPressesOf = ({ solution }: Goal, { commands }: Session): readonly SolutionPress[] | null => {
+const solutionPressesOf = ({ solution }: Goal, { commands }: LabSession): readonly SolutionPress[] | null => {
   const presses: SolutionPress[] = []
   let lastUs: number | null = null
   const existing = new Set(commands.map(command => JSON.stringify(command)))
@@ -45,7 +45,7 @@ const solutionPressesOf = ({ solution }: Goal, { commands }: Session): readonly 
 /**
  * The keys that the learner pressed in this run. Presses that were skipped, or that another key triggered, are omitted.
  */
-const pressedKeys = ({ commandLog }: Session): readonly { readonly key: string; readonly atUs: number }[] =>
+const pressedKeys = ({ commandLog }: LabSession): readonly { readonly key: string; readonly atUs: number }[] =>
   commandLog.flatMap(({ command, isScheduledByKeyPress, state, atUs }) =>
     command.do.verb === 'key' && !isScheduledByKeyPress && state !== 'skipped'
       ? [{ key: command.do.key, atUs: atUs ?? 0 }]
@@ -71,7 +71,7 @@ const pressesBetween = ({ values }: Knob, from: string | undefined, to: string |
  * Whether these key presses would reach the goal. The first is made `waitUs` from now, and the others follow with the
  * solution's delays.
  */
-const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPress[], waitUs: number): boolean => {
+const reachesGoal = (session: LabSession, goal: Goal, presses: readonly SolutionPress[], waitUs: number): boolean => {
   const { lab, seed, initialSettings: settings, commandLog, nowUs } = session
   let atUs = nowUs
   const next = presses.map(({ key, waitUs: solutionWaitUs }, index): ScheduledCommand => {
@@ -96,7 +96,7 @@ const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPre
  * to set that knob first, unless the solution itself presses its key. A key press or a wait is advised only if
  * simulating the rest of the solution reaches the goal.
  */
-export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonly string[]): GoalAdvice | null => {
+export const adviceForGoal = (goal: Goal, session: LabSession, offeredKeys: readonly string[]): GoalAdvice | null => {
   const presses = solutionPressesOf(goal, session)
   if (presses === null) return null
   const { lab, settings } = session
@@ -132,7 +132,7 @@ export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonl
 const adviceForNextPress = (
   presses: readonly SolutionPress[],
   goal: Goal,
-  session: Session,
+  session: LabSession,
   lastUs: number | undefined,
 ): GoalAdvice | null => {
   const [next] = presses

@@ -1,15 +1,15 @@
 import type { Goal, Knob, KnobSettings, Lab, Puzzle, ResolvedRunDefinition } from '../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
-import { Session } from '../session/session.ts'
+import { LabSession } from '../session/session.ts'
 import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from './knob-settings.ts'
 import {
-  firstFailingScenario,
+  commandsOfKeyPresses,
+  firstScenarioFailure,
   puzzleTimeLimitUs,
-  scenarioRunWithSettings,
+  runDefinitionForScenario,
   type TimedLabKeyPress,
   timedKeyPressesIn,
-  toStaggeredCommands,
 } from './puzzle.ts'
 import { replayUntilCondition } from './replay-until-condition.ts'
 import { attemptGoal, type GoalAttemptResult, whyGoalIsUnreachable } from './unreachable-goal.ts'
@@ -43,7 +43,7 @@ const inputsOfAttempt = (
   { settings, presses }: PuzzleAttempt,
 ): Pick<ResolvedRunDefinition, 'settings' | 'commands' | 'untilUs'> => ({
   settings,
-  commands: toStaggeredCommands(presses),
+  commands: commandsOfKeyPresses(presses),
   untilUs: puzzleTimeLimitUs(lab) ?? lab.untilUs + (presses.at(-1)?.atUs ?? 0),
 })
 
@@ -53,7 +53,7 @@ const inputsOfAttempt = (
  */
 const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt): string | null => {
   if (puzzle.kind === 'hold') {
-    const failure = firstFailingScenario(lab, puzzle, settings)
+    const failure = firstScenarioFailure(lab, puzzle, settings)
     return failure && `on the day "${failure.scenario.description}", ${failureReason(failure.scenario.goal, failure)}`
   }
   const result = attemptGoal(lab, puzzle, inputsOfAttempt(lab, { settings, presses }))
@@ -120,8 +120,8 @@ const decisiveMomentErrors = (lab: Lab, { explanation, scenarios, solution }: Pu
   if (!explanation?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
   const scenario = scenarios[explanation.scenarioIndex]
-  const run = scenario ? scenarioRunWithSettings(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
-  if (replayUntilCondition(Session.create(lab, run), explanation.decisiveMoment, run.untilUs) !== null) return []
+  const run = scenario ? runDefinitionForScenario(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
+  if (replayUntilCondition(LabSession.create(lab, run), explanation.decisiveMoment, run.untilUs) !== null) return []
   return [
     new LabError(
       ['puzzle', 'why', 'at'],

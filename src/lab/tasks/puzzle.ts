@@ -18,7 +18,7 @@ export const timedKeyPressesIn = (commands: readonly ScheduledCommand[]): readon
  * Schedules the presses as the tutor would. The tutor advances the clock by 1 µs before each press, so that the press
  * is not concurrent with the latest event. The n-th press thus comes n µs after its `atUs`.
  */
-export const toStaggeredCommands = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>
+export const commandsOfKeyPresses = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
 
 /** A learner's moves in a puzzle: the knobs that they set and the commands that they issue. */
@@ -38,19 +38,19 @@ export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleM
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
 /** The scenario's own knob settings override the learner's. */
-export const scenarioRunWithSettings = ({ run }: PuzzleScenario, settings: KnobSettings): ResolvedRunDefinition => ({
+export const runDefinitionForScenario = ({ run }: PuzzleScenario, settings: KnobSettings): ResolvedRunDefinition => ({
   ...run,
   settings: { ...settings, ...run.settings },
 })
 
 /** The first of a puzzle's test scenarios in which these knob settings fail; null if they pass all of them. */
-export const firstFailingScenario = (
+export const firstScenarioFailure = (
   lab: Lab,
   { scenarios }: Puzzle,
   settings: KnobSettings,
 ): (GoalAttemptResult & { readonly scenario: PuzzleScenario }) | null => {
   for (const scenario of scenarios) {
-    const attempt = attemptGoal(lab, scenario.goal, scenarioRunWithSettings(scenario, settings))
+    const attempt = attemptGoal(lab, scenario.goal, runDefinitionForScenario(scenario, settings))
     if (!attempt.isReached) return { ...attempt, scenario }
   }
   return null

@@ -81,7 +81,7 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
 }
 
 /** Whether the condition is false now and for the rest of the run. Returns false when unsure. */
-export const canNeverHoldAgain = (condition: Condition, context: ConditionContext): boolean =>
+export const isPermanentlyFalse = (condition: Condition, context: ConditionContext): boolean =>
   isPermanently(false, condition, context)
 
 /**
@@ -92,8 +92,8 @@ export const canNeverHoldAgain = (condition: Condition, context: ConditionContex
 export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): string | null => {
   const deadEnd = goal.deadEnds.find(({ when }) => conditionHolds(when, context))
   if (deadEnd !== undefined) return deadEnd.because
-  if (!canNeverHoldAgain(goal.when, context)) return null
-  const part = goalPartStates(goal, context)[goal.parts.findIndex(({ when }) => canNeverHoldAgain(when, context))]
+  if (!isPermanentlyFalse(goal.when, context)) return null
+  const part = goalPartStates(goal, context)[goal.parts.findIndex(({ when }) => isPermanentlyFalse(when, context))]
   return `This run can no longer meet "${(part ?? goal).description}"${part?.progressText ? ` (${part.progressText})` : ''}.`
 }
 

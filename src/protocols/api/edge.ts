@@ -19,7 +19,7 @@ import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { type ApiCall, type ApiMessage, type ApiReply, describeApiMessage } from './messages.ts'
 
-export const edgeOptions = defineOptions({
+export const edgeCacheOptions = defineOptions({
   origin: nodeOption({ default: '', doc: 'The origin that the edge calls on a cache miss.' }),
   ttlMs: numberOption({ min: 0, default: 60_000, doc: 'How long the edge serves a response from its cache.' }),
   invalidate: booleanOption({
@@ -34,7 +34,7 @@ export const edgeOptions = defineOptions({
   }),
 })
 
-type EdgeConfig = ConfigOf<typeof edgeOptions>
+type EdgeConfig = ConfigOf<typeof edgeCacheOptions>
 
 /**
  * A cached reply. A write sets `isInvalid`, which forces revalidation. An invalid entry is kept, because the origin may
@@ -161,7 +161,7 @@ const on = ({ memory }: EdgeState, event: NodeEvent<ApiMessage, never, Partial<E
       onMessage(memory, event.from, event.message, event.now, out)
       break
     case 'configured':
-      memory.config = edgeOptions.withDefaults(event.config)
+      memory.config = edgeCacheOptions.withDefaults(event.config)
       break
     case 'request':
       out.complete(event.request.id, { outcome: 'fail', reason: 'an edge is asked by clients' })
@@ -192,7 +192,7 @@ export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, never, Partial<Ed
   boot: (_self, _peers, _disk, config) => ({
     disk: null,
     memory: {
-      config: edgeOptions.withDefaults(config),
+      config: edgeCacheOptions.withDefaults(config),
       cache: {},
       fetching: {},
       originRequests: 0,

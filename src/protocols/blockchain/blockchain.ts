@@ -27,7 +27,7 @@ import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
 import {
   attackerLead,
@@ -325,7 +325,7 @@ const describe = (m: BlockchainMessage): MessageInfo => {
       return describeCallOrReply(m)
     case 'payment': {
       const { key, value, op } = m.payment
-      return messageInfo(`pay ${key}=${JSON.stringify(value)}`, 'control', jsonBytes(value), op)
+      return messageInfo(`pay ${key}=${JSON.stringify(value)}`, 'control', simulatedJsonBytes(value), op)
     }
     case 'blocks': {
       const last = m.blocks.at(-1)

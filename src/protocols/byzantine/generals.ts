@@ -30,7 +30,7 @@ import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
-import { jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
 
 export const byzantineGeneralsOptions = defineOptions({
@@ -373,7 +373,7 @@ const formatSignedOrder = ({ signer, payload }: Signed<OrderToSign>): string =>
   `${'of' in payload ? formatSignedOrder(payload.of) : payload.order}:${signer}`
 
 const describe = (m: GeneralsMessage): MessageInfo => {
-  const bytes = jsonBytes(m as Json)
+  const bytes = simulatedJsonBytes(m as Json)
   if (m.t === 'written')
     return messageInfo(formatSignedOrder(m.letter), 'of' in m.letter.payload ? 'replicate' : 'request', bytes)
   const [first, ...more] = m.said

@@ -30,7 +30,7 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
-import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs } from '../shared/timer.ts'
 
@@ -328,7 +328,7 @@ const describe = (m: CausalMessage): MessageInfo => {
       return messageInfo(
         label,
         'replicate',
-        jsonBytes(value) + NOMINAL_CLOCK_ENTRY_BYTES * Object.keys(after).length,
+        simulatedJsonBytes(value) + NOMINAL_CLOCK_ENTRY_BYTES * Object.keys(after).length,
         op,
       )
     }

@@ -26,13 +26,13 @@ import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply } from '../shared/call-message.ts'
 import {
   createRetryState,
+  creditRetryBudget,
   type InFlightAttempt,
   prepareRetry,
   type RetryState,
   type RetryTimer,
   recordAttemptReply,
   recordAttemptTimeout,
-  refillRetryBudget,
   retryFacts,
   retryNoteSentences,
   retryOptions,
@@ -181,7 +181,7 @@ const startOperation = ({ disk, memory }: ClientState, request: ClientRequest, n
     unresolvedAttempts: [],
   }
   memory.open[id] = operation
-  refillRetryBudget(memory)
+  creditRetryBudget(memory)
   startAttempt(memory, operation, now, out)
 }
 

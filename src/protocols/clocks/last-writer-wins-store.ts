@@ -20,7 +20,7 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
-import { describeCallOrReply, jsonBytes, messageInfo, scalarTextOrEmpty } from '../shared/call-message.ts'
+import { describeCallOrReply, messageInfo, scalarTextOrEmpty, simulatedJsonBytes } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
 import {
@@ -252,7 +252,7 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Partial
     return messageInfo(
       `copy ${key} at ${formatUsAsSeconds(stampUs)}`,
       'replicate',
-      key.length + jsonBytes(value),
+      key.length + simulatedJsonBytes(value),
       op,
       scalarTextOrEmpty(value),
     )

@@ -109,7 +109,7 @@ const lastWriteFacts = ({ lastWriteStamps }: Memory): readonly Fact[] =>
     : CLOCK_KINDS.map(clock => textFact(`wrote-${clock}`, formatStamp(clock, lastWriteStamps)))
 
 /** A peer that stamps each write, send and receive with a wall, Lamport, vector and hybrid logical clock. */
-export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
+export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = {
   name: 'logical-clocks',
   revision: 2,
   boot(self, peers, _disk, config) {

@@ -1,7 +1,7 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, formatCall, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { describeCallOrReply, formatCall, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 
 /** The single operation of a transaction, which every participant executes if the transaction commits. */
 export type TwoPhaseCommitOperation = Pick<Call, 'op' | 'kind' | 'key' | 'input'>
@@ -29,7 +29,13 @@ export type PreparedTransaction = { readonly work: TwoPhaseCommitOperation; read
 export const describeTwoPhaseCommitMessage = (m: TwoPhaseCommitMessage): MessageInfo => {
   switch (m.t) {
     case 'prepare':
-      return messageInfo(`prepare ${formatCall(m.work)}`, 'replicate', jsonBytes(m.work.input), m.work.op, 'ready?')
+      return messageInfo(
+        `prepare ${formatCall(m.work)}`,
+        'replicate',
+        simulatedJsonBytes(m.work.input),
+        m.work.op,
+        'ready?',
+      )
     case 'vote':
       return messageInfo(m.yes ? 'prepared' : 'cannot', 'acknowledge', 0, m.op, m.yes ? 'yes' : 'no')
     case 'outcome':

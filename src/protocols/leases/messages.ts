@@ -3,7 +3,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 
 /** The number that a holder gives its request, and that the reply echoes. */
 type RequestNumber = number
@@ -99,10 +99,10 @@ export const describeLeaseMessage = (m: LeaseMessage): MessageInfo => {
       return messageInfo(`get ${m.key}${m.token === null ? '' : `, token ${m.token}`}`, 'replicate', 0, m.op)
     case 'put': {
       const label = `put ${m.key}=${JSON.stringify(m.value)}, token ${m.token}`
-      return messageInfo(label, 'replicate', jsonBytes(m.value), m.op)
+      return messageInfo(label, 'replicate', simulatedJsonBytes(m.value), m.op)
     }
     case 'value':
-      return messageInfo(`value ${JSON.stringify(m.value)}`, 'acknowledge', jsonBytes(m.value), m.op)
+      return messageInfo(`value ${JSON.stringify(m.value)}`, 'acknowledge', simulatedJsonBytes(m.value), m.op)
     case 'stored':
       return messageInfo('stored', 'acknowledge', 0, m.op)
     case 'refused':

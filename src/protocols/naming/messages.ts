@@ -4,7 +4,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
-import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { formatCall, formatOk, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import type { IdentityProofPayload } from '../shared/service-identity.ts'
 
 /**
@@ -120,7 +120,7 @@ export const describeDiscoveryMessage = (m: DiscoveryMessage): MessageInfo => {
     case 'opened':
       return messageInfo(`here is ${m.proof.payload.name}`, 'control', 0, m.op)
     case 'use':
-      return messageInfo(formatCall(m.call), 'request', jsonBytes(m.call.input), m.call.id)
+      return messageInfo(formatCall(m.call), 'request', simulatedJsonBytes(m.call.input), m.call.id)
     case 'used': {
       const label = m.result.outcome === 'ok' ? formatOk(m.result.output) : m.result.reason
       return messageInfo(label, 'reply', 0, m.op)

@@ -167,7 +167,7 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
 }
 
 /** A service's on-call team, which probes the service every hour, raises the alarm and files support tickets. */
-export const onCallTeam: Protocol<null, Memory, AdminDomainMessage, Timer, Partial<Config>> = {
+export const onCallTeamProtocol: Protocol<null, Memory, AdminDomainMessage, Timer, Partial<Config>> = {
   name: 'on-call',
   revision: 2,
   boot: (self, _peers, _disk, config) => ({

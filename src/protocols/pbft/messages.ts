@@ -4,7 +4,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
-import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { formatCall, formatOk, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import { digestOf } from '../shared/digest.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
 
@@ -135,13 +135,23 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
   switch (m.t) {
     case 'request': {
       const { payload } = m.signed
-      return messageInfo(formatCall(payload), 'request', SIGNATURE_BYTES + jsonBytes(payload.input), payload.op)
+      return messageInfo(
+        formatCall(payload),
+        'request',
+        SIGNATURE_BYTES + simulatedJsonBytes(payload.input),
+        payload.op,
+      )
     }
     case 'pre-prepare': {
       const { view, n } = m.signed.payload
       const request = m.request?.payload
       const label = `pre-prepare v${view} #${n}: ${request === undefined ? 'null' : formatCall(request)}`
-      return messageInfo(label, 'replicate', 2 * SIGNATURE_BYTES + jsonBytes(request?.input ?? null), request?.op)
+      return messageInfo(
+        label,
+        'replicate',
+        2 * SIGNATURE_BYTES + simulatedJsonBytes(request?.input ?? null),
+        request?.op,
+      )
     }
     case 'prepare':
     case 'commit': {
@@ -150,7 +160,7 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
     }
     case 'reply': {
       const { op, output } = m.signed.payload
-      return messageInfo(formatOk(output), 'reply', SIGNATURE_BYTES + jsonBytes(output), op)
+      return messageInfo(formatOk(output), 'reply', SIGNATURE_BYTES + simulatedJsonBytes(output), op)
     }
     case 'checkpoint': {
       const { n, value: digest } = m.signed.payload
@@ -173,7 +183,7 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
     case 'status':
       return messageInfo(`status v${m.view} #${m.executed}`, 'heartbeat')
     case 'state':
-      return messageInfo(`state #${m.n}`, 'repair', SIGNATURE_BYTES + jsonBytes(m.machine as Json))
+      return messageInfo(`state #${m.n}`, 'repair', SIGNATURE_BYTES + simulatedJsonBytes(m.machine as Json))
     default:
       return assertNever(m)
   }

@@ -1,6 +1,6 @@
 import { copyJson, type Json } from '../../kernel/json.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { executeAtMostOnce, type KvCommand, type StoredValue } from '../shared/kv-machine.ts'
+import { executeAtMostOnce, type KvCommand, type ValueWithOrigin } from '../shared/kv-machine.ts'
 import { compareEpochs, type Epoch, type EpochStart, type PrimaryBackupLogEntry } from './messages.ts'
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
@@ -45,7 +45,7 @@ export const entriesAfter = (
 const writtenKeys = ({ kind, key, input }: KvCommand): readonly string[] =>
   kind === 'txn' ? (input as { f: string; key: string }[]).flatMap(step => (step.f === 'r' ? [] : [step.key])) : [key]
 
-const storedValueOf = (disk: PrimaryBackupDisk, key: string): StoredValue | null =>
+const storedValueOf = (disk: PrimaryBackupDisk, key: string): ValueWithOrigin | null =>
   Object.hasOwn(disk.machine.values, key) ? (disk.machine.values[key] ?? null) : null
 
 /**
@@ -63,7 +63,7 @@ export const appendAndApply = (
   const { lastLogIndex } = disk
   if (compareEpochs(disk.epochStarts.at(-1)?.epoch ?? null, epoch) !== 0)
     disk.epochStarts.push({ epoch: { ...epoch }, from: lastLogIndex })
-  const before: { [key: string]: StoredValue | null } = {}
+  const before: { [key: string]: ValueWithOrigin | null } = {}
   for (const key of writtenKeys(command)) before[key] = copyJson(storedValueOf(disk, key))
   disk.log.push({ index: lastLogIndex, epoch: { ...epoch }, command: copyJson(command), before })
   const result = executeAtMostOnce(disk.machine, command, { term: epoch.n, index: lastLogIndex }, (key, op, over) =>

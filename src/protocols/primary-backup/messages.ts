@@ -2,8 +2,8 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
-import type { KvCommand, KvMachineState, StoredValue } from '../shared/kv-machine.ts'
+import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import type { KvCommand, KvMachineState, ValueWithOrigin } from '../shared/kv-machine.ts'
 
 /**
  * One primary's term of office. There is no vote, so two backups may promote themselves to the same number. Epochs are
@@ -27,7 +27,7 @@ export type PrimaryBackupLogEntry = {
   readonly index: number
   readonly epoch: Epoch
   readonly command: KvCommand
-  readonly before: { readonly [key: string]: StoredValue | null }
+  readonly before: { readonly [key: string]: ValueWithOrigin | null }
 }
 
 /**
@@ -99,7 +99,10 @@ export const compareEpochs = (a: Epoch | null, b: Epoch | null): number => {
 const ENTRY_HEADER_BYTES = 24
 
 const bytesOfEntries = (entries: readonly PrimaryBackupLogEntry[]): number =>
-  entries.reduce((sum, { command }) => sum + ENTRY_HEADER_BYTES + command.key.length + jsonBytes(command.input), 0)
+  entries.reduce(
+    (sum, { command }) => sum + ENTRY_HEADER_BYTES + command.key.length + simulatedJsonBytes(command.input),
+    0,
+  )
 
 const describeReplicate = ({ epoch, entries, prevIndex }: ReplicateRequest): MessageInfo => {
   if (entries.length === 0) return messageInfo(`heartbeat ${formatEpoch(epoch)}`, 'heartbeat')
@@ -125,7 +128,7 @@ export const describePrimaryBackupMessage = (m: PrimaryBackupMessage): MessageIn
       return messageInfo(
         `snapshot ${formatEpoch(m.epoch)} i${m.index}`,
         'repair',
-        jsonBytes(m.machine) + bytesOfEntries(m.tail),
+        simulatedJsonBytes(m.machine) + bytesOfEntries(m.tail),
       )
     default:
       return assertNever(m)

@@ -25,8 +25,8 @@ import { isRecoveringFromDiskLoss } from './rejoin.ts'
 import { readLocallyWithHint, storeHint, storeLocallyOrAsHint } from './replica.ts'
 import {
   allocateDot,
+  type CoordinatedRequest,
   isSuspectedDown,
-  type PendingRequest,
   preferenceListOf,
   type QuorumMemory,
   type QuorumOutbox,
@@ -139,13 +139,13 @@ const startRead = (state: QuorumState, from: NodeId, call: Call, out: QuorumOutb
 
 const startRequest = (
   { memory }: QuorumState,
-  kind: PendingRequest['kind'],
+  kind: CoordinatedRequest['kind'],
   id: string,
   from: NodeId,
   call: Call,
   item: VersionedItem | null,
   out: QuorumOutbox,
-): PendingRequest => {
+): CoordinatedRequest => {
   const replicas: ReplicaProgress[] = []
   for (const intendedReplica of replicasOfKey(memory, call.key)) {
     const contactedNode =
@@ -160,7 +160,7 @@ const startRequest = (
   return memory.pending[id]
 }
 
-const removeRequest = ({ memory }: QuorumState, { id }: PendingRequest, out: QuorumOutbox): void => {
+const removeRequest = ({ memory }: QuorumState, { id }: CoordinatedRequest, out: QuorumOutbox): void => {
   delete memory.pending[id]
   out.cancelTimer(`late:${id}`)
   out.cancelTimer(`forget:${id}`)
@@ -182,7 +182,7 @@ const chooseFallbackNode = (memory: QuorumMemory, key: string, replicas: readonl
 
 const sendReplicaWrite = (
   state: QuorumState,
-  { id, item, call }: PendingRequest,
+  { id, item, call }: CoordinatedRequest,
   progress: ReplicaProgress,
   out: QuorumOutbox,
 ): void => {
@@ -199,7 +199,7 @@ const sendReplicaWrite = (
 
 const sendReplicaRead = (
   state: QuorumState,
-  { id, call }: PendingRequest,
+  { id, call }: CoordinatedRequest,
   progress: ReplicaProgress,
   out: QuorumOutbox,
 ): void => {
@@ -236,7 +236,11 @@ export const receiveReplicaReply = (
  * replica that it stands in for, so an isolated coordinator reaches a sloppy quorum alone. With `distinctStandIns`,
  * each node counts once.
  */
-const countReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest, field: 'stored' | 'replied'): number => {
+const countReplies = (
+  { config }: QuorumMemory,
+  { replicas }: CoordinatedRequest,
+  field: 'stored' | 'replied',
+): number => {
   const done = replicas.filter(progress => progress[field])
   return config.distinctStandIns ? new Set(done.map(({ contactedNode }) => contactedNode)).size : done.length
 }
@@ -245,7 +249,7 @@ const countReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest, fi
  * Moves a request on after a reply or timeout. Replies to the client once there is a quorum, and cleans up once all
  * replicas have replied. A read that writes its result back needs W acknowledgements, like a write.
  */
-const advanceRequest = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox): void => {
+const advanceRequest = (state: QuorumState, pending: CoordinatedRequest, out: QuorumOutbox): void => {
   const { memory } = state
   if (pending.phase === 'collecting' && pending.kind === 'read') resolveRead(state, pending, out)
   if (pending.phase !== 'answered' && pending.item !== null) {
@@ -256,12 +260,12 @@ const advanceRequest = (state: QuorumState, pending: PendingRequest, out: Quorum
     finishRequest(state, pending, out)
 }
 
-const mergeReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest): VersionedItem | null =>
+const mergeReplies = ({ config }: QuorumMemory, { replicas }: CoordinatedRequest): VersionedItem | null =>
   replicas
     .filter(({ replied }) => replied)
     .reduce<VersionedItem | null>((newest, { item }) => mergeVersionedItems(config.conflict, newest, item), null)
 
-const resolveRead = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox): void => {
+const resolveRead = (state: QuorumState, pending: CoordinatedRequest, out: QuorumOutbox): void => {
   const { memory } = state
   const { readRepair } = memory.config
   if (countReplies(memory, pending, 'replied') < requiredReplies(memory, pending.call)) return
@@ -280,7 +284,7 @@ const resolveRead = (state: QuorumState, pending: PendingRequest, out: QuorumOut
   }
 }
 
-const replyToClient = ({ self, config }: QuorumMemory, pending: PendingRequest, out: QuorumOutbox): void => {
+const replyToClient = ({ self, config }: QuorumMemory, pending: CoordinatedRequest, out: QuorumOutbox): void => {
   const { call, from, item, kind } = pending
   pending.phase = 'answered'
   const output = kind === 'read' ? visibleValue(item, config.conflict) : null
@@ -296,7 +300,7 @@ const replyToClient = ({ self, config }: QuorumMemory, pending: PendingRequest, 
  * Does read repair on the stale replicas, and removes the request. Call it once the client has its reply and every
  * replica has replied or timed out.
  */
-const finishRequest = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox): void => {
+const finishRequest = (state: QuorumState, pending: CoordinatedRequest, out: QuorumOutbox): void => {
   const { memory } = state
   const { key } = pending.call
   const newest = pending.kind === 'read' && memory.config.readRepair !== 'off' ? mergeReplies(memory, pending) : null
@@ -338,7 +342,7 @@ export const handleReplicaTimeout = (state: QuorumState, id: string, out: Quorum
  */
 const standInForReplica = (
   state: QuorumState,
-  pending: PendingRequest,
+  pending: CoordinatedRequest,
   progress: ReplicaProgress,
   out: QuorumOutbox,
 ): void => {

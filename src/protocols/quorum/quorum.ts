@@ -35,7 +35,7 @@ import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { armAntiEntropyTimer } from '../shared/anti-entropy.ts'
 import { clientRequestToCall } from '../shared/call.ts'
-import { countDotsFrom } from '../shared/causal-context.ts'
+import { countDotsOfWriter } from '../shared/causal-context.ts'
 import { timerSubject } from '../shared/timer.ts'
 import { formatItemVersion, visibleValue } from '../shared/versioned-item.ts'
 import { type QuorumConfig, quorumOptions } from './config.ts'
@@ -48,10 +48,10 @@ import {
 } from './coordinator.ts'
 import { describeQuorumMessage, isHandoff, type QuorumMessage } from './messages.ts'
 import {
+  continueDiskLossRecovery,
   isRecoveringFromDiskLoss,
   receiveStateTransferReply,
   receiveStateTransferRequest,
-  requestStateTransfers,
   startDiskLossRecovery,
 } from './rejoin.ts'
 import {
@@ -73,7 +73,7 @@ import {
   type QuorumTimer,
   replicasOfKey,
 } from './state.ts'
-import { armPingTimer, markAlive, pingAndSuspectSilentNodes } from './suspicion.ts'
+import { armPingTimer, handlePingTimer, markAlive } from './suspicion.ts'
 
 const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number, out: QuorumOutbox): void => {
   markAlive(state, from, now, out)
@@ -118,10 +118,10 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
 }
 
 const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: QuorumOutbox): void => {
-  if (timer === PING_TIMER) pingAndSuspectSilentNodes(state, now, out)
+  if (timer === PING_TIMER) handlePingTimer(state, now, out)
   else if (timer === 'gossip') startAntiEntropyRound(state, out)
   else if (timer === 'handoff') handOffHints(state, out)
-  else if (timer === 'rejoin') requestStateTransfers(state, out)
+  else if (timer === 'rejoin') continueDiskLossRecovery(state, out)
   else if (timer.startsWith('late:')) handleReplicaTimeout(state, timerSubject(timer), out)
   else handleRequestTimeout(state, timerSubject(timer), out)
 }
@@ -137,7 +137,7 @@ const handleStart = (state: QuorumState, restarted: boolean, now: number, out: Q
   if (hasLostDisk) startDiskLossRecovery(state)
   disk.hasStarted = true
   out.sync()
-  requestStateTransfers(state, out)
+  continueDiskLossRecovery(state, out)
   armAntiEntropyTimer(state.memory.config, out)
   armPingTimer(state, out)
   handOffHints(state, out)
@@ -204,7 +204,7 @@ const view = ({ disk, memory }: QuorumState): NodeView => {
   // Show each key's version vector only if clients have to resolve conflicts themselves.
   if (conflict === 'siblings')
     for (const [key, { context }] of Object.entries(disk.items))
-      for (const node of memory.nodes) facts.push(numberFact(`${key} from ${node}`, countDotsFrom(context, node)))
+      for (const node of memory.nodes) facts.push(numberFact(`${key} from ${node}`, countDotsOfWriter(context, node)))
   return { role: 'replica', values, facts }
 }
 

@@ -35,7 +35,7 @@ export const startDiskLossRecovery = ({ disk, memory }: QuorumState): void => {
  * Requests the data of every node that has not sent it yet, and sets a timer to ask again. Ends the recovery if all
  * nodes have sent their data. Does nothing unless this node is recovering from a lost disk.
  */
-export const requestStateTransfers = (state: QuorumState, out: QuorumOutbox): void => {
+export const continueDiskLossRecovery = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
   if (disk.recoveredFromNodes === undefined) return
   const { recoveredFromNodes } = disk

@@ -51,7 +51,7 @@ export type ReplicaProgress = {
   item: VersionedItem | null
 }
 
-export type PendingRequest = {
+export type CoordinatedRequest = {
   readonly kind: 'read' | 'write'
   readonly id: string
   /** The caller, which gets the reply. */
@@ -70,7 +70,7 @@ export type QuorumMemory = {
   /** All nodes of the store, including this one, sorted by name. */
   readonly nodes: readonly NodeId[]
   config: QuorumConfig
-  pending: { [id: string]: PendingRequest }
+  pending: { [id: string]: CoordinatedRequest }
   // The nodes that this one suspects of being down, sorted by name.
   suspects: NodeId[]
   // When each node was last heard from, on this node's clock. For a node that has never been heard from, the entry is

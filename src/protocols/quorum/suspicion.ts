@@ -44,7 +44,7 @@ export const armPingTimer = ({ memory }: QuorumState, out: QuorumOutbox): void =
 }
 
 /** Pings the suspected nodes. With heartbeats on, pings all other nodes and suspects those silent for `suspectMs`. */
-export const pingAndSuspectSilentNodes = (state: QuorumState, now: number, out: QuorumOutbox): void => {
+export const handlePingTimer = (state: QuorumState, now: number, out: QuorumOutbox): void => {
   const { memory } = state
   const { heartbeatMs, suspectMs } = memory.config
   memory.isPingTimerSet = false

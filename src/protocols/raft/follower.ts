@@ -3,11 +3,11 @@ import { copyJson } from '../../kernel/json.ts'
 import { forwardCalls } from '../shared/forwarding.ts'
 import { applyCommitted } from './apply.ts'
 import { armElectionTimer, becomeFollower } from './election.ts'
-import { formatEntries } from './format-log.ts'
+import { formatEntriesForCard } from './format-log.ts'
 import {
   appendEntry,
   discardThrough,
-  firstIndexOfTerm,
+  firstIndexWithSameTermAs,
   lastLogIndex,
   sendRaftWhenDurable,
   termAt,
@@ -79,7 +79,7 @@ export const receiveAppendEntries = (
   // the leader's entry.
   const isDiscarded = prevLogIndex < disk.lastDiscardedIndex
   if (localTerm !== m.prevLogTerm && !isDiscarded && memory.config.breakRule !== 'skip-prev-check') {
-    const conflictIndex = firstIndexOfTerm(disk, prevLogIndex)
+    const conflictIndex = firstIndexWithSameTermAs(disk, prevLogIndex)
     sendRaftWhenDurable(state, out, from, { ...baseReply, conflictTerm: localTerm ?? null, conflictIndex })
     return
   }
@@ -104,7 +104,7 @@ const storeEntries = (state: RaftState, { entries, prevLogIndex }: AppendEntries
     // Raft paper, Figure 2, step 3: if an existing entry conflicts with a new one (same index but different terms),
     // delete it and all that follow it (section 5.3).
     if (localTerm !== undefined && localTerm !== entry.term && memory.config.breakRule !== 'keep-conflicts') {
-      out.note('erases', { entries: formatEntries(disk, index, lastLogIndex(disk)) })
+      out.note('erases', { entries: formatEntriesForCard(disk, index, lastLogIndex(disk)) })
       truncateFrom(state, index)
     }
     // Figure 2, step 4: append any new entries not already in the log.

@@ -20,7 +20,7 @@ const formatEntry = ({ term, command }: RaftEntry): string => {
  * Formats the entries at indices `from` to `to` (inclusive) as a node's card shows them: the term, then the value
  * written, as in `2A`.
  */
-export const formatEntries = (disk: RaftDisk, from: number, to: number): string[] =>
+export const formatEntriesForCard = (disk: RaftDisk, from: number, to: number): string[] =>
   disk.log.slice(from - disk.lastDiscardedIndex - 1, to - disk.lastDiscardedIndex).map(formatEntry)
 
 /**
@@ -28,7 +28,7 @@ export const formatEntries = (disk: RaftDisk, from: number, to: number): string[
  * committed write of A, both in term 1, followed by an uncommitted no-op in term 2. A leading `..` stands for earlier
  * entries that are left out.
  */
-export const formatLog = (disk: RaftDisk, commitIndex: number): string => {
+export const formatRaftLogTail = (disk: RaftDisk, commitIndex: number): string => {
   const last = lastLogIndex(disk)
   const lastHidden = Math.max(disk.lastDiscardedIndex, last - MAX_ENTRIES_SHOWN)
   let text = commitIndex > 0 ? '[' : ''

@@ -3,7 +3,7 @@ import type { KvCommand } from '../shared/kv-machine.ts'
 import { afterMs } from '../shared/timer.ts'
 import { applyCommitted } from './apply.ts'
 import { minElectionTimeoutUs } from './config.ts'
-import { formatEntries } from './format-log.ts'
+import { formatEntriesForCard } from './format-log.ts'
 import { appendEntry, durableIndex, entryAt, lastIndexWithTermAtMost, lastLogIndex, termAt } from './log.ts'
 import type { AppendEntriesReply, RaftEntry, ReplicationReply } from './messages.ts'
 import {
@@ -157,9 +157,9 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   const commitsOwnTerm = n >= noOpIndex
   const commitsEarlierTerms = commitIndex + 1 < noOpIndex
   if (commitsOwnTerm && commitsEarlierTerms) {
-    const entries = formatEntries(disk, commitIndex + 1, noOpIndex - 1)
+    const entries = formatEntriesForCard(disk, commitIndex + 1, noOpIndex - 1)
     const followersWithEntry = memory.peers.filter(id => (memory.progress[id] as FollowerProgress).matchIndex >= n)
-    out.note('commits earlier entries', { by: followersWithEntry, own: formatEntries(disk, n, n), entries })
+    out.note('commits earlier entries', { by: followersWithEntry, own: formatEntriesForCard(disk, n, n), entries })
   }
   memory.commitIndex = n
   applyCommitted(state, out)

@@ -81,7 +81,7 @@ export const discardThrough = (disk: RaftDisk, index: number): void => {
  * A follower reports this index in a rejection, so that the leader can skip back over the whole term (end of section
  * 5.3).
  */
-export const firstIndexOfTerm = (disk: RaftDisk, index: number): number => {
+export const firstIndexWithSameTermAs = (disk: RaftDisk, index: number): number => {
   const term = termAt(disk, index)
   let first = index
   while (first - 1 > disk.lastDiscardedIndex && termAt(disk, first - 1) === term) first -= 1

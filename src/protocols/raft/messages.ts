@@ -2,7 +2,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import type { KvCommand, KvMachineState } from '../shared/kv-machine.ts'
 
 /** A log entry. Its index is implied by its position. The command is null in the no-op that opens a term. */
@@ -105,7 +105,10 @@ const ENTRY_HEADER_BYTES = 24
 const bytesOfEntries = (entries: readonly RaftEntry[]): number => {
   let bytes = 0
   for (const { command } of entries)
-    bytes += command === null ? ENTRY_HEADER_BYTES : ENTRY_HEADER_BYTES + command.key.length + jsonBytes(command.input)
+    bytes +=
+      command === null
+        ? ENTRY_HEADER_BYTES
+        : ENTRY_HEADER_BYTES + command.key.length + simulatedJsonBytes(command.input)
   return bytes
 }
 
@@ -132,7 +135,7 @@ export const describeRaftMessage = (m: RaftMessage): MessageInfo => {
       return messageInfo(m.voteGranted ? vote : `no ${vote}`, 'election', 0, null, m.voteGranted ? 'yes' : 'no')
     }
     case 'install-snapshot':
-      return messageInfo(`InstallSnapshot t${m.term} i${m.lastIncludedIndex}`, 'repair', jsonBytes(m.data))
+      return messageInfo(`InstallSnapshot t${m.term} i${m.lastIncludedIndex}`, 'repair', simulatedJsonBytes(m.data))
     case 'install-snapshot-reply':
       return messageInfo(`installed i${m.lastIncludedIndex}`, 'acknowledge')
     case 'call':

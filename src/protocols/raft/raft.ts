@@ -57,7 +57,7 @@ import {
   receiveVote,
 } from './election.ts'
 import { receiveAppendEntries, receiveSnapshot } from './follower.ts'
-import { formatLog } from './format-log.ts'
+import { formatRaftLogTail } from './format-log.ts'
 import { advanceCommit, hasLostQuorum, receiveFollowerReply, sendHeartbeats } from './leader.ts'
 import { entryAt, lastLogIndex } from './log.ts'
 import { describeRaftMessage, type RaftMessage } from './messages.ts'
@@ -204,7 +204,7 @@ const view = ({ disk, memory }: RaftState): NodeView => {
     numberFact('commitIndex', memory.commitIndex),
     numberFact('lastApplied', memory.lastApplied),
     numberFact('currentTerm', currentTerm),
-    textFact('entries', formatLog(disk, memory.commitIndex)),
+    textFact('entries', formatRaftLogTail(disk, memory.commitIndex)),
   ]
   if (memory.role === 'candidate' || memory.role === 'pre-candidate')
     facts.push({ label: 'votes', value: memory.votes.join(' ') })

@@ -33,10 +33,10 @@ import {
   isEncrypted,
   isSigned,
   type PlainRequest,
-  type SecureMessage,
   type SecureReplyMessage,
   type SecureRequestBody,
   type SecureRequestMessage,
+  type SecurityMessage,
   withoutSignature,
 } from './messages.ts'
 
@@ -90,12 +90,12 @@ type Memory = {
   // requests that it corrupted because it could not decrypt and change them.
   counts: { changed: number; garbled: number; 'sent again': number; 'made up': number }
 }
-type Out = Outbox<SecureMessage, never>
+type Out = Outbox<SecurityMessage, never>
 
 /** The attacker remembers this many intercepted requests. At the limit, a new request replaces the oldest. */
 const MAX_INTERCEPTIONS = 64
 
-const sendToService = ({ config }: Memory, message: SecureMessage, out: Out): void => {
+const sendToService = ({ config }: Memory, message: SecurityMessage, out: Out): void => {
   if (config.passTo !== '') out.send(config.passTo, message)
 }
 
@@ -234,7 +234,7 @@ const startAttack = (memory: Memory, { id, key: attack, input }: ClientRequest, 
   out.complete(id, error === null ? { outcome: 'ok', output: null } : { outcome: 'fail', reason: error })
 }
 
-const receive = (memory: Memory, from: NodeId, message: SecureMessage, out: Out): void => {
+const receive = (memory: Memory, from: NodeId, message: SecurityMessage, out: Out): void => {
   switch (message.t) {
     case 'hello':
       receiveHello(memory, from, message, out)
@@ -258,7 +258,7 @@ const receive = (memory: Memory, from: NodeId, message: SecureMessage, out: Out)
 
 const on = (
   { memory }: ProtocolState<null, Memory>,
-  event: NodeEvent<SecureMessage, never, Partial<Config>>,
+  event: NodeEvent<SecurityMessage, never, Partial<Config>>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -307,7 +307,7 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => ({
  * A simulated attacker between a client and a service, which reads, changes, replays and forges requests.
  * `interceptorOptions` has the details.
  */
-export const interceptor: Protocol<null, Memory, SecureMessage, never, Partial<Config>> = {
+export const interceptor: Protocol<null, Memory, SecurityMessage, never, Partial<Config>> = {
   name: 'interceptor',
   revision: 2,
   noteSentences: {

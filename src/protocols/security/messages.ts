@@ -3,7 +3,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Sealed, Signed } from '../../kernel/signature.ts'
-import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { formatCall, formatOk, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import type { IdentityProofPayload } from '../shared/service-identity.ts'
 
 /**
@@ -19,7 +19,7 @@ import type { IdentityProofPayload } from '../shared/service-identity.ts'
  * Despite its name, `conn` is the operation's id, which ties a request to its handshake and reply, and is not secret. A
  * connection's id is `SecureRequestBody.session`.
  */
-export type SecureMessage =
+export type SecurityMessage =
   | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }
   | { readonly t: 'certificate'; readonly conn: RequestId; readonly proof: Signed<IdentityProofPayload> }
   | { readonly t: 'ask'; readonly conn: RequestId; readonly body: SecureRequestBody | Sealed<SecureRequestBody> }
@@ -27,16 +27,16 @@ export type SecureMessage =
   | { readonly t: 'token'; readonly conn: RequestId; readonly token: Signed<AccessToken> }
 
 /** A client's first message on a connection: the service that it expects, and a nonce for the server to sign. */
-export type HelloMessage = Extract<SecureMessage, { t: 'hello' }>
+export type HelloMessage = Extract<SecurityMessage, { t: 'hello' }>
 /** The reply to a hello, with the server's signed proof of its identity. */
-export type CertificateMessage = Extract<SecureMessage, { t: 'certificate' }>
+export type CertificateMessage = Extract<SecurityMessage, { t: 'certificate' }>
 /** The `ask` message. It holds a `SecureRequestBody`, plain or encrypted, which holds a `PlainRequest`. */
-export type SecureRequestMessage = Extract<SecureMessage, { t: 'ask' }>
+export type SecureRequestMessage = Extract<SecurityMessage, { t: 'ask' }>
 /**
  * The service's reply to a request. If the request was encrypted, the reply is signed and encrypted. A refusal is sent
  * in plaintext, however, if the request could not be decrypted or had the wrong sequence number.
  */
-export type SecureReplyMessage = Extract<SecureMessage, { t: 'reply' }>
+export type SecureReplyMessage = Extract<SecurityMessage, { t: 'reply' }>
 
 /**
  * An access token (RFC 9068). Its signer allows the bearer to access the data of `user` at the service named in `to`.
@@ -83,10 +83,10 @@ export type SecureRequestBody = {
 }
 
 /** The server's answer to a `PlainRequest`, before any signing or encryption. A `SecureReplyMessage` carries it. */
-export type SecureResult =
+export type PlainResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail'; readonly reason: string }
-type ReplyBody = { readonly op: RequestId; readonly result: SecureResult }
+type ReplyBody = { readonly op: RequestId; readonly result: PlainResult }
 
 /**
  * How a request travels. `none`: in plaintext. `box` (NaCl's word): encrypted on its own, with the recipient's public
@@ -112,7 +112,7 @@ const describeRequest = ({ conn, body }: SecureRequestMessage): MessageInfo => {
   }
   const request = withoutSignature(body.request)
   const [signedSuffix, signatureBytes] = isSigned(body.request) ? [', signed', 64] : ['', 0]
-  const bytes = 40 + signatureBytes + jsonBytes(request.input)
+  const bytes = 40 + signatureBytes + simulatedJsonBytes(request.input)
   const word = request.input === null ? undefined : `${request.kind} ${String(request.input)}`
   return messageInfo(`${request.as}: ${formatCall(request)}${signedSuffix}`, 'request', bytes, conn, word)
 }
@@ -125,7 +125,7 @@ const describeReply = ({ conn, body }: SecureReplyMessage): MessageInfo => {
 }
 
 /** Gives a message its label, category of traffic and size. An encrypted body shows only who can decrypt it. */
-export const describeSecureMessage = (m: SecureMessage): MessageInfo => {
+export const describeSecureMessage = (m: SecurityMessage): MessageInfo => {
   switch (m.t) {
     case 'hello':
       return messageInfo(`hello, ${m.name}?`, 'control', 200, m.conn, `${m.name}?`)

@@ -44,9 +44,9 @@ import {
   encryptionModes,
   isEncrypted,
   type PlainRequest,
-  type SecureMessage,
   type SecureReplyMessage,
   type SecureRequestBody,
+  type SecurityMessage,
 } from './messages.ts'
 
 export const secureClientOptions = defineOptions({
@@ -101,7 +101,7 @@ type Memory = {
 }
 type Timer = `timeout:${string}`
 type Client = ProtocolState<Disk, Memory>
-type Out = Outbox<SecureMessage, Timer>
+type Out = Outbox<SecurityMessage, Timer>
 
 const completeOperation = (memory: Memory, op: RequestId, result: OperationCompletion, out: Out): void => {
   delete memory.pending[op]
@@ -187,7 +187,7 @@ const receiveReply = (memory: Memory, from: NodeId, { conn, body }: SecureReplyM
   } else completeOperation(memory, conn, { outcome: 'unknown', reason: 'an answer without proof' }, out)
 }
 
-const on = (state: Client, event: NodeEvent<SecureMessage, Timer, Partial<Config>>, out: Out): void => {
+const on = (state: Client, event: NodeEvent<SecurityMessage, Timer, Partial<Config>>, out: Out): void => {
   const { memory } = state
   switch (event.type) {
     case 'request':
@@ -235,7 +235,7 @@ const view = ({ memory }: Client): NodeView => ({
  * A client on an untrusted network, which can encrypt and sign its requests and verify the server.
  * `secureClientOptions` has the details.
  */
-export const secureClient: Protocol<Disk, Memory, SecureMessage, Timer, Partial<Config>> = {
+export const secureClient: Protocol<Disk, Memory, SecurityMessage, Timer, Partial<Config>> = {
   name: 'secure-client',
   revision: 1,
   boot: (self, _peers, disk, config) => ({

@@ -48,10 +48,10 @@ import {
   isEncrypted,
   isSigned,
   type PlainRequest,
-  type SecureMessage,
+  type PlainResult,
   type SecureRequestBody,
   type SecureRequestMessage,
-  type SecureResult,
+  type SecurityMessage,
   withoutSignature,
 } from './messages.ts'
 
@@ -112,7 +112,7 @@ type Refusal = {
   readonly reason: string
 }
 type Server = ProtocolState<Disk, Memory>
-type Out = Outbox<SecureMessage, never>
+type Out = Outbox<SecurityMessage, never>
 
 /** The server keeps this many connections open. At the limit, a new connection replaces the oldest. */
 const MAX_CONNECTIONS = 64
@@ -210,7 +210,7 @@ const refusalOf = ({ disk, memory }: Server, { request }: SecureRequestBody, now
   return null
 }
 
-const refuse = (memory: Memory, from: NodeId, { kind, reason }: Refusal, out: Out): SecureResult => {
+const refuse = (memory: Memory, from: NodeId, { kind, reason }: Refusal, out: Out): PlainResult => {
   memory.refusals[kind] = (memory.refusals[kind] ?? 0) + 1
   out.note('refused', { from, reason })
   return { outcome: 'fail', reason }
@@ -247,7 +247,7 @@ const receiveRequest = (state: Server, from: NodeId, message: SecureRequestMessa
   const refusal = refusalOf(state, contents, now, out)
   // Only an accepted request uses up its nonce. Otherwise a forgery could get a real request refused as a replay.
   if (refusal === null && checksNonces(memory.config)) disk.noncesSeenUs[request.nonce] = now
-  const result: SecureResult =
+  const result: PlainResult =
     refusal === null
       ? { outcome: 'ok', output: executeRequest(state, request, now, out) }
       : refuse(memory, from, refusal, out)
@@ -257,7 +257,7 @@ const receiveRequest = (state: Server, from: NodeId, message: SecureRequestMessa
   out.send(from, { t: 'reply', conn, body })
 }
 
-const on = (state: Server, event: NodeEvent<SecureMessage, never, Partial<Config>>, out: Out): void => {
+const on = (state: Server, event: NodeEvent<SecurityMessage, never, Partial<Config>>, out: Out): void => {
   switch (event.type) {
     case 'message':
       if (event.message.t === 'hello') openConnection(state, event.from, event.message, out)
@@ -299,7 +299,7 @@ const initialValues = (pairs: readonly string[]): UnreplicatedStore['values'] =>
  * A service on an untrusted network, with optional defences against eavesdropping, forgery, replay and unauthorised
  * access. `secureServerOptions` has the details.
  */
-export const secureServer: Protocol<Disk, Memory, SecureMessage, never, Partial<Config>> = {
+export const secureServer: Protocol<Disk, Memory, SecurityMessage, never, Partial<Config>> = {
   name: 'secure-server',
   revision: 3,
   boot: (self, _peers, disk, partialConfig) => {

@@ -23,7 +23,7 @@ import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NO_ANSWER_PREFIX, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS, SILENT_NODES_REASON_PREFIX } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
@@ -166,7 +166,7 @@ const finishCall = (state: BalancerState, id: string, pending: PendingCall, out:
   }
   const missing = pending.backendRequests.filter(({ status }) => status !== 'ok').map(({ to }) => to)
   const hadNoEffect = pending.backendRequests.every(({ status }) => status === 'refused') || isRead(pending.call)
-  if (hadNoEffect) refuse(state, pending.from, pending.call, NO_ANSWER_PREFIX + missing.join(', '), out)
+  if (hadNoEffect) refuse(state, pending.from, pending.call, SILENT_NODES_REASON_PREFIX + missing.join(', '), out)
   else {
     memory.unsuccessfulCalls += 1
     out.note(NOTE_TEXTS.gaveUp, { op: pending.call.op, missing })

@@ -73,7 +73,7 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
 }
 
 /** The breakers' part of a service's `noteSentences`. `{extra}` is the dependency's name. */
-export const dependencyBreakerNoteSentences = {
+export const breakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',
   'circuit closed': '{node} asks {extra} as usual again',
 }

@@ -31,7 +31,7 @@ export const cachedResult = (
  * The result with which to answer a failed read: the last value seen, however stale. Adds a note to the trace. Returns
  * null if there is no such value, if the `fallback` option is off, or if the call is a write.
  */
-export const serveFallback = (
+export const fallbackResult = (
   { config, lastReadValues }: ServiceMemory,
   { op, kind, key }: Call,
   out: Pick<Outbox<never, never>, 'note'>,

@@ -29,18 +29,18 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
-import { NO_ANSWER_PREFIX, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS, SILENT_NODES_REASON_PREFIX } from '../../kernel/trace-texts.ts'
 import { emptyAdmissionRecord, wasAttemptAccepted } from '../shared/admission-record.ts'
 import { type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import {
   createRetryState,
+  creditRetryBudget,
   type InFlightAttempt,
   prepareRetry,
   type RetryTimer,
   recordAttemptReply,
   recordAttemptTimeout,
-  refillRetryBudget,
   retryNoteSentences,
   serverAfterTimeout,
   startAttemptTimer,
@@ -51,18 +51,14 @@ import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   createWorkQueue,
   enqueueJob,
-  markRefused,
   processingTimeRange,
+  recordRefusedAttempt,
   takeNextJob,
   type WorkQueueJob,
 } from '../shared/work-queue.ts'
-import {
-  dependencyBreakerNoteSentences,
-  recordDependencyOutcome,
-  tryAcquireDependencyPermit,
-} from './dependency-breakers.ts'
+import { breakerNoteSentences, recordDependencyOutcome, tryAcquireDependencyPermit } from './dependency-breakers.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
-import { cachedResult, rememberRead, serveFallback } from './read-cache.ts'
+import { cachedResult, fallbackResult, rememberRead } from './read-cache.ts'
 import { type ServiceConfig, serviceOptions } from './service-options.ts'
 import {
   type JobInProgress,
@@ -91,8 +87,8 @@ const finishJob = (
 ): void => {
   const { from, call } = job
   if (jobResult?.outcome === 'ok') rememberRead(memory, call, jobResult.output, now)
-  const result = jobResult?.outcome === 'ok' ? jobResult : (serveFallback(memory, call, out) ?? jobResult)
-  if (result?.outcome === 'fail') markRefused(memory.queue, call)
+  const result = jobResult?.outcome === 'ok' ? jobResult : (fallbackResult(memory, call, out) ?? jobResult)
+  if (result?.outcome === 'fail') recordRefusedAttempt(memory.queue, call)
   if (result !== null) replyToCall(memory.self, out, from, call, result)
   else out.note(NOTE_TEXTS.gaveUp, { op: call.op, attempts: downstreamAttemptCount })
   delete memory.queue.working[worker]
@@ -200,7 +196,7 @@ const giveUpOnDependencies = (
     finishIfComplete(memory, worker, progress, now, out)
   } else {
     out.note('incomplete', { op, missing })
-    finishJob(memory, worker, progress, { outcome: 'fail', reason: NO_ANSWER_PREFIX + missing }, now, out)
+    finishJob(memory, worker, progress, { outcome: 'fail', reason: SILENT_NODES_REASON_PREFIX + missing }, now, out)
   }
 }
 
@@ -254,7 +250,7 @@ const finishProcessing = (
   now: number,
   out: Out,
 ): void => {
-  refillRetryBudget(memory)
+  creditRetryBudget(memory)
   callDependencies(memory, worker, progress, now, out)
   // If a breaker or the bulkhead blocked a dependency, the job may have failed already and freed its worker.
   if (memory.queue.working[worker] === progress) callBackend(memory, worker, progress, now, out)
@@ -437,7 +433,7 @@ export const middleTierService: Protocol<
   describe: describeServiceMessage,
   noteSentences: {
     ...retryNoteSentences,
-    ...dependencyBreakerNoteSentences,
+    ...breakerNoteSentences,
     'leaves out': '{node} leaves out the part of {missing}',
   },
 }

@@ -1,6 +1,6 @@
 import { lookup } from '../../kernel/lookup.ts'
 import type { MessageInfo, Outbox, TimerRange } from '../../kernel/protocol.ts'
-import { jsonBytes, messageInfo } from './call-message.ts'
+import { messageInfo, simulatedJsonBytes } from './call-message.ts'
 import { itemDigest, type VersionedItem } from './versioned-item.ts'
 
 // This file implements anti-entropy: two nodes compare their data and exchange their versions of the keys that differ.
@@ -67,7 +67,7 @@ const VERSION_HEADER_BYTES = 24
 
 /** The size of a key's versions on the wire. Each version counts as its value plus a fixed header. */
 export const versionedItemBytes = (item: VersionedItem | null): number =>
-  (item?.versions ?? []).reduce((sum, { value }) => sum + VERSION_HEADER_BYTES + jsonBytes(value), 0)
+  (item?.versions ?? []).reduce((sum, { value }) => sum + VERSION_HEADER_BYTES + simulatedJsonBytes(value), 0)
 
 /** The size of these keys' versions on the wire, not counting the keys themselves. */
 export const totalVersionedItemBytes = (items: KeysWithVersions): number =>

@@ -12,7 +12,8 @@ import type { Call, CallReply } from './call.ts'
 export const MESSAGE_HEADER_BYTES = 60
 
 /** The simulated size of a JSON value on the wire: 8 bytes for a number, and otherwise the length of its JSON text. */
-export const jsonBytes = (value: Json): number => (typeof value === 'number' ? 8 : JSON.stringify(value).length)
+export const simulatedJsonBytes = (value: Json): number =>
+  typeof value === 'number' ? 8 : JSON.stringify(value).length
 
 /** Formats a call as `write x=2`, or as `read x` if it has no input. */
 export const formatCall = ({ kind, key, input }: Pick<Call, 'kind' | 'key' | 'input'>): string =>
@@ -29,7 +30,7 @@ const describeCall = ({ op, kind, key, input, attempt }: Call): MessageInfo => {
   return messageInfo(
     label,
     'request',
-    key.length + jsonBytes(input),
+    key.length + simulatedJsonBytes(input),
     op,
     input === null ? undefined : scalarTextOrEmpty(input),
   )
@@ -42,7 +43,7 @@ const describeReply = ({ op, result }: CallReply): MessageInfo => {
       return messageInfo(
         formatOk(output),
         'reply',
-        jsonBytes(output),
+        simulatedJsonBytes(output),
         op,
         output === null ? 'OK' : scalarTextOrEmpty(output),
       )

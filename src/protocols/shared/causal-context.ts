@@ -31,7 +31,7 @@ export const containsDot = (context: CausalContext, dot: Dot): boolean =>
   dot.n <= vectorEntry(context, dot.node) || context.cloud.some(cloudDot => isSameDot(cloudDot, dot))
 
 /** How many of the writes made by `node` the context has seen. */
-export const countDotsFrom = (context: CausalContext, node: string): number =>
+export const countDotsOfWriter = (context: CausalContext, node: string): number =>
   vectorEntry(context, node) + context.cloud.filter(dot => dot.node === node).length
 
 const compareDots = (a: Dot, b: Dot): number => (a.node === b.node ? a.n - b.n : a.node < b.node ? -1 : 1)

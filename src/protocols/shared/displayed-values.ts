@@ -1,5 +1,5 @@
 import type { ReplicaValue } from '../../kernel/view.ts'
-import type { KvMachineState, StoredValue } from './kv-machine.ts'
+import type { KvMachineState, ValueWithOrigin } from './kv-machine.ts'
 
 /**
  * Converts a node's stored values into what the screen shows for each key: the value, the operation that wrote it, and
@@ -7,7 +7,7 @@ import type { KvMachineState, StoredValue } from './kv-machine.ts'
  */
 export const displayedValuesOf = (
   values: KvMachineState['values'],
-  formatVersion: (stored: StoredValue) => string,
+  formatVersion: (stored: ValueWithOrigin) => string,
 ): { readonly [key: string]: ReplicaValue } => {
   const copies: { [key: string]: ReplicaValue } = {}
   for (const [key, stored] of Object.entries(values))

@@ -13,12 +13,12 @@ import type { Call, IdempotencyKey } from './call.ts'
  * returns its list of steps with the values read filled in.
  */
 export type KvMachineState = {
-  values: { [key: string]: StoredValue }
+  values: { [key: string]: ValueWithOrigin }
   sessions: { [client: string]: ResponseCache }
 }
 
 /** A value, with the operation and the log position that wrote it. Replaced, never mutated. */
-export type StoredValue = {
+export type ValueWithOrigin = {
   readonly value: Json
   readonly op: RequestId
   /** Raft's term, or the epoch in primary-backup. */
@@ -70,7 +70,7 @@ export type AtMostOnceResult =
   | { readonly is: 'expired' }
 
 // Keys and client names are arbitrary strings, such as `constructor`, so only own properties count.
-const storedAt = (machine: Pick<KvMachineState, 'values'>, key: string): StoredValue | undefined =>
+const storedAt = (machine: Pick<KvMachineState, 'values'>, key: string): ValueWithOrigin | undefined =>
   Object.hasOwn(machine.values, key) ? machine.values[key] : undefined
 
 const responseCacheOf = (machine: KvMachineState, client: NodeId): ResponseCache | undefined =>

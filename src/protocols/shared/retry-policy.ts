@@ -110,7 +110,7 @@ type Timers = Pick<Outbox<never, RetryTimer>, 'setTimer'>
  * limits a burst of retries. Call it for each new request, but not for a retry. A retry costs one token, so a
  * `retryBudget` of 0.1 allows one retry for every ten requests.
  */
-export const refillRetryBudget = ({ config, retry }: Caller): void => {
+export const creditRetryBudget = ({ config, retry }: Caller): void => {
   retry.budgetMillitokens = Math.min(
     FULL_BUDGET_MILLITOKENS,
     retry.budgetMillitokens + Math.round(config.retryBudget * RETRY_COST_MILLITOKENS),

@@ -81,7 +81,7 @@ export const createWorkQueue = <JobState>(admissions: AdmissionRecord = emptyAdm
  * Records that the server has refused this attempt of a call, for any reason, so that `enqueueJob` refuses duplicates
  * too.
  */
-export const markRefused = (queue: WorkQueue<unknown>, call: Call): void => {
+export const recordRefusedAttempt = (queue: WorkQueue<unknown>, call: Call): void => {
   queue.admissions = withRefusedAttempt(queue.admissions, call)
 }
 
@@ -104,7 +104,7 @@ export const enqueueJob = (
     // If the job duplicates an accepted attempt, drop it silently even with load shedding. A refusal would tell the
     // client that the attempt will never take effect, but the original still can.
     if (!config.loadShedding || wasAttemptAccepted(admissions, job.call)) return 'lost'
-    markRefused(queue, job.call)
+    recordRefusedAttempt(queue, job.call)
     return 'refused'
   }
   queue.admissions = withAcceptedAttempt(admissions, job.call)

@@ -22,10 +22,10 @@ import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '..
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
-import { jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import { afterMs } from '../shared/timer.ts'
 
-export const connectionOptions = defineOptions({
+export const tcpLikeConnectionOptions = defineOptions({
   to: nodeOption({ default: '', doc: 'The node that this one sends to; empty for a node that only receives.' }),
   retransmitMs: numberOption({
     min: 0.001,
@@ -43,7 +43,7 @@ export const connectionOptions = defineOptions({
   }),
 })
 
-type ConnectionConfig = ConfigOf<typeof connectionOptions>
+type ConnectionConfig = ConfigOf<typeof tcpLikeConnectionOptions>
 
 /** An application message, the payload of a segment. */
 type AppMessage = { readonly op: RequestId; readonly key: string; readonly body: Json }
@@ -255,7 +255,7 @@ const on = (
       retransmit(state, event.now, out)
       break
     case 'configured':
-      state.memory.config = connectionOptions.withDefaults(event.config)
+      state.memory.config = tcpLikeConnectionOptions.withDefaults(event.config)
       break
     case 'synced':
       break
@@ -294,7 +294,7 @@ const describe = (m: ConnectionMessage): MessageInfo => {
     case 'segment': {
       const { op, body } = m.item
       const label = `${m.seq}: ${JSON.stringify(body)}${m.again ? ' again' : ''} (connection ${m.c})`
-      return messageInfo(label, 'request', jsonBytes(body), op)
+      return messageInfo(label, 'request', simulatedJsonBytes(body), op)
     }
     default:
       return assertNever(m)
@@ -318,7 +318,7 @@ export const tcpLikeConnection: Protocol<
     disk: disk ?? { connectionId: 0, unacked: [], delivered: {} },
     memory: {
       self,
-      config: connectionOptions.withDefaults(config),
+      config: tcpLikeConnectionOptions.withDefaults(config),
       phase: 'closed',
       firstSeq: 1,
       lastProgressUs: 0,

@@ -215,7 +215,7 @@ const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void =
  * Handles a data segment, an acknowledgement or an ICMP "packet too big", and returns the HTTP message that is now
  * complete, if any. Other payloads, such as the handshake's, are left to the client and the server.
  */
-export const receivePayload = (connection: TcpConnection, payload: IpPayload, out: Out): HttpMessage | null => {
+export const receiveIpPayload = (connection: TcpConnection, payload: IpPayload, out: Out): HttpMessage | null => {
   if (payload.k === 'data') return receiveData(connection, payload, out)
   if (payload.k === 'ack') receiveAck(connection, payload.m, payload.next, out)
   else if (payload.k === 'too-big') receiveTooBig(connection, payload.mtu, out)

@@ -25,7 +25,7 @@ import {
   createTcpConnection,
   handleRetransmitTimeout,
   maxPayloadBytes,
-  receivePayload,
+  receiveIpPayload,
   removeConnection,
   sendHttpMessage,
   sendSegment,
@@ -254,7 +254,7 @@ const receive = (state: WebClientState, { flow, segment }: IpPacket, now: number
   if (segment.k === 'syn-ack') handleSynAck(state, connection, segment.mss, out)
   else if (segment.k === 'rst' || segment.k === 'fin') handleReset(state, connection, now, out)
   else {
-    const message = receivePayload(connection, segment, out)
+    const message = receiveIpPayload(connection, segment, out)
     if (message?.is === 'response') handleResponse(state, connection, message, now, out)
   }
 }

@@ -24,7 +24,7 @@ import {
   createTcpConnection,
   handleRetransmitTimeout,
   maxPayloadBytes,
-  receivePayload,
+  receiveIpPayload,
   removeConnection,
   sendHttpMessage,
   sendSegment,
@@ -196,7 +196,7 @@ const receive = (state: WebServerState, packet: IpPacket, out: Out): void => {
       removeConnection(state.memory.connections, flow, out)
       break
     default: {
-      const message = receivePayload(end, segment, out)
+      const message = receiveIpPayload(end, segment, out)
       if (message?.is === 'request') handleRequest(state, end, message, out)
       memory.latestMssBytes = maxPayloadBytes(end)
     }

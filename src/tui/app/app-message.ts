@@ -15,7 +15,7 @@ import type { ExistingSolutionPromptState } from '../existing-solution/existing-
 import type { LoadedQuestion } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
 import type { FindingSearchProgress } from '../sandbox/finding-search.ts'
-import type { SandboxLabSummary } from '../screen/context.ts'
+import type { SandboxMenuLab } from '../screen/context.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { Size } from '../screen/layout.ts'
 import type { MenuMessage } from '../screen/menu.tsx'
@@ -81,7 +81,7 @@ export type AppMessage =
   | {
       readonly type: 'course-changed'
       readonly course: CourseIndex
-      readonly labs: readonly SandboxLabSummary[]
+      readonly labs: readonly SandboxMenuLab[]
       readonly lessons: readonly { readonly lesson: Lesson; readonly lab: Lab }[]
     }
   /** The results so far of a seed sweep, which repeats the sandbox's run with many seeds. */

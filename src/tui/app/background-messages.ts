@@ -2,16 +2,16 @@ import { findRoute, lessonOnRoute } from '../../course/route/route.ts'
 import { editState } from '../edit-state.ts'
 import {
   initialExerciseState,
+  onExerciseAttemptUpdated,
   playReplayWithAddedFault,
   progressEventsOfAttempt,
-  withJudgedVersion,
 } from '../exercise/exercise-state.ts'
 import { onLessonProgressSaved } from '../lesson/lesson-keys.ts'
 import { type LessonState, withReloadedLesson } from '../lesson/lesson-state.ts'
 import { onQuizProgressSaved } from '../quiz/quiz-keys.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
 import { withLoadedQuestion } from '../quiz/topic-quiz.ts'
-import { NORMAL_SANDBOX_MODE, showFoundRun } from '../sandbox/sandbox-state.ts'
+import { NORMAL_SANDBOX_MODE, replaceRunWithSearchResult } from '../sandbox/sandbox-state.ts'
 import type { AppMessageOf, AppUpdateResult } from './app-message.ts'
 import {
   type AppModel,
@@ -78,7 +78,7 @@ export const onFindingSearchProgress = (
         : model.notice
   return updateScreen({ ...model, notice }, 'sandbox', state => {
     if (state.mode.kind !== 'searching') return state
-    if (soFar.kind === 'found') return showFoundRun(state, soFar.run)
+    if (soFar.kind === 'found') return replaceRunWithSearchResult(state, soFar.run)
     return editState(state, draft => {
       if (soFar.kind === 'searching' && draft.mode.kind === 'searching') draft.mode.status = soFar.status
       else draft.mode = NORMAL_SANDBOX_MODE
@@ -129,6 +129,6 @@ export const onExerciseAppMessage = (
   if (message.type === 'exercise-replayed')
     return [updateScreen(model, 'exercise', state => playReplayWithAddedFault(state, message.text, message.replay)), []]
   const events = progressEventsOfAttempt(message.judgingSetup, message.attempt, model.progress)
-  const next = updateScreen(model, 'exercise', state => withJudgedVersion(state, message.attempt))
+  const next = updateScreen(model, 'exercise', state => onExerciseAttemptUpdated(state, message.attempt))
   return [next, events.length === 0 ? [] : [{ type: 'record', events }]]
 }

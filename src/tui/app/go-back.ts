@@ -1,7 +1,7 @@
 import { editState } from '../edit-state.ts'
 import { showsFullWidthText } from '../exercise/exercise-state.ts'
 import { isOnLastMainOrOptionalPage } from '../lesson/lesson-state.ts'
-import { pauseStageRunIfPlaying } from '../stage/stage-run.ts'
+import { pauseStageRunKeepingAutoPause } from '../stage/stage-run.ts'
 import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /** Whether the screen's own key handler gets the escape key. If not, escape calls `goBack`. */
@@ -39,7 +39,7 @@ export const goBack = (model: AppModel): AppModel => {
       const isRoute = state.lesson.route !== undefined
       // A route goes on after a lesson's last page, to its next lesson or its quiz.
       const hasMoreToRead = isRoute || !isOnLastMainOrOptionalPage(state)
-      draft.lastLesson = hasMoreToRead ? { ...state, run: pauseStageRunIfPlaying(state.run) } : null
+      draft.lastLesson = hasMoreToRead ? { ...state, run: pauseStageRunKeepingAutoPause(state.run) } : null
       if (isRoute) draft.notice = 'You left the route. In it, backspace goes back a page.'
       else if (hasMoreToRead && state.page > 0) draft.notice = 'You left the lesson. In it, backspace goes back a page.'
     }

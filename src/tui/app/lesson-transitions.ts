@@ -6,14 +6,14 @@ import { offeredOptionalPages, SKIP_OPTIONAL_PAGES_MENU_VALUE } from '../home/op
 import { inheritedRunWithGoalsSolved } from '../lesson/expected-run.ts'
 import type { LessonTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import { currentPageOf, openPage, resumePageIndex } from '../lesson/lesson-state.ts'
-import { currentPositionEvent } from '../lesson/turn-page.ts'
+import { currentPageOf, initialLessonStateAt, resumePageIndex } from '../lesson/lesson-state.ts'
+import { progressEventForCurrentPage } from '../lesson/turn-page.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
 import { findTrackToRecap } from '../review/track-recap.ts'
 import { lessonBeforeExercise, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { withSavedVotes } from '../workshop/vote.ts'
 import type { AppMessageOf, AppUpdateResult } from './app-message.ts'
-import { applyTransition } from './apply-transition.ts'
+import { applyScreenTransition } from './apply-screen-transition.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, withWorkshopChanges } from './model.ts'
 import { openIncident } from './open.ts'
 import { leaveRouteStop } from './route-transitions.ts'
@@ -29,7 +29,7 @@ const withSavedInput = (state: LessonState, model: AppModel): LessonState =>
 export const applyLessonTransition = (model: AppModel, transition: LessonTransition): AppUpdateResult => {
   if (transition.incident !== undefined) return [openIncident(model, transition.incident), []]
   const state = withSavedInput(transition.state, model)
-  const [next, effects] = applyTransition(withWorkshopChanges(model, transition.workshop ?? {}), 'lesson', {
+  const [next, effects] = applyScreenTransition(withWorkshopChanges(model, transition.workshop ?? {}), 'lesson', {
     ...transition,
     state,
   })
@@ -69,7 +69,7 @@ export const applyExerciseTransition = (model: AppModel, transition: ExerciseTra
   const { id } = transition.state.judgingSetup.exercise
   const lesson = transition.advancesInPlan ? lessonBeforeExercise(model, id) : undefined
   return lesson === undefined
-    ? applyTransition(model, 'exercise', transition)
+    ? applyScreenTransition(model, 'exercise', transition)
     : advanceAfterLesson(popScreen(model), lesson, id)
 }
 
@@ -116,7 +116,7 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const followsSkippedPage = lesson.pages[pageIndex - 1]?.skipped
   const shouldSolveEarlierGoals = jumpsToPage || isInWorkshop || followsSkippedPage
   const state = withSavedInput(
-    openPage(
+    initialLessonStateAt(
       lesson,
       lab,
       pageIndex,
@@ -130,5 +130,8 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
     screen => screen.kind === 'lesson' && screen.state.lesson.id === lesson.id && !screen.state.lesson.route,
   )
   if (alreadyOpen !== undefined && page === undefined) return [pushScreen(model, alreadyOpen), []]
-  return [pushScreen(model, { kind: 'lesson', state }), [{ type: 'record', events: [currentPositionEvent(state)] }]]
+  return [
+    pushScreen(model, { kind: 'lesson', state }),
+    [{ type: 'record', events: [progressEventForCurrentPage(state)] }],
+  ]
 }

@@ -1,6 +1,6 @@
 import type { JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { SeedSweep } from '../../lab/sweep/lab-runs.ts'
-import type { AtlasSystemScreenState, ComparisonState } from '../atlas/atlas-state.ts'
+import type { AtlasComparisonScreenState, AtlasSystemScreenState } from '../atlas/atlas-state.ts'
 import { editState } from '../edit-state.ts'
 import { type ExerciseState, isExerciseReplayPlaying } from '../exercise/exercise-state.ts'
 import type { ExistingSolutionPromptState } from '../existing-solution/existing-solution.ts'
@@ -27,7 +27,7 @@ export interface StateByScreen {
   /** Asks whether to continue with a solution that the learner started in another folder. */
   readonly 'existing-solution': ExistingSolutionPromptState
   readonly 'atlas-system': AtlasSystemScreenState
-  readonly comparison: ComparisonState
+  readonly comparison: AtlasComparisonScreenState
   readonly quiz: TopicQuizState
   readonly 'track-recap': TrackRecapState
   readonly 'route-overview': RouteOverviewState
@@ -151,13 +151,13 @@ export const underlyingScreenOf = ({ screens }: AppModel): UnderlyingScreen => {
   const screen = screens.at(-2) ?? HOME_SCREEN
   return {
     lesson: screen.kind === 'lesson' ? screen.state : null,
-    lab: currentStageRun(screen)?.session.lab,
+    lab: stageRunOfScreen(screen)?.session.lab,
     scopes: keyScopesOf(screen),
   }
 }
 
 /** The run on the stage of a lesson or a sandbox. Undefined for any other screen. */
-export const currentStageRun = (screen: AppScreen): StageRun | undefined =>
+export const stageRunOfScreen = (screen: AppScreen): StageRun | undefined =>
   screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.run : undefined
 
 /**
@@ -197,5 +197,5 @@ export const isScreenPlaying = (model: AppModel): boolean => {
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.simulation.nowMs
   if (screen.kind === 'quiz') return screen.state.predictionPage?.run.playing ?? false
   if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)
-  return currentStageRun(screen)?.playing ?? false
+  return stageRunOfScreen(screen)?.playing ?? false
 }

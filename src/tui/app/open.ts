@@ -1,6 +1,6 @@
 import type { QuestionRef, QuizTopic } from '../../course/quiz/quiz-topic.ts'
 import { describeReviewStatus, pickReviewQuestions } from '../../course/review/due.ts'
-import { runPresetExperiments } from '../atlas/atlas-state.ts'
+import { runExperimentsOnPreset } from '../atlas/atlas-state.ts'
 import { initialIncidentState, isIncidentSolved } from '../incident/incident-state.ts'
 import {
   effectsToLoadQuestion,
@@ -27,7 +27,7 @@ export const openIncident = (model: AppModel, id: string): AppModel => {
 export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
   const system = model.atlas.find(candidate => candidate.id === id)
   return system
-    ? pushScreen(model, { kind: 'atlas-system', state: { experiments: runPresetExperiments(system, 0), page: 0 } })
+    ? pushScreen(model, { kind: 'atlas-system', state: { experiments: runExperimentsOnPreset(system, 0), page: 0 } })
     : model
 }
 

@@ -1,10 +1,10 @@
-import { topicOfRoute } from '../../course/quiz/quiz-topic.ts'
+import { quizTopicOfRoute } from '../../course/quiz/quiz-topic.ts'
 import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
-import { pageToResume, statusOfRoute } from '../../course/route/route-progress.ts'
+import { routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { menuEntriesAtRouteEnd } from '../route/route-entries.ts'
-import { hasRouteSummary, type RouteOverviewState, routeOverviewWindow } from '../route/route-overview.ts'
+import { hasRouteSummary, type RouteOverviewState, scrollWindowOfRouteOverview } from '../route/route-overview.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
@@ -28,7 +28,7 @@ const openRouteEnd = (model: AppModel, route: Route): AppUpdateResult => {
   )
   return statusOfRoute(route, model.progress) === 'finished'
     ? [end, []]
-    : openQuiz(end, topicOfRoute(route, model.course))
+    : openQuiz(end, quizTopicOfRoute(route, model.course))
 }
 
 const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['part']): AppUpdateResult => [
@@ -49,7 +49,7 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePageRef)
     return [pushScreen(model, { kind: 'lesson', state: model.lastLesson }), []]
   if (startPage === undefined && statusOfRoute(route, model.progress) === 'new')
     return openOverview(model, route, 'introduction')
-  const page = startPage ?? pageToResume(route, model.progress)
+  const page = startPage ?? routePageToContinue(route, model.progress)
   return page === null ? openRouteEnd(model, route) : [model, [effectToOpenRoutePage(route, page)]]
 }
 
@@ -85,7 +85,7 @@ export const onRouteOverviewKey = (
       ? openRoute(popScreen(model), route.id, pagesOfRoute(route)[0])
       : openRouteEnd(model, route)
   if (id === 'backspace' && part === 'summary') return openRoute(popScreen(model), route.id, pagesOfRoute(route).at(-1))
-  const scrolledRows = routeOverviewWindow(state, model).topAfter(id)
+  const scrolledRows = scrollWindowOfRouteOverview(state, model).topAfter(id)
   return [replaceCurrentScreen(model, { kind: 'route-overview', state: { ...state, scrolledRows } }), []]
 }
 
@@ -98,7 +98,7 @@ export const onRouteEndChoice = (model: AppModel, routeId: string, value: string
   const [kind, name = ''] = value.split(' ')
   const home: AppModel = { ...model, screens: [HOME_SCREEN] }
   if (route === undefined || kind === 'home') return [home, []]
-  if (kind === 'quiz') return openQuiz(model, topicOfRoute(route, model.course))
+  if (kind === 'quiz') return openQuiz(model, quizTopicOfRoute(route, model.course))
   if (kind === 'again') return openRoute(home, routeId, pagesOfRoute(route)[0])
   if (kind === 'route') return openRoute(home, name)
   if (kind === 'track') return [{ ...model, screens: [{ kind: 'home', highlighted: value, expandedTrack: name }] }, []]

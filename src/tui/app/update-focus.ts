@@ -1,4 +1,4 @@
-import { type AppModel, currentScreen, currentStageRun, isScreenPlaying } from './model.ts'
+import { type AppModel, currentScreen, isScreenPlaying, stageRunOfScreen } from './model.ts'
 
 /**
  * What `proseIdOf` returns while the prose pane shows a puzzle's explanation. It is a fixed, arbitrary string, so that
@@ -29,7 +29,7 @@ const proseIdOf = (model: AppModel): string => {
   return `${model.screens.length} ${kind} ${page} ${positionInTask}`
 }
 
-const sessionOf = (model: AppModel): unknown => currentStageRun(currentScreen(model))?.session
+const sessionOf = (model: AppModel): unknown => stageRunOfScreen(currentScreen(model))?.session
 
 const isSweeping = ({ screens }: AppModel): boolean =>
   screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')

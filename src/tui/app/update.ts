@@ -14,7 +14,7 @@ import { onTopicQuizKey } from '../quiz/quiz-keys.ts'
 import { effectsToScheduleReview } from '../review/review.ts'
 import { onTrackRecapKey } from '../review/track-recap.ts'
 import { onSandboxClick, onSandboxKey } from '../sandbox/sandbox-keys.ts'
-import { openFromGallery, openSandbox, tickSandbox } from '../sandbox/sandbox-state.ts'
+import { initialSandboxState, initialSandboxStateForGallery, tickSandbox } from '../sandbox/sandbox-state.ts'
 import { sanitize } from '../sanitize.ts'
 import { isBelowMinTerminalSize, layoutOf, stageStartColumn } from '../screen/layout.ts'
 import { paneTopRowAllowingForNotice } from '../screen/screen.tsx'
@@ -24,7 +24,7 @@ import type { TerminalKey } from '../terminal/key.ts'
 import { isDestinationPrefix, onGoToKey } from '../workshop/go-to.ts'
 import { onWorkshopKey, pasteUnlockCode } from '../workshop/workshop-keys.ts'
 import type { AppMessage, AppMessageOf, AppUpdateResult } from './app-message.ts'
-import { applyTransition } from './apply-transition.ts'
+import { applyScreenTransition } from './apply-screen-transition.ts'
 import {
   onCourseChanged,
   onExerciseAppMessage,
@@ -42,11 +42,11 @@ import {
   type AppScreen,
   type AppScreenOf,
   currentScreen,
-  currentStageRun,
   keyScopesOf,
   popScreen,
   pushScreen,
   replaceCurrentScreen,
+  stageRunOfScreen,
   underlyingScreenOf,
 } from './model.ts'
 import { onTabKey } from './on-tab.ts'
@@ -103,12 +103,15 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       // Resume the saved sandbox only if the lab's file has not changed since the learner left it.
       const isSame =
         saved !== undefined && isSameJsonIncludingKeyOrder(saved.run.session.lab.definition, message.lab.definition)
-      const state = isSame ? saved : openSandbox(message.lab, message.run, message.atUs)
+      const state = isSame ? saved : initialSandboxState(message.lab, message.run, message.atUs)
       return [{ ...pushScreen(model, { kind: 'sandbox', state }), notice: message.notice ?? model.notice }, []]
     }
     case 'gallery-run-opened':
       return [
-        pushScreen(model, { kind: 'sandbox', state: openFromGallery(message.demo, message.lab, message.run) }),
+        pushScreen(model, {
+          kind: 'sandbox',
+          state: initialSandboxStateForGallery(message.demo, message.lab, message.run),
+        }),
         [],
       ]
     case 'atlas-loaded':
@@ -157,7 +160,7 @@ const offerKeyToQuitAndOverlays = (model: AppModel, screen: AppScreen, key: Term
       state: sharedRunCode,
       notice = null,
       effects = [],
-    } = onShareKey(model.sharedRunCode, key.id, currentStageRun(screen)?.session.lab, showList)
+    } = onShareKey(model.sharedRunCode, key.id, stageRunOfScreen(screen)?.session.lab, showList)
     return [{ ...model, sharedRunCode, notice }, effects]
   }
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoToScreen(model), []]
@@ -199,23 +202,23 @@ const passKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): A
     case 'exercise':
       return applyExerciseTransition(model, onExerciseKey(screen.state, key, model))
     case 'existing-solution':
-      return applyTransition(model, screen.kind, onExistingSolutionKey(screen.state, key))
+      return applyScreenTransition(model, screen.kind, onExistingSolutionKey(screen.state, key))
     case 'incident':
-      return applyTransition(model, screen.kind, onIncidentKey(screen.state, key, model))
+      return applyScreenTransition(model, screen.kind, onIncidentKey(screen.state, key, model))
     case 'sandbox':
-      return applyTransition(model, screen.kind, onSandboxKey(screen.state, key, model))
+      return applyScreenTransition(model, screen.kind, onSandboxKey(screen.state, key, model))
     case 'go-to':
-      return applyTransition(model, screen.kind, onGoToKey(screen.state, key, model))
+      return applyScreenTransition(model, screen.kind, onGoToKey(screen.state, key, model))
     case 'track-recap':
-      return applyTransition(model, screen.kind, onTrackRecapKey(screen.state, key))
+      return applyScreenTransition(model, screen.kind, onTrackRecapKey(screen.state, key))
     case 'route-overview':
       return onRouteOverviewKey(model, screen.state, key)
     case 'atlas-system':
-      return applyTransition(model, screen.kind, onAtlasSystemKey(screen.state, key, model))
+      return applyScreenTransition(model, screen.kind, onAtlasSystemKey(screen.state, key, model))
     case 'comparison':
-      return applyTransition(model, screen.kind, onComparisonKey(screen.state, key))
+      return applyScreenTransition(model, screen.kind, onComparisonKey(screen.state, key))
     case 'quiz':
-      return applyTransition(model, screen.kind, onTopicQuizKey(screen.state, key, model))
+      return applyScreenTransition(model, screen.kind, onTopicQuizKey(screen.state, key, model))
     case 'help': {
       const scrolledRows = furtherReadingScrollAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
       return [replaceCurrentScreen({ ...model, focus: 'prose' }, { ...screen, scrolledRows }), []]
@@ -241,7 +244,7 @@ const onPaste = (model: AppModel, text: string): AppUpdateResult => {
   if (screen.kind === 'search')
     return [onSearchInput(model, screen, { type: 'key', id: '', text: sanitize(text).replaceAll('\n', ' ') }), []]
   if (screen.kind === 'go-to' && isDestinationPrefix(text.trim()))
-    return applyTransition(model, screen.kind, { state: text.trim() })
+    return applyScreenTransition(model, screen.kind, { state: text.trim() })
   return screen.kind === 'lesson'
     ? applyLessonTransition(model, pasteUnlockCode(screen.state, text, model))
     : [model, []]
@@ -266,10 +269,11 @@ const onTick = (model: AppModel, realMs: number): AppUpdateResult => {
   const screen = currentScreen(model)
   if (screen.kind === 'lesson') return applyLessonTransition(model, tickLesson(screen.state, elapsedMs, model.progress))
   if (screen.kind === 'exercise')
-    return applyTransition(model, screen.kind, { state: tickExercise(screen.state, elapsedMs) })
-  if (screen.kind === 'incident') return applyTransition(model, screen.kind, tickIncident(screen.state, elapsedMs))
+    return applyScreenTransition(model, screen.kind, { state: tickExercise(screen.state, elapsedMs) })
+  if (screen.kind === 'incident')
+    return applyScreenTransition(model, screen.kind, tickIncident(screen.state, elapsedMs))
   if (screen.kind === 'quiz')
-    return applyTransition(model, screen.kind, { state: tickQuizPredictionRun(screen.state, elapsedMs) })
+    return applyScreenTransition(model, screen.kind, { state: tickQuizPredictionRun(screen.state, elapsedMs) })
   if (screen.kind !== 'sandbox') return [model, []]
   return [replaceCurrentScreen(model, { ...screen, state: tickSandbox(screen.state, elapsedMs) }), []]
 }

@@ -1,9 +1,14 @@
 import { keyActionOf, type PressedKey } from '../keymap.ts'
-import { openSandboxDemo, type SandboxState } from '../sandbox/sandbox-state.ts'
+import { initialSandboxStateForDemo, type SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import type { AtlasSystemScreenState, ComparisonMenuState, ComparisonState } from './atlas-state.ts'
-import { type PresetExperiments, runNextPresetExperiments, runPresetExperiments, systemPagesOf } from './atlas-state.ts'
+import type { AtlasComparisonScreenState, AtlasSystemScreenState, ComparisonMenuState } from './atlas-state.ts'
+import {
+  type PresetExperiments,
+  runExperimentsOnNextPreset,
+  runExperimentsOnPreset,
+  systemPagesOf,
+} from './atlas-state.ts'
 
 const STEP_BY_ACTION: { readonly [action: string]: number } = {
   next: 1,
@@ -23,7 +28,7 @@ const moveIndex = (from: number, count: number, { id }: PressedKey): number =>
 
 /** Opens a sandbox that plays this preset's partition experiment. */
 const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments): SandboxState =>
-  openSandboxDemo(
+  initialSandboxStateForDemo(
     {
       title: 'The experiment',
       about: `Alice and n1 are cut off, and later the network heals. ${preset.says}`,
@@ -50,7 +55,7 @@ export const onAtlasSystemKey = (
     return { state, opens: { kind: 'compare-with', first: experiments, highlighted: atlas[0]?.id ?? '' } }
   const index = Number(key.id) - 1
   if (index in experiments.system.presets)
-    return { state: { page, experiments: runPresetExperiments(experiments.system, index) }, focus: 'stage' }
+    return { state: { page, experiments: runExperimentsOnPreset(experiments.system, index) }, focus: 'stage' }
   return {
     state: { experiments, page: moveIndex(page, systemPagesOf(experiments.system).length, key) },
     focus: 'prose',
@@ -62,11 +67,11 @@ export const onAtlasSystemKey = (
  * and `2` switches the right one. Enter, backspace and the arrows choose the row.
  */
 export const onComparisonKey = (
-  { leftAndRight, row }: ComparisonState,
+  { leftAndRight, row }: AtlasComparisonScreenState,
   key: PressedKey,
-): ScreenTransition<ComparisonState> => {
+): ScreenTransition<AtlasComparisonScreenState> => {
   const [left, right] = leftAndRight
-  if (key.id === '1') return { state: { row, leftAndRight: [runNextPresetExperiments(left), right] } }
-  if (key.id === '2') return { state: { row, leftAndRight: [left, runNextPresetExperiments(right)] } }
+  if (key.id === '1') return { state: { row, leftAndRight: [runExperimentsOnNextPreset(left), right] } }
+  if (key.id === '2') return { state: { row, leftAndRight: [left, runExperimentsOnNextPreset(right)] } }
   return { state: { leftAndRight, row: moveIndex(row, left.partitioned.rows.length, key) } }
 }

@@ -16,20 +16,20 @@ export interface PresetExperiments {
  * Runs the partition experiment and the fault-free experiment for the system's preset configuration at `index`. An
  * index past the last preset wraps around.
  */
-export const runPresetExperiments = (system: AtlasSystem, index: number): PresetExperiments => {
+export const runExperimentsOnPreset = (system: AtlasSystem, index: number): PresetExperiments => {
   const preset = system.presets[index % system.presets.length] as AtlasPreset
   return { system, preset, partitioned: runPartitionExperiment(preset), faultFree: runFaultFreeExperiment(preset) }
 }
 
-export const runNextPresetExperiments = ({ system, preset }: PresetExperiments): PresetExperiments =>
-  runPresetExperiments(system, system.presets.indexOf(preset) + 1)
+export const runExperimentsOnNextPreset = ({ system, preset }: PresetExperiments): PresetExperiments =>
+  runExperimentsOnPreset(system, system.presets.indexOf(preset) + 1)
 
 const PAGES = ['duringPartition', 'withoutPartition', 'settings', 'failure', 'leftOut', 'comparedWith'] as const
 /** Each page is named after the `AtlasSystem` field that holds its text. */
-export type AtlasSystemPage = (typeof PAGES)[number]
+export type AtlasSystemPageName = (typeof PAGES)[number]
 
 /** The pages of a system's atlas screen, in order. Pages for which the system has no text are left out. */
-export const systemPagesOf = (system: AtlasSystem): readonly AtlasSystemPage[] =>
+export const systemPagesOf = (system: AtlasSystem): readonly AtlasSystemPageName[] =>
   PAGES.filter(page => system[page] !== null)
 
 /** The state of the screen about one real system. `page` is an index into `systemPagesOf`. */
@@ -39,7 +39,7 @@ export type AtlasSystemScreenState = { readonly experiments: PresetExperiments; 
  * The state of the screen that compares two systems. Each row of its table is one client request. `row` is the selected
  * row, and the maps show the cluster at the time of that request's result.
  */
-export type ComparisonState = {
+export type AtlasComparisonScreenState = {
   readonly leftAndRight: readonly [PresetExperiments, PresetExperiments]
   readonly row: number
 }
@@ -55,10 +55,10 @@ export type ComparisonMenuState = {
  * Creates the state for comparing `first.system` with `system`. If they are the same, `first.preset` is compared with
  * that system's next preset.
  */
-export const startComparison = (first: PresetExperiments, system: AtlasSystem): ComparisonState => ({
+export const startComparison = (first: PresetExperiments, system: AtlasSystem): AtlasComparisonScreenState => ({
   leftAndRight: [
     first,
-    system.id === first.system.id ? runNextPresetExperiments(first) : runPresetExperiments(system, 0),
+    system.id === first.system.id ? runExperimentsOnNextPreset(first) : runExperimentsOnPreset(system, 0),
   ],
   row: 0,
 })

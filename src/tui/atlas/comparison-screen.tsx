@@ -6,7 +6,7 @@ import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
-import type { ComparisonState, PresetExperiments } from './atlas-state.ts'
+import type { AtlasComparisonScreenState, PresetExperiments } from './atlas-state.ts'
 import { drawExperimentMap, experimentRequestCell, experimentResponseCell, REQUEST_CELL_WIDTH } from './results.ts'
 
 const centreLine = (text: Line, width: number): Line => [
@@ -17,7 +17,7 @@ const centreLine = (text: Line, width: number): Line => [
 const resultAt = ({ partitioned }: PresetExperiments, row: number): AtlasExperimentRow =>
   partitioned.rows[row] as AtlasExperimentRow
 
-const describeComparison = ({ leftAndRight }: ComparisonState): readonly Line[] =>
+const describeComparison = ({ leftAndRight }: AtlasComparisonScreenState): readonly Line[] =>
   leftAndRight[0].partitioned.rows.map(({ phase, request }, row) => {
     const responses = leftAndRight.map(
       side => `${side.preset.lab.title}: ${formatExperimentResponse(resultAt(side, row))}.`,
@@ -31,7 +31,10 @@ const GAP_COLUMNS = 4
  * Draws one system in each half of the screen, with its map if there is room. A table follows, with the experiment's
  * requests in the middle and each system's responses on its own side.
  */
-const drawComparison = ({ leftAndRight, row }: ComparisonState, { size, theme }: ScreenContext): readonly Line[] => {
+const drawComparison = (
+  { leftAndRight, row }: AtlasComparisonScreenState,
+  { size, theme }: ScreenContext,
+): readonly Line[] => {
   const layout = layoutOf(size)
   const width = size.columns - 2
   const half = Math.floor((width - GAP_COLUMNS) / 2)
@@ -65,7 +68,7 @@ const drawComparison = ({ leftAndRight, row }: ComparisonState, { size, theme }:
 }
 
 /** Compares two systems under the same partition. */
-export const ComparisonScreen = ({ context, state }: ScreenComponentProps<ComparisonState>): ReactNode => (
+export const ComparisonScreen = ({ context, state }: ScreenComponentProps<AtlasComparisonScreenState>): ReactNode => (
   <Screen
     context={context}
     title="The same cut"

@@ -21,10 +21,10 @@ import { drawPanelStack } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 import type { AtlasSystemScreenState } from './atlas-state.ts'
-import { type AtlasSystemPage, type PresetExperiments, systemPagesOf } from './atlas-state.ts'
+import { type AtlasSystemPageName, type PresetExperiments, systemPagesOf } from './atlas-state.ts'
 import { drawExperimentMap, experimentRequestCell, experimentResponseCell } from './results.ts'
 
-const proseOf = (system: AtlasSystem, page: AtlasSystemPage): readonly ProseBlock[] => {
+const proseOf = (system: AtlasSystem, page: AtlasSystemPageName): readonly ProseBlock[] => {
   const heading = (text: string): ProseBlock => paragraphBlock({ text, style: 'strong' })
   if (page === 'comparedWith') {
     const { version = '', says = '' } = system.comparedWith ?? {}
@@ -96,7 +96,7 @@ const experimentPanels = (
 
 const panelsOf = (
   experiments: PresetExperiments,
-  page: AtlasSystemPage,
+  page: AtlasSystemPageName,
   layout: Layout,
   theme: Theme,
 ): readonly Panel[] => {

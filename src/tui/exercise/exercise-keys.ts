@@ -16,7 +16,7 @@ import {
 import { fullWidthExerciseLines } from './full-width-text.ts'
 import {
   isAtReplayEnd,
-  jumpToReplayEnd,
+  playbackAtReplayEnd,
   playReplayFrom,
   type ReplayCursor,
   replayPlaybackDriver,
@@ -84,7 +84,7 @@ const onReplayKey = (
   })
   if (action === 'toggle-playback' && isAtReplayEnd(playback))
     return watch(playReplayFrom(playback.replay, 0, playback.showsSummary))
-  if (action === 'next') return watch(jumpToReplayEnd(playback.replay, playback.showsSummary))
+  if (action === 'next') return watch(playbackAtReplayEnd(playback.replay, playback.showsSummary))
   const moved = applyPlaybackAction(replayPlaybackDriver, playback, action)
   if (moved !== null) return watch(moved)
   if (action === 'toggle-verbose') return watch({ ...playback, showsSummary: !playback.showsSummary })

@@ -4,7 +4,7 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { type ExerciseReplay, PENDING_VERDICT } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import { type Playback, tickPlayback } from '../stage/playback.ts'
-import { jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayPlaybackDriver } from './replay-cursor.ts'
+import { playbackAtReplayEnd, playReplayFrom, type ReplayCursor, replayPlaybackDriver } from './replay-cursor.ts'
 
 /** The state of the exercise screen: the latest version of the learner's file, its verdict, and what is on show. */
 export interface ExerciseState {
@@ -106,7 +106,7 @@ export const startReplay = (state: ExerciseState, replayIndex: number): Exercise
   const showsSummary = true
   return {
     ...next,
-    playback: replay.codeError ? jumpToReplayEnd(replay, showsSummary) : playReplayFrom(replay, 0, showsSummary),
+    playback: replay.codeError ? playbackAtReplayEnd(replay, showsSummary) : playReplayFrom(replay, 0, showsSummary),
   }
 }
 
@@ -114,7 +114,7 @@ export const startReplay = (state: ExerciseState, replayIndex: number): Exercise
  * Stores `attempt`, whose verdict may still be pending. A changed file restarts the replay, and an edit also switches
  * to the `run` mode.
  */
-export const withJudgedVersion = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
+export const onExerciseAttemptUpdated = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
   const stored = { ...state, attempt, tipIndex: isNew ? null : state.tipIndex }
   const showsStepOfOldReplay = isNew && state.mode === 'step'

@@ -1,12 +1,12 @@
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { formatValueSnapshotToFit } from '../../exercise/replay/format-snapshot.ts'
-import { entriesOfSnapshot, type InspectedVariables, isContainerValue } from '../../exercise/replay/snapshot.ts'
+import { entriesOfContainer, type InspectedVariables, isContainerValue } from '../../exercise/replay/snapshot.ts'
 import { EMPTY_RECORDED_MACHINE_STATE, type RecordedClusterState } from '../../exercise/run/recording.ts'
 import { CATEGORICAL_COLOURS } from '../../lab/panels/label.ts'
 import type { GridCell, GridRow, GridShape } from '../../lab/panels/shapes/grid.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Panel } from '../stage/panel.ts'
-import { picturePanel } from '../stage/picture-panel.ts'
+import { panelFromPicture } from '../stage/picture-panel.ts'
 import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
 import { machinesRunningLearnerCode } from './state-panel.ts'
 
@@ -19,7 +19,7 @@ const MAX_LIST_ITEMS = 30
 /** Finds the field with this name at any depth, because the learner's code decides how its data is nested. */
 const findField = (value: unknown, name: string): unknown => {
   if (!isContainerValue(value)) return undefined
-  const pairs = entriesOfSnapshot(value)
+  const pairs = entriesOfContainer(value)
   return (
     pairs.find(([key]) => key === name)?.[1] ??
     pairs.map(([, child]) => findField(child, name)).find(found => found !== undefined)
@@ -151,7 +151,7 @@ export const inspectedListPanel = (exercise: Exercise, spec: PanelSpec, cursor: 
     colourByValues: colourByValuesOf(spec, replay.clusterStates),
     marked,
   })
-  const panel = picturePanel({ title: spec.title, aside: spec.legend, shapes: [grid] })
+  const panel = panelFromPicture({ title: spec.title, aside: spec.legend, shapes: [grid] })
   // Keep the height the same at every step. The title and the list positions take a row each. Each machine takes two
   // rows, because a cell has a line of detail below its text.
   const height = 2 + 2 * grid.rows.length

@@ -130,5 +130,5 @@ export const playReplayFrom = (replay: ExerciseReplay, step: number, showsSummar
     : startPlayback(replayPlaybackDriver, cursor)
 }
 
-export const jumpToReplayEnd = (replay: ExerciseReplay, showsSummary: boolean): Playback<ReplayCursor> =>
+export const playbackAtReplayEnd = (replay: ExerciseReplay, showsSummary: boolean): Playback<ReplayCursor> =>
   playReplayFrom(replay, replay.steps.length - 1, showsSummary)

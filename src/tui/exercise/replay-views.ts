@@ -1,5 +1,5 @@
 import { formatNodeId } from '../../check/format.ts'
-import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
+import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
 import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
 import { takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
@@ -95,7 +95,7 @@ export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): 
       .filter(({ client }) => !client)
       .map(({ id, name, spot, runs }) => {
         const status = statuses[id] ?? 'up'
-        const defaultLine = status === 'down' ? 'down' : runs === LEARNER_CODE_KEYWORD ? 'yours' : ''
+        const defaultLine = status === 'down' ? 'down' : runs === RUNS_LEARNER_CODE ? 'yours' : ''
         const inspected = status === 'down' ? [] : exerciseCardLines(exercise, machineStates[id]?.variables ?? {})
         const lines = [cards[id], inspected].find(candidate => candidate?.length) ?? [defaultLine]
         return {

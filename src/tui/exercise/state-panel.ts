@@ -1,5 +1,5 @@
 import { formatNodeId } from '../../check/format.ts'
-import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
+import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
 import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
 import { formatValueSnapshot, formatValueSnapshotToFit } from '../../exercise/replay/format-snapshot.ts'
 import type { RecordedClusterState } from '../../exercise/run/recording.ts'
@@ -8,7 +8,7 @@ import type { GridCell, GridRow, GridShape } from '../../lab/panels/shapes/grid.
 import { line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Panel } from '../stage/panel.ts'
-import { picturePanel } from '../stage/picture-panel.ts'
+import { panelFromPicture } from '../stage/picture-panel.ts'
 import { stringWidth } from '../width.ts'
 import {
   clusterStateAt,
@@ -40,7 +40,7 @@ const MAX_SCREEN_READER_VALUE_LENGTH = 200
 
 /** The ids of the machines whose program the learner writes. The judge supplies the other machines' programs. */
 export const machinesRunningLearnerCode = ({ machines }: Exercise): readonly string[] =>
-  Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_CODE_KEYWORD)
+  Object.keys(machines).filter(id => machines[id]?.runs === RUNS_LEARNER_CODE)
 
 /** A client's id formatted as a person's name, or a server's id as it is. */
 export const machineDisplayName = ({ machines }: Exercise, id: string): string =>
@@ -115,7 +115,7 @@ const pictureOf = (
     lines: [[{ text: message, tint }]],
   })
   const empty = problem === null ? [textShape('nothing yet', 'dim')] : []
-  return picturePanel({
+  return panelFromPicture({
     title: machines.length === 1 ? `${heads[0]?.text}: variables and disk` : 'variables and disks',
     shapes: [
       ...(problem === null ? [] : [textShape(problem, 'bad')]),

@@ -7,7 +7,7 @@ import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import { spanOfLabel } from '../stage/shapes/label.ts'
+import { textSpanOfLabel } from '../stage/shapes/label.ts'
 import { wrapText, wrapWithHangingMarker } from '../wrap-text.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
 import { currentAndPreviousMachineStates, machineDisplayName, machinesRunningLearnerCode } from './state-panel.ts'
@@ -40,7 +40,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
       if (cell === undefined) return []
       const [value, remark] = stateCellLabels(cell, formatValueSnapshot)
       const aside = value.text && remark.text ? ` (${remark.text})` : remark.text
-      const text = [spanOfLabel(value), spanOfLabel({ ...remark, text: aside })]
+      const text = [textSpanOfLabel(value), textSpanOfLabel({ ...remark, text: aside })]
       return wrapWithHangingMarker(`  ${machineDisplayName(exercise, machines[index]!)}  `, text, columns)
     }),
   ])

@@ -1,9 +1,9 @@
-import { allLessons, type OptionalPage } from '../../course/catalogue/course.ts'
+import { allLessons, type OptionalPageSummary } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
 import { findTrackToRecap, TRACK_RECAP_TITLE } from '../review/track-recap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
-import { type NextActivity, nextPlannedExercise } from '../workshop/plan-order.ts'
+import { nextPlannedExercise, type WhatFollowsLabel } from '../workshop/plan-order.ts'
 import { lessonToOpenAfter } from './next-lesson.ts'
 
 export const SKIP_OPTIONAL_PAGES_MENU_VALUE = 'move-on'
@@ -12,7 +12,7 @@ export const SKIP_OPTIONAL_PAGES_MENU_VALUE = 'move-on'
  * The optional pages that are offered under "Going deeper" at the end of a lesson. Pages that reveal the answer to a
  * prediction are left out, because their titles would give it away.
  */
-export const offeredOptionalPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPage[] =>
+export const offeredOptionalPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPageSummary[] =>
   allLessons(course)
     .find(({ id }) => id === lesson)
     ?.optionalPages.filter(({ revealsPredictionAnswer }) => !revealsPredictionAnswer) ?? []
@@ -21,11 +21,11 @@ export const offeredOptionalPages = ({ course }: ScreenContext, lesson: string):
  * The label for what follows a lesson: an exercise in the workshop's plan, a track's recap, or the next lesson. Null if
  * the home screen follows. For what follows one of the lesson's exercises, pass its id as `finishedExercise`.
  */
-export const nextActivityAfter = (
+export const labelOfWhatFollows = (
   context: ScreenContext,
   lesson: string,
   finishedExercise?: string,
-): NextActivity | null => {
+): WhatFollowsLabel | null => {
   if (nextPlannedExercise(context, lesson, finishedExercise))
     return { label: finishedExercise === undefined ? 'the exercise' : 'another exercise' }
   if (findTrackToRecap(context, lesson)) return { label: TRACK_RECAP_TITLE }
@@ -36,7 +36,7 @@ export const nextActivityAfter = (
 /** The entries of the "Going deeper" menu at the end of a lesson. */
 export const optionalPageMenuEntries = (context: ScreenContext, lesson: string): DescribedMenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
-  const next = nextActivityAfter(context, lesson)?.label ?? 'all lessons'
+  const next = labelOfWhatFollows(context, lesson)?.label ?? 'all lessons'
   return [
     {
       value: SKIP_OPTIONAL_PAGES_MENU_VALUE,

@@ -15,12 +15,12 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import {
   EVIDENCE_MENU_CHOICES,
-  type EvidenceKind,
+  type EvidenceKindDescriptor,
   formatIncidentShareText,
-  INCIDENTS_LESSON_ID,
+  hasShopFullyRecovered,
+  INCIDENTS_PSEUDO_LESSON_ID,
   type IncidentPhase,
   type IncidentState,
-  isFullyRecovered,
   isIncidentSolved,
   savedIncidentShareText,
 } from './incident-state.ts'
@@ -40,17 +40,17 @@ const showEffectOfAction = (
     ...before,
     simulation,
     simulationForEvidence: areRecentRequestsHealthy(simulation) ? before.simulationForEvidence : simulation,
-    phase: { kind: isFullyRecovered(simulation) ? 'debrief-cause' : 'evidence' },
+    phase: { kind: hasShopFullyRecovered(simulation) ? 'debrief-cause' : 'evidence' },
     shownEvidence: 'dashboard',
     guessedCauses: [...before.guessedCauses, ...guesses],
   }
   const solved = {
     kind: 'incident-solved',
-    lesson: INCIDENTS_LESSON_ID,
+    lesson: INCIDENTS_PSEUDO_LESSON_ID,
     incident: simulation.incident.id,
     result: formatIncidentShareText(state),
   } as const
-  return { state, focus: 'stage', events: isFullyRecovered(simulation) ? [solved] : [] }
+  return { state, focus: 'stage', events: hasShopFullyRecovered(simulation) ? [solved] : [] }
 }
 
 const tryRemedy = (state: IncidentState, guess: IncidentCause, remedy: RemedyName, db = ''): IncidentTransition =>
@@ -61,7 +61,7 @@ const toPhase = (state: IncidentState, phase: IncidentPhase): IncidentTransition
   focus: 'prose',
 })
 
-const showEvidence = (state: IncidentState, evidence: EvidenceKind | 'dashboard'): IncidentTransition => {
+const showEvidence = (state: IncidentState, evidence: EvidenceKindDescriptor | 'dashboard'): IncidentTransition => {
   const isNew = evidence !== 'dashboard' && !state.seenEvidence.includes(evidence)
   return {
     state: {

@@ -25,7 +25,7 @@ import { Screen } from '../screen/screen.tsx'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
-import { drawEvidence, drawIncidentDashboard, drawShopArchitecture } from './incident-stage.ts'
+import { drawIncidentDashboard, drawIncidentEvidence, drawShopArchitecture } from './incident-stage.ts'
 import {
   EVIDENCE_MENU_CHOICES,
   formatIncidentShareText,
@@ -164,7 +164,7 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
   if (shownEvidence === 'dashboard') return overview
   const evidence = shownEvidence.build(state.simulationForEvidence, evidenceRepeatCount)
   const extras = layout.isWide && !theme.screenReader ? overview.map(panel => ({ ...panel, isOptional: true })) : []
-  return [...extras, rowsPanel(drawEvidence(evidence, layout))]
+  return [...extras, rowsPanel(drawIncidentEvidence(evidence, layout))]
 }
 
 /** The options of an incident's current phase, beside the shop's dashboard or the evidence that was opened. */

@@ -76,7 +76,10 @@ export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] =>
  * Draws an incident's evidence, such as a log or a table of metrics, with its legend. Rows that do not fit are replaced
  * by "and N more lines".
  */
-export const drawEvidence = ({ title, headerRow, rows, legend }: IncidentEvidence, layout: Layout): readonly Line[] => {
+export const drawIncidentEvidence = (
+  { title, headerRow, rows, legend }: IncidentEvidence,
+  layout: Layout,
+): readonly Line[] => {
   const legendLines = wrapText(line(legend, 'dim'), layout.stageColumns)
   const maxRows = layout.rows - legendLines.length - (headerRow ? 2 : 1)
   const visibleRows: IncidentEvidence['rows'] =

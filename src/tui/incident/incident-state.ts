@@ -22,7 +22,7 @@ export type IncidentPhase =
   | { readonly kind: 'db'; readonly guess: IncidentCause; readonly remedy: RemedyName }
 
 /** The menu label of one kind of evidence, such as the traces, and the function that builds that evidence. */
-export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
+export type EvidenceKindDescriptor = (typeof EVIDENCE_KINDS)[number]
 
 /**
  * The menu of the `evidence` phase, numbered from 1. The dashboard is drawn directly, so it has no descriptor. The last
@@ -45,32 +45,32 @@ export interface IncidentState {
    */
   readonly shownMs: number
   readonly phase: IncidentPhase
-  readonly shownEvidence: EvidenceKind | 'dashboard'
+  readonly shownEvidence: EvidenceKindDescriptor | 'dashboard'
   /**
    * How many times in a row the learner has chosen `shownEvidence` again. The evidence "traces" uses this count to show
    * a different request each time.
    */
   readonly evidenceRepeatCount: number
-  readonly seenEvidence: readonly EvidenceKind[]
+  readonly seenEvidence: readonly EvidenceKindDescriptor[]
   readonly tipsShown: number
   /** The causes that the learner has named, in order. The learner must name one before each remedy that they try. */
   readonly guessedCauses: readonly IncidentCause[]
 }
 
 /** Progress is saved by lesson id, so all solved incidents are saved under this made-up one. */
-export const INCIDENTS_LESSON_ID = 'incidents'
+export const INCIDENTS_PSEUDO_LESSON_ID = 'incidents'
 
 /** What `formatIncidentShareText` returned when the learner first solved this incident. */
 export const savedIncidentShareText = (progress: Progress, id: string): string | undefined =>
-  lessonProgress(progress, INCIDENTS_LESSON_ID).incidents.get(id)
+  lessonProgress(progress, INCIDENTS_PSEUDO_LESSON_ID).incidents.get(id)
 
 /** Whether the shop has recovered without relying on a database being kept out of rotation. */
-export const isFullyRecovered = (simulation: IncidentSimulation): boolean =>
+export const hasShopFullyRecovered = (simulation: IncidentSimulation): boolean =>
   simulation.drainedDb === null && areRecentRequestsHealthy(simulation)
 
 /** Whether the shop has fully recovered, and the dashboard's animation has caught up with the simulation. */
 export const isIncidentSolved = ({ simulation, shownMs }: IncidentState): boolean =>
-  shownMs >= simulation.nowMs && isFullyRecovered(simulation)
+  shownMs >= simulation.nowMs && hasShopFullyRecovered(simulation)
 
 /** The screen's state at the start of an incident, when the pager goes off. */
 export const initialIncidentState = (id: string): IncidentState => {

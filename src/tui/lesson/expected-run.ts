@@ -1,19 +1,19 @@
 import { foldProgress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Goal, Lab } from '../../lab/definition/lab.ts'
-import { Session } from '../../lab/session/session.ts'
+import { LabSession } from '../../lab/session/session.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { type StageRun, withSession } from '../stage/stage-run.ts'
-import { inheritsRun, openPage } from './lesson-state.ts'
+import { inheritsRun, initialLessonStateAt } from './lesson-state.ts'
 
 /**
  * Runs a goal's solution up to the moment when the goal is reached. The commands are issued one by one, so that the
  * learner can undo them.
  */
-export const sessionWithGoalSolved = (lab: Lab, goal: Goal): Session => {
+export const sessionWithGoalSolved = (lab: Lab, goal: Goal): LabSession => {
   const { settings, seed, commands, untilUs } = goal.solution
   return commands
-    .reduce((session, command) => session.issueCommand(command), Session.create(lab, { settings, seed }))
+    .reduce((session, command) => session.issueCommand(command), LabSession.create(lab, { settings, seed }))
     .advanceTo(untilUs, { isAt: (_, view) => isGoalReached(goal, view) })
 }
 
@@ -23,7 +23,13 @@ export const sessionWithGoalSolved = (lab: Lab, goal: Goal): Session => {
  */
 export const inheritedRunWithGoalsSolved = (lesson: Lesson, lab: Lab, page: number): StageRun | null => {
   if (!inheritsRun(lesson, page)) return null
-  const before = openPage(lesson, lab, page - 1, foldProgress([]), inheritedRunWithGoalsSolved(lesson, lab, page - 1))
+  const before = initialLessonStateAt(
+    lesson,
+    lab,
+    page - 1,
+    foldProgress([]),
+    inheritedRunWithGoalsSolved(lesson, lab, page - 1),
+  )
   const goal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
   return goal === undefined ? before.run : withSession({ ...before.run, story: [] }, sessionWithGoalSolved(lab, goal))
 }

@@ -3,7 +3,7 @@ import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.
 import { isRedundantWithPage } from './prediction-setup.ts'
 
 /** Null unless the learner answered the prediction wrongly or skipped it. */
-export const describeRightAnswer = ({ task }: LessonState): string | null => {
+export const correctionOfMissedPrediction = ({ task }: LessonState): string | null => {
   const right =
     task.kind === 'answer' && task.chosenIndex !== task.correctIndex
       ? task.prediction.options[task.correctIndex]

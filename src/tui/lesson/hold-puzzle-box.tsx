@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import type { GoalPart } from '../../lab/definition/lab.ts'
 import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
-import { canNeverHoldAgain } from '../../lab/tasks/unreachable-goal.ts'
+import { isPermanentlyFalse } from '../../lab/tasks/unreachable-goal.ts'
 import { HangingIndent } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
@@ -35,7 +35,7 @@ const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPar
     scenarioResults.length > 0 && scenarioNumbers.includes(scenarioIndex + 1)
       ? goalPartStates({ ...puzzle, parts: [part] }, session)
       : []
-  const isJudged = isScenarioOver(task, run) && (session.ended || canNeverHoldAgain(part.when, session))
+  const isJudged = isScenarioOver(task, run) && (session.ended || isPermanentlyFalse(part.when, session))
   const holdsInAllItsScenarios = scenarioNumbers.every(number => scenarioResults[number - 1]?.isReached)
   // A scenario's run stops as soon as one condition fails, which leaves the other conditions unjudged. Such a condition
   // gets a half-filled circle if it was true (`done`) when the run stopped.

@@ -9,9 +9,9 @@ import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
-import { dependsOnRun } from '../stage/requested-sections.ts'
-import { nextTabDestination, type TabDestination, tabHints } from '../stage/tab-cycle.ts'
-import { type NextActivity, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
+import { hasLiveContent } from '../stage/requested-sections.ts'
+import { type TabDestination, tabHints, tabKeyDestination } from '../stage/tab-cycle.ts'
+import { shortLabelOfWhatFollows, type WhatFollowsLabel } from '../workshop/plan-order.ts'
 import { currentPageOf, isFirstPage, isOnLastMainOrOptionalPage, type LessonState } from './lesson-state.ts'
 import type { PuzzleTaskState } from './puzzle-state.ts'
 
@@ -55,7 +55,7 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
 export const tabKeyDestinationInLesson = (state: LessonState, context: ScreenContext): TabDestination | null =>
   state.task.kind === 'questions' || takesWholeWidth(currentPageOf(state))
     ? null
-    : nextTabDestination(state.stageMode, currentPageOf(state).showList, state.run.session.lab, context)
+    : tabKeyDestination(state.stageMode, currentPageOf(state).showList, state.run.session.lab, context)
 
 const HOME_LABEL = 'all lessons'
 const PREVIOUS_PAGE_KEY: KeyHint = { key: 'backspace', label: 'previous page', short: 'back', priority: 2 }
@@ -103,13 +103,13 @@ const puzzleKeyHints = (
 const enterLabelsOf = (
   state: LessonState,
   context: ScreenContext,
-  afterLesson: NextActivity | null,
+  afterLesson: WhatFollowsLabel | null,
 ): { readonly label: string; readonly short: string } => {
   const isAsking = state.task.kind === 'questions' && state.task.quiz !== null
   if (isOnLastMainOrOptionalPage(state) && !isAsking)
     return afterLesson === null
       ? { label: HOME_LABEL, short: HOME_LABEL }
-      : { label: `next: ${afterLesson.label}`, short: shortLabelOfNextActivity(context, afterLesson) }
+      : { label: `next: ${afterLesson.label}`, short: shortLabelOfWhatFollows(context, afterLesson) }
   const nextPage = state.lesson.pages[state.page + 1]
   return {
     label: nextPage?.task.kind === 'puzzle' && !nextPage.skipped ? 'your turn: a puzzle' : 'next',
@@ -124,7 +124,7 @@ const enterLabelsOf = (
 export const lessonCommonKeyHints = (
   state: LessonState,
   context: ScreenContext,
-  afterLesson: NextActivity | null,
+  afterLesson: WhatFollowsLabel | null,
 ): readonly KeyHint[] => {
   const { task, run, stageMode } = state
   const page = currentPageOf(state)
@@ -138,7 +138,7 @@ export const lessonCommonKeyHints = (
     page.offeredKeys.length > 0 ||
     (page.jumpToCondition === null && (page.startScript !== null || state.page === 0)) ||
     mentionsSpace(page)
-  const plays = task.kind === 'goal' || (invitesPlaying && dependsOnRun(page.showList, state.lab))
+  const plays = task.kind === 'goal' || (invitesPlaying && hasLiveContent(page.showList, state.lab))
   const canRestart = plays && run.session.commands.length > 0
   // The long label "more about this" fits only if the footer has no hints for the restart key (`!`) and the tip key
   // (`t`).
@@ -168,7 +168,7 @@ export const lessonCommonKeyHints = (
     ...(plays && !run.session.ended ? [{ key: 'space', priority: 3, label: run.playing ? 'stop' : 'run' }] : []),
     ...(run.playing
       ? [{ key: '+', label: 'faster' }]
-      : dependsOnRun(page.showList, state.lab) && task.kind !== 'questions'
+      : hasLiveContent(page.showList, state.lab) && task.kind !== 'questions'
         ? [{ key: '← →', label: 'step' }]
         : []),
     ...(plays ? [{ key: 'u', label: 'undo' }] : []),

@@ -16,14 +16,14 @@ import { applyRunControlAction, type LabKeyResult, onLabKey } from '../stage/lab
 import {
   createStageRun,
   isAutoPaused,
-  pauseStageRunIfPlaying,
+  pauseStageRunKeepingAutoPause,
   playStageRun,
   type StageRun,
   tickStageRun,
 } from '../stage/stage-run.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import { createPredictionRun, currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
-import { onPuzzleKeyAction, onPuzzlePageKey, tickPuzzle } from './puzzle-keys.ts'
+import { onPuzzleKeyAction, onPuzzleLabKeyOrDigit, tickPuzzle } from './puzzle-keys.ts'
 import { goalTipText, unreachedGoalNotice } from './tips.ts'
 import { type PageTurnResult, turnPage } from './turn-page.ts'
 
@@ -79,7 +79,7 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
     !areGoalsUnreachable(state, state.run.session)
   )
     return {
-      state: refreshTip({ ...next, run: pauseStageRunIfPlaying(run) }),
+      state: refreshTip({ ...next, run: pauseStageRunKeepingAutoPause(run) }),
       notice: unreachedGoalNotice(goal, session, currentPageOf(state).offeredKeys),
     }
   if (newlyReached.length === 0) return { state: isSameRun(run, state.run) ? next : refreshTip(next), ...noticeField }
@@ -90,7 +90,7 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
     notice: newlyReached.some(({ successExplanation }) => successExplanation !== null)
       ? null
       : (noticeField.notice ?? null),
-    state: withTaskChanges({ ...next, run: pauseStageRunIfPlaying(run) }, task, {
+    state: withTaskChanges({ ...next, run: pauseStageRunKeepingAutoPause(run) }, task, {
       reached,
       tipsShown: 0,
       tipText: null,
@@ -273,7 +273,7 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
   if (action !== undefined) return applyLabKeyResult(state, applyRunControlAction(state.run, action))
   const letter = offeredKeyFor(state, key.id)
-  if (task.kind === 'puzzle') return onPuzzlePageKey({ ...withoutSkipWarning(state), task }, letter ?? key.id)
+  if (task.kind === 'puzzle') return onPuzzleLabKeyOrDigit({ ...withoutSkipWarning(state), task }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLabKey(state, letter)
 }
 

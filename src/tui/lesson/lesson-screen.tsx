@@ -10,7 +10,7 @@ import { findRoute } from '../../course/route/route.ts'
 import { displayedPageNumber, pagesCountedForNumbering } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { nextActivityAfter, offeredOptionalPages } from '../home/optional-pages.ts'
+import { labelOfWhatFollows, offeredOptionalPages } from '../home/optional-pages.ts'
 import type { Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { Prose, WrappedText } from '../prose/prose.tsx'
@@ -28,12 +28,12 @@ import { sequenceDiagramOfRun } from '../stage/diagrams-of-run.ts'
 import { storyViewOf } from '../stage/stage.ts'
 import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
-import type { NextActivity } from '../workshop/plan-order.ts'
-import { instructorNotice, optionExplanationHints } from '../workshop/projector.ts'
+import type { WhatFollowsLabel } from '../workshop/plan-order.ts'
+import { footerToExplainAnswers, instructorNotice } from '../workshop/projector.ts'
 import { hintsDuringVote } from '../workshop/vote.ts'
 import { wrapText } from '../wrap-text.ts'
 import { keyHintsToOpenExercises } from './exercise-offer.ts'
-import { authorFeedbackOf, describeRightAnswer } from './explanation.ts'
+import { authorFeedbackOf, correctionOfMissedPrediction } from './explanation.ts'
 import { scrollWindowOfFullWidthPage } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
 import { drawPageRun } from './lesson-stage.ts'
@@ -166,7 +166,7 @@ const activityAfterLastPage = (
   context: ScreenContext,
   { id, route: routeId }: Lesson,
   { optional }: Page,
-): NextActivity | null => {
+): WhatFollowsLabel | null => {
   const route = findRoute(context.course, routeId)
   if (route !== undefined) {
     const next = route.stops[route.stops.findIndex(({ lesson }) => lesson === id) + 1]
@@ -176,7 +176,7 @@ const activityAfterLastPage = (
   if (optional && lessonProgress(context.progress, id).status !== 'finished') return { label: 'the main lesson' }
   return !optional && offeredOptionalPages(context, id).length > 0
     ? { label: 'going deeper' }
-    : nextActivityAfter(context, id)
+    : labelOfWhatFollows(context, id)
 }
 
 /**
@@ -202,8 +202,8 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const tipText = tipTextOf(task)
   const tip = tipText ? `Tip: ${tipText}` : null
   const indicator = <LessonProgressIndicator context={context} state={state} />
-  const workshopHints = hintsDuringVote(task, role) ?? (role === 'instructor' ? optionExplanationHints(task) : null)
-  const [rightAnswer, explanation] = [describeRightAnswer(state), authorFeedbackOf(state)]
+  const workshopHints = hintsDuringVote(task, role) ?? (role === 'instructor' ? footerToExplainAnswers(task) : null)
+  const [rightAnswer, explanation] = [correctionOfMissedPrediction(state), authorFeedbackOf(state)]
   // On a tall screen the footer is too far from the prose to be noticed. So a prediction's right answer and the
   // explanation, which normally go in the footer, go directly below the prose.
   const below = layout.isTall ? [rightAnswer, explanation].filter(text => text !== null) : []

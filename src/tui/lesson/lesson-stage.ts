@@ -6,7 +6,7 @@ import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForShowList } from '../stage/logs.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
-import { showListInStageMode } from '../stage/tab-cycle.ts'
+import { entriesShownInStageMode } from '../stage/tab-cycle.ts'
 import type { Theme } from '../theme.ts'
 import { type LessonState, predictionCommandsAfterSetup } from './lesson-state.ts'
 
@@ -25,7 +25,7 @@ export const drawPageRun = (
 ): readonly Line[] => {
   const { task, run, lab } = state
   if (page.showList.length === 0) return []
-  const showList = showListInStageMode(state.stageMode, page.showList)
+  const showList = entriesShownInStageMode(state.stageMode, page.showList)
   const highlighted = proseLinkTargetsOf(page.blocks, 'highlight')
   if (task.kind !== 'predict' || task.hasRunStarted || page.showList.includes('logs')) {
     const story = storyForShowList(showList, storyViewOf(run, title), run.session, theme)
@@ -42,7 +42,7 @@ export const drawPageRun = (
   }
   return drawStage(run, layout, theme, {
     story,
-    showList: canUseShowList ? showList : showListInStageMode('map', showList),
+    showList: canUseShowList ? showList : entriesShownInStageMode('map', showList),
     highlightedNames: highlighted,
   })
 }

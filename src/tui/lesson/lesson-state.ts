@@ -2,7 +2,7 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { questionsOnPage } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { toRunnableLab } from '../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../course/loading/lab-evaluator.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
@@ -11,20 +11,26 @@ import type { ScheduledCommand } from '../../lab/language/command.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 import { editState } from '../edit-state.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { toGradableQuestions } from '../quiz/gradable-question.ts'
-import { type AnswerResult, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
-import { createStageRun, pauseStageRunIfPlaying, type StageRun, setupEndUsOf, withSession } from '../stage/stage-run.ts'
+import { type AnswerResult, type QuestionSequenceState, startQuiz } from '../quiz/quiz-state.ts'
+import {
+  createStageRun,
+  pauseStageRunKeepingAutoPause,
+  type StageRun,
+  setupEndUsOf,
+  withSession,
+} from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
 import { describeRelevantKnobs, faultsToPreview } from './prediction-setup.ts'
-import { createPuzzleRun, type PuzzleTaskState, startPuzzle } from './puzzle-state.ts'
+import { createPuzzleRun, initialPuzzleTaskState, type PuzzleTaskState } from './puzzle-state.ts'
 
 /** A page's task, and the learner's progress with it. */
-export type TaskState =
+export type PageTaskState =
   | { readonly kind: 'read' }
   | PuzzleTaskState
   /** Incidents to solve. Each is given by its number, a digit that serves as its id and as the key that opens it. */
@@ -71,7 +77,7 @@ export type TaskState =
       readonly kind: 'questions'
       /** Whether these are the lesson's optional questions rather than its main ones. */
       readonly optional?: boolean
-      readonly quiz: QuizState | null
+      readonly quiz: QuestionSequenceState | null
       readonly results: readonly AnswerResult[]
     }
 
@@ -81,7 +87,7 @@ export interface LessonState {
   readonly lab: Lab
   /** The index of the current page in `lesson.pages`. */
   readonly page: number
-  readonly task: TaskState
+  readonly task: PageTaskState
   /** The page's run, playing or paused, with its story. */
   readonly run: StageRun
   /** The knob settings with which the page opened, so that tips can tell which knobs have since been set. */
@@ -92,14 +98,18 @@ export interface LessonState {
   /** Whether the learner has been warned that the task is unfinished, so that the next enter skips it. */
   readonly hasWarnedAboutSkipping: boolean
   /** The state of the lesson's quiz, kept while the learner goes back to reread a page. */
-  readonly savedQuestions: Extract<TaskState, { readonly kind: 'questions' }> | null
+  readonly savedQuestions: Extract<PageTaskState, { readonly kind: 'questions' }> | null
 }
 
 /**
  * Returns the state with some fields of the page's task changed. Callers pass `state.task` again as `task`, after
  * narrowing it to its kind, so that `change` is checked against that kind.
  */
-export const withTaskChanges = <T extends TaskState>(state: LessonState, task: T, change: Partial<T>): LessonState =>
+export const withTaskChanges = <T extends PageTaskState>(
+  state: LessonState,
+  task: T,
+  change: Partial<T>,
+): LessonState =>
   editState(state, draft => {
     draft.task = { ...task, ...change }
   })
@@ -125,7 +135,7 @@ export const currentPageOf = ({ lesson, page }: Pick<LessonState, 'lesson' | 'pa
 export const chosenOptionOf = ({
   prediction,
   chosenIndex,
-}: Extract<TaskState, { readonly kind: 'predict' | 'answer' }>): Prediction['options'][number] | undefined =>
+}: Extract<PageTaskState, { readonly kind: 'predict' | 'answer' }>): Prediction['options'][number] | undefined =>
   chosenIndex === null ? undefined : prediction.options[chosenIndex]
 
 const predictionOf = (lab: Lab, id: string): Prediction => {
@@ -141,13 +151,13 @@ export const lastChosenOptionIndex = (prediction: Prediction, lesson: string, pr
   return index < 0 ? null : index
 }
 
-const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progress): TaskState => {
+const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progress): PageTaskState => {
   const { task } = page
   switch (task.kind) {
     case 'read':
       return task
     case 'puzzle':
-      return startPuzzle(toRunnableLab(lesson.puzzle ?? lesson.lab), lessonProgress(progress, lesson.id))
+      return initialPuzzleTaskState(toRunnableLab(lesson.puzzle ?? lesson.lab), lessonProgress(progress, lesson.id))
     case 'incidents':
       return { ...task, solved: task.incidents.filter(id => savedIncidentShareText(progress, id) !== undefined) }
     case 'goal': {
@@ -201,7 +211,7 @@ export const createPredictionRun = (lab: Lab, { run }: Prediction, showsBackgrou
 const MAX_SEEK_EVENTS = 200_000
 
 /** Seeks to the moment when the condition first holds. Returns the session unchanged if it never does. */
-const seekToCondition = (session: Session, condition: string | null): Session => {
+const seekToCondition = (session: LabSession, condition: string | null): LabSession => {
   if (condition === null) return session
   const wanted = parseCondition(condition, session.lab.names)
   const start = session.seek({ eventCount: 0 })
@@ -229,7 +239,7 @@ const initialDataWrittenAtUs = ({ session }: StageRun): number =>
   session.advanceTo(session.lab.untilUs, { isAt: (_, { history }) => !history.some(isAwaitingReply) }).nowUs
 
 /** The run that a page opens with. `before` is the run of the previous page. */
-const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: StageRun | null): StageRun => {
+const openingRunOf = (page: Page, task: PageTaskState, lab: Lab, before: StageRun | null): StageRun => {
   if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
   // Stop short of the events to predict: run only the set-up (before `setupEndUsOf`), and any faults that directly
   // follow it. A page that shows the machines' `logs` gets the finished run instead, because the learner answers from
@@ -253,10 +263,10 @@ const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: StageRun | 
     const canReuseRun = before?.session.ended && areShallowEqual(before.session.commands, declaredRun.commands)
     const run = canReuseRun ? before : createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
     const finished = withSession(run, run.session.advanceTo(declaredRun.untilUs))
-    return pauseStageRunIfPlaying(withSession(finished, seekToCondition(finished.session, page.jumpToCondition)))
+    return pauseStageRunKeepingAutoPause(withSession(finished, seekToCondition(finished.session, page.jumpToCondition)))
   }
   if (page.startScript === null && before !== null)
-    return { ...pauseStageRunIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
+    return { ...pauseStageRunKeepingAutoPause(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
   const setup = parseKnobsAndScript(page.startScript ?? '', lab.names)
   const run = createStageRun(lab, setup, page.showsBackgroundTraffic)
   if (page.jumpToCondition === null)
@@ -286,13 +296,13 @@ export const inheritsRun = (lesson: Lesson, page: number): boolean => {
  * its own run.
  */
 const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): StageRun | null =>
-  inheritsRun(lesson, page) ? openPage(lesson, lab, page - 1, progress, null).run : null
+  inheritsRun(lesson, page) ? initialLessonStateAt(lesson, lab, page - 1, progress, null).run : null
 
 /**
  * Creates the state for the page with this index, which is clamped to the lesson. A page that does not start its own
  * run continues `previousRun` or, if that is null, the run with which the previous page opens.
  */
-export const openPage = (
+export const initialLessonStateAt = (
   lesson: Lesson,
   lab: Lab,
   page: number,
@@ -361,6 +371,6 @@ export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab,
   if (isSameLab && isSamePage && isSameJsonIncludingKeyOrder(lesson.quiz, state.lesson.quiz))
     return { ...state, lesson, page: index }
   return isSameLab
-    ? openPage(lesson, state.lab, index, progress, state.run)
-    : openPage(lesson, lab, index, progress, null)
+    ? initialLessonStateAt(lesson, state.lab, index, progress, state.run)
+    : initialLessonStateAt(lesson, lab, index, progress, null)
 }

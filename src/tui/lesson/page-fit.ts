@@ -3,7 +3,7 @@ import { maxProseRows } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import type { Layout } from '../screen/layout.ts'
 import { layOutStage } from '../stage/stage.ts'
-import { showListInStageMode } from '../stage/tab-cycle.ts'
+import { entriesShownInStageMode } from '../stage/tab-cycle.ts'
 import { wrapText } from '../wrap-text.ts'
 import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 
@@ -42,7 +42,7 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
  */
 export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): boolean => {
   if (!layout.isTall && maxPageProseRows(state, layout.proseColumns) > rows) return false
-  const options = { showList: showListInStageMode(state.stageMode, currentPageOf(state).showList) }
+  const options = { showList: entriesShownInStageMode(state.stageMode, currentPageOf(state).showList) }
   const slots = layOutStage(state.run, { ...layout, rows }, options)
   const allSlotsFit = slots.every(({ top, height }) => top + height <= rows)
   return allSlotsFit && slots.length === layOutStage(state.run, layout, options).length

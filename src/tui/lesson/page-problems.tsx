@@ -14,9 +14,9 @@ import { createTheme } from '../theme.ts'
 import { findStageProblems } from './check-stage.ts'
 import { fullWidthPageFitErrors } from './full-width-page.ts'
 import { PageProse } from './lesson-screen.tsx'
-import { type LessonState, openPage } from './lesson-state.ts'
+import { initialLessonStateAt, type LessonState } from './lesson-state.ts'
 import { isSolvableByHand } from './play-solution.ts'
-import { createPuzzleRun, type PuzzleTaskState, withScenarioResults } from './puzzle-state.ts'
+import { createPuzzleRun, type PuzzleTaskState, simulateScenariosAndSelectOne } from './puzzle-state.ts'
 
 /**
  * A problem with a page, such as text that does not fit. `problem` is a message that tells the lesson's author what to
@@ -43,7 +43,7 @@ export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem
   const reported = new Set<string>()
   let before: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {
-    const state = openPage(lesson, lab, index, progress, before)
+    const state = initialLessonStateAt(lesson, lab, index, progress, before)
     before = state.run
     if (page.skipped) return []
     if (takesWholeWidth(page)) return fullWidthPageFitErrors(page).map(problem => ({ page, problem }))
@@ -105,7 +105,7 @@ const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progr
 const afterSolving = (state: LessonState, task: PuzzleTaskState): LessonState => {
   if (task.puzzle.kind === 'break') return { ...state, task: { ...task, best: 2 } }
   const { settings } = task.puzzle.solution
-  const testedTask = withScenarioResults(task, settings)
+  const testedTask = simulateScenariosAndSelectOne(task, settings)
   const start = createPuzzleRun(testedTask, settings, false)
   const session = start.session.advanceTo(testedTask.scenarioResults[testedTask.scenarioIndex]?.run.nowUs ?? 0)
   return { ...state, task: testedTask, run: { ...start, session } }

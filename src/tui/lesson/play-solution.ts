@@ -1,7 +1,7 @@
 import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { pauseStageRun, playStageRun } from '../stage/stage-run.ts'
 import type { LessonState } from './lesson-state.ts'
-import { onPuzzlePageKey, type PuzzleLessonState, tickPuzzle } from './puzzle-keys.ts'
+import { onPuzzleLabKeyOrDigit, type PuzzleLessonState, tickPuzzle } from './puzzle-keys.ts'
 import { createPuzzleRun, type PuzzleTaskState } from './puzzle-state.ts'
 
 const TICK_MS = 100
@@ -34,7 +34,7 @@ export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTaskState
       watch(MAX_WATCH_MS, state.run.session.nowUs + atUs - lastUs)
       watch(REACTION_MS)
     }
-    state = onPuzzlePageKey({ ...state, run: pauseStageRun(state.run) }, key).state
+    state = onPuzzleLabKeyOrDigit({ ...state, run: pauseStageRun(state.run) }, key).state
     lastUs = atUs
   }
   state = { ...state, run: playStageRun(state.run) }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Page } from '../../course/lesson/page.ts'
 import { inlinesOfBlock } from '../../course/lesson/prose.ts'
-import { keyBindingOf } from '../../lab/definition/key-press.ts'
+import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
 import type { Knob, KnobSettings, Lab, Prediction } from '../../lab/definition/lab.ts'
 import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
@@ -21,7 +21,7 @@ export const faultsToPreview = (
 ): { readonly commands: readonly ScheduledCommand[]; readonly atUs: number } | null => {
   const isFault = ({ do: command }: ScheduledCommand): boolean =>
     command.verb === 'key'
-      ? (keyBindingOf(lab, command)?.commands.some(isFault) ?? false)
+      ? (labKeyBindingOf(lab, command)?.commands.some(isFault) ?? false)
       : PREVIEWED_FAULT_VERBS.includes(command.verb)
   if (commands[0]?.when.type !== 'at') return null
   const atUs = Math.min(...commands.flatMap(({ when }) => (when.type === 'at' ? when.atUs : [])))

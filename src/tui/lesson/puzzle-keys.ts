@@ -4,12 +4,12 @@ import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import {
+  commandsOfKeyPresses,
   countPuzzleMoves,
   explainKnownMistake,
   type PuzzleMoves,
   puzzleTimeLimitUs,
   timedKeyPressesIn,
-  toStaggeredCommands,
 } from '../../lab/tasks/puzzle.ts'
 import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
@@ -30,7 +30,7 @@ import {
   FRESH_PUZZLE_ATTEMPT,
   isScenarioOver,
   type PuzzleTaskState,
-  withScenarioResults,
+  simulateScenariosAndSelectOne,
 } from './puzzle-state.ts'
 import { explainKeysPressedTooSoon } from './tips.ts'
 
@@ -169,7 +169,7 @@ const testSettingsAndPlay = (
   requestedIndex?: number,
 ): PuzzleTransition => {
   const wasAlreadyTested = state.task.scenarioResults.length > 0
-  const taskWithResults = wasAlreadyTested ? state.task : withScenarioResults(state.task, settings)
+  const taskWithResults = wasAlreadyTested ? state.task : simulateScenariosAndSelectOne(state.task, settings)
   const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
   const picksScenarioToWatch = wasAlreadyTested && requestedIndex !== undefined
   const explanation = passesAll && !picksScenarioToWatch ? taskWithResults.puzzle.explanation : null
@@ -207,7 +207,7 @@ const showSolution = (state: PuzzleLessonState): PuzzleLessonState => {
   if (task.puzzle.kind === 'hold') return testSettingsAndPlay({ ...state, task }, settings).state
   const inputs = {
     settings,
-    commands: toStaggeredCommands(timedKeyPressesIn(commands)),
+    commands: commandsOfKeyPresses(timedKeyPressesIn(commands)),
     untilUs: puzzleTimeLimitUs(task.lab),
   }
   return { ...state, task, run: playStageRun(createStageRun(task.lab, inputs, state.run.showsBackgroundTraffic)) }
@@ -252,14 +252,14 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
  * Handles a key that has no action in the keymap. A key in the page's `offeredKeys` acts on the run or changes a knob.
  * Any other digit plays the test scenario with that number, if there is one.
  */
-export const onPuzzlePageKey = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
+export const onPuzzleLabKeyOrDigit = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
   const { task, run } = state
   const scenarioIndex = Number(keyId) - 1
   if (!currentPageOf(state).offeredKeys.includes(keyId))
     return scenarioIndex in task.puzzle.scenarios
       ? testSettingsAndPlay(state, learnerSettingsOf(state), scenarioIndex)
       : { state }
-  if (task.isShowingSolution || task.isShowingExplanation) return onPuzzlePageKey(restartAttempt(state), keyId)
+  if (task.isShowingSolution || task.isShowingExplanation) return onPuzzleLabKeyOrDigit(restartAttempt(state), keyId)
   if (task.lab.knobs.some(({ key }) => key === keyId))
     return { state: restartAttempt({ ...state, run: onLabKey(run, keyId).run }) }
   return isAttemptOver(task, run.session) ? checkBreakAttempt(state) : checkPuzzleRun(state, onLabKey(run, keyId))

@@ -1,7 +1,7 @@
 import type { LessonProgress } from '../../course/learner/progress.ts'
 import type { KnobSettings, Lab, Puzzle } from '../../lab/definition/lab.ts'
 import type { Condition } from '../../lab/language/condition.ts'
-import { puzzleTimeLimitUs, scenarioRunWithSettings } from '../../lab/tasks/puzzle.ts'
+import { puzzleTimeLimitUs, runDefinitionForScenario } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, type GoalAttemptResult } from '../../lab/tasks/unreachable-goal.ts'
 import { createStageRun, type StageRun } from '../stage/stage-run.ts'
 
@@ -43,7 +43,10 @@ export const FRESH_PUZZLE_ATTEMPT = {
 } as const
 
 /** The task's state when the puzzle's page opens, with the learner's best score from earlier visits. */
-export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonProgress): PuzzleTaskState => {
+export const initialPuzzleTaskState = (
+  lab: Lab,
+  { puzzleMoves: best, tipsOpened }: LessonProgress,
+): PuzzleTaskState => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
   // The journal records viewing the solution as opening tip number `tips.length + 1`, so `hasSeenSolution` can be wrong
   // if the author has since changed the number of tips.
@@ -63,7 +66,7 @@ export const createPuzzleRun = (
   const scenario = puzzle.scenarios[scenarioIndex]
   return createStageRun(
     lab,
-    scenario ? scenarioRunWithSettings(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
+    scenario ? runDefinitionForScenario(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
     showBackgroundTraffic,
   )
 }
@@ -72,9 +75,9 @@ export const createPuzzleRun = (
  * Simulates all of the puzzle's test scenarios with these knob settings, and selects the first scenario that fails. If
  * all pass, it selects the scenario that the puzzle's explanation refers to, or else the last one.
  */
-export const withScenarioResults = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
+export const simulateScenariosAndSelectOne = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
   const scenarioResults = task.puzzle.scenarios.map(scenario =>
-    attemptGoal(task.lab, scenario.goal, scenarioRunWithSettings(scenario, settings)),
+    attemptGoal(task.lab, scenario.goal, runDefinitionForScenario(scenario, settings)),
   )
   const failedIndex = scenarioResults.findIndex(({ isReached }) => !isReached)
   return {

@@ -3,17 +3,17 @@ import type { ReactNode } from 'react'
 import type { Goal } from '../../lab/definition/lab.ts'
 import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
 import { countPuzzleMoves } from '../../lab/tasks/puzzle.ts'
-import { canNeverHoldAgain } from '../../lab/tasks/unreachable-goal.ts'
+import { isPermanentlyFalse } from '../../lab/tasks/unreachable-goal.ts'
 import { Choices } from '../prose/choices.tsx'
 import { HangingIndent } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { QuizScoreBox } from '../quiz/result.tsx'
 import { ConditionMark, HoldPuzzleBox } from './hold-puzzle-box.tsx'
-import { chosenOptionOf, type LessonState, type TaskState } from './lesson-state.ts'
+import { chosenOptionOf, type LessonState, type PageTaskState } from './lesson-state.ts'
 import { currentPuzzleMoves } from './puzzle-keys.ts'
 
-type Task<Kind extends TaskState['kind']> = Extract<TaskState, { readonly kind: Kind }>
+type Task<Kind extends PageTaskState['kind']> = Extract<PageTaskState, { readonly kind: Kind }>
 
 /**
  * A goal and its checklist. A condition is ticked while it holds, and crossed once it can no longer hold in this run.
@@ -29,7 +29,7 @@ const GoalBox = ({
 }): ReactNode => {
   const { glyph } = useTheme()
   const partStates = goalPartStates(goal, state.run.session)
-  const isPartUnreachable = goal.parts.map(({ when }) => !isReached && canNeverHoldAgain(when, state.run.session))
+  const isPartUnreachable = goal.parts.map(({ when }) => !isReached && isPermanentlyFalse(when, state.run.session))
   const symbol = isReached ? glyph.ok : partStates.some(({ done }) => done) ? glyph.half : glyph.open
   return (
     <Box flexDirection="column">

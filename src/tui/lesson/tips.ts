@@ -3,7 +3,7 @@ import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { adviceForGoal, type GoalAdvice } from '../../lab/tasks/advice.ts'
 import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
@@ -22,7 +22,7 @@ const mentionsKey = (text: string, key: string): boolean =>
  * carried out in this run. A knob's key also counts if the knob has been changed from its default to the solution's
  * value.
  */
-const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog }: Session): boolean => {
+const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog }: LabSession): boolean => {
   const wanted = settingsForEveryKnob(lab, goal.solution.settings)
   return (
     lab.knobs.some(
@@ -72,7 +72,7 @@ const serialiseCommands = (commands: readonly ScheduledCommand[]): string =>
  * The author's explanation of why this run did not reach the goal. The run is compared with the known mistakes in
  * `goal.wrongAttempts`, by knob settings and commands but not by timing. Null unless exactly one of them matches.
  */
-const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
+const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => {
   const { lab, initialSettings: settings, commands } = session
   const [knownMistake, ...others] = goal.wrongAttempts.filter(attempt => {
     const attemptSettings = settingsForEveryKnob(lab, attempt.settings)
@@ -101,7 +101,7 @@ const SAME_MOMENT_US = 100
  * pressed the solution's keys in order, but pressed two keys at once where the solution lets time pass. Null in any
  * other case.
  */
-export const explainKeysPressedTooSoon = ({ solution }: Goal, { commands, settings }: Session): string | null => {
+export const explainKeysPressedTooSoon = ({ solution }: Goal, { commands, settings }: LabSession): string | null => {
   if (Object.entries(solution.settings).some(([knob, value]) => settings[knob] !== value)) return null
   const wanted = timedKeyPressesIn(solution.commands)
   const pressed = timedKeyPressesIn(commands).slice(-wanted.length)
@@ -117,7 +117,7 @@ export const explainKeysPressedTooSoon = ({ solution }: Goal, { commands, settin
  * The notice to show when playback stops by itself before the goal is reached, or when the goal has just become
  * unreachable. `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
  */
-export const unreachedGoalNotice = (goal: Goal, session: Session, offeredKeys: readonly string[]): string => {
+export const unreachedGoalNotice = (goal: Goal, session: LabSession, offeredKeys: readonly string[]): string => {
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
   const reason = explainWrongAttempt(goal, session) ?? explainKeysPressedTooSoon(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
@@ -141,7 +141,7 @@ export const unreachedGoalNotice = (goal: Goal, session: Session, offeredKeys: r
 export const goalTipText = (
   goal: Goal,
   tipNumber: number,
-  session: Session,
+  session: LabSession,
   offeredKeys: readonly string[],
   openingSettings: KnobSettings,
 ): string => {
@@ -165,7 +165,7 @@ export const goalTipText = (
  */
 export const describeGoalAdvice = (
   goal: Goal,
-  session: Session,
+  session: LabSession,
   offeredKeys: readonly string[],
   prompts: PlayPrompts = LEARNER_PLAY_PROMPTS,
 ): string | null => {

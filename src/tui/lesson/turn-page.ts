@@ -3,7 +3,7 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { areInSameOptionalGroup, mainPath } from '../../course/lesson/main-path.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { inheritedRunWithGoalsSolved } from './expected-run.ts'
-import { currentPageOf, isOnLastMainOrOptionalPage, type LessonState, openPage } from './lesson-state.ts'
+import { currentPageOf, initialLessonStateAt, isOnLastMainOrOptionalPage, type LessonState } from './lesson-state.ts'
 
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
 export interface PageTurnResult extends ScreenTransition<LessonState> {
@@ -46,7 +46,7 @@ const exitPageOfOptionalGroup = (state: LessonState, direction: 1 | -1, progress
 }
 
 /** Saves which page the learner is on, so that the lesson can resume there. */
-export const currentPositionEvent = (state: LessonState): NewProgressEvent => ({
+export const progressEventForCurrentPage = (state: LessonState): NewProgressEvent => ({
   kind: 'position',
   lesson: state.lesson.id,
   page: currentPageOf(state).id,
@@ -73,7 +73,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   // An earlier page cannot continue the current run, which shows a later page's events.
   const currentRun = direction === 1 ? state.run : null
   const runToContinue = bypassesPreviousPage ? inheritedRunWithGoalsSolved(lesson, lab, to) : currentRun
-  const turned = openPage(lesson, lab, to, progress, runToContinue)
+  const turned = initialLessonStateAt(lesson, lab, to, progress, runToContinue)
   const savedQuestions = state.task.kind === 'questions' ? state.task : state.savedQuestions
   const next: LessonState = {
     ...turned,
@@ -93,7 +93,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
     remaining.every(({ skipped, task }) => skipped || task.kind === 'puzzle')
   const events = [
     ...(direction === 1 ? [read] : []),
-    currentPositionEvent(next),
+    progressEventForCurrentPage(next),
     ...predictionTruthEvents(next, progress),
     ...(isOver ? finish : []),
   ]

@@ -5,7 +5,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { paintLines, type TextSpan } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import { PaintedRows } from '../terminal/rows.tsx'
-import { tonesOf } from '../theme.ts'
+import { tonesOfStyle } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 import { inlinesToSpans, listMarkerOf, proseLines } from './prose-lines.ts'
 import { StyledText, useTheme } from './styled-text.tsx'
@@ -25,7 +25,7 @@ export const WrappedText = ({ children }: { readonly children: ReactNode }): Rea
 
 /** Splits a highlighted span into words, because Ink does not carry a highlight over a line break. */
 const splitHighlight = (span: TextSpan): readonly TextSpan[] =>
-  tonesOf(span.style ?? 'plain').includes('highlight')
+  tonesOfStyle(span.style ?? 'plain').includes('highlight')
     ? span.text.split(/( )/).map(text => (text === ' ' ? { text } : { ...span, text }))
     : [span]
 

@@ -1,6 +1,6 @@
 import { Text } from 'ink'
 import { createContext, type ReactNode, useContext } from 'react'
-import { createTheme, type Style, type Theme, tonesOf } from '../theme.ts'
+import { createTheme, type Style, type Theme, tonesOfStyle } from '../theme.ts'
 
 export const ThemeContext = createContext<Theme>(createTheme({ colour: false, unicode: true }))
 export const useTheme = (): Theme => useContext(ThemeContext)
@@ -27,7 +27,7 @@ const COLOURS: { readonly [tone: string]: string } = {
 const BOLD_TONES = ['title', 'strong', 'fresh', 'highlight']
 
 const inkTextPropsOf = (style: Style, isColourEnabled: boolean): InkTextProps => {
-  const tones = tonesOf(style)
+  const tones = tonesOfStyle(style)
   const color = tones.map(tone => COLOURS[tone]).findLast(candidate => candidate !== undefined)
   // Without colour, text that would be coloured is bold, so that it still stands out.
   const bold = tones.some(tone => BOLD_TONES.includes(tone)) || (!isColourEnabled && color !== undefined)

@@ -10,7 +10,7 @@ import {
   confirmsAnswerSaved,
   countQuestionAttempts,
   currentQuizQuestion,
-  type QuizState,
+  type QuestionSequenceState,
   withGradedAnswer,
 } from './quiz-state.ts'
 import {
@@ -18,8 +18,8 @@ import {
   canStartQuizRound,
   effectsToLoadQuestion,
   firstTryResults,
-  lessonIdToSaveAnswerUnder,
   mistakesOf,
+  ownerIdOfQuestion,
   retryMistakes,
   startOrResumeQuizRound,
   stopTopicQuiz,
@@ -32,14 +32,14 @@ import { paginateWeakLessons } from './topic-result.ts'
  * that saves it under `ownerId` (see `ownerIdOfQuestion`). Keys are ignored while an answer is being saved.
  */
 export const onCurrentQuestionKey = (
-  quiz: QuizState,
+  quiz: QuestionSequenceState,
   key: string,
   ownerId: string,
   progress: Progress,
-): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
+): { readonly quiz: QuestionSequenceState; readonly events: readonly NewProgressEvent[] } => {
   if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
   const { input, answered } = onAnswerInputKey(quiz.input, key)
-  const next: QuizState = { ...quiz, input, answerBeingSaved: answered }
+  const next: QuestionSequenceState = { ...quiz, input, answerBeingSaved: answered }
   if (answered === null) return { quiz: next, events: [] }
   const question = currentQuizQuestion(quiz)
   const { right } = gradeAnswer(question, answered.answer)
@@ -109,7 +109,7 @@ export const onTopicQuizKey = (
     const { quiz, events } = onCurrentQuestionKey(
       state.currentQuestion,
       id,
-      lessonIdToSaveAnswerUnder(state.currentRef),
+      ownerIdOfQuestion(state.currentRef),
       progress,
     )
     return { state: { ...state, currentQuestion: quiz }, events }

@@ -1,5 +1,5 @@
 import { lessonProgress } from '../../course/learner/progress.ts'
-import { answersOfLatestSitting } from '../../course/quiz/answer-history.ts'
+import { answersSinceQuizRestart } from '../../course/quiz/answer-history.ts'
 import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { withTaskChanges } from '../lesson/lesson-state.ts'
@@ -23,7 +23,7 @@ export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { rol
     role === 'alone' ? countQuestionAttempts(progress, lesson.id, question) : 0,
   )
   const set = { id: lesson.id, questionIds: questions.map(question => question.id) }
-  const latestAnswers = answersOfLatestSitting([set], undefined, progress)
+  const latestAnswers = answersSinceQuizRestart([set], undefined, progress)
   const isRedone =
     latestAnswers.length === questions.length && lessonProgress(progress, lesson.id).status === 'finished'
   const earlierAnswers = isRedone || id === RETRY_QUIZ_ID || role === 'instructor' ? [] : latestAnswers

@@ -1,6 +1,6 @@
 import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
-import { type AnswerEvent, answersOfLatestSitting, answersTo } from '../../course/quiz/answer-history.ts'
+import { type AnswerEvent, answersSinceQuizRestart, answersTo } from '../../course/quiz/answer-history.ts'
 import {
   generatedQuestionRefAt,
   pseudoLessonIdFor,
@@ -14,7 +14,7 @@ import type { LessonState } from '../lesson/lesson-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { isAnswerInputEmpty } from './answer-input.ts'
 import type { GradableQuestion } from './gradable-question.ts'
-import { countQuestionAttempts, currentQuizQuestion, type QuizState, startQuiz } from './quiz-state.ts'
+import { countQuestionAttempts, currentQuizQuestion, type QuestionSequenceState, startQuiz } from './quiz-state.ts'
 
 /**
  * What the `load-question` effect yields: a question with what is needed to show it. For a prediction, `predictionPage`
@@ -37,7 +37,7 @@ export interface TopicQuizState {
    * The current question, as a sequence of one, so that the code for a lesson's questions can ask and grade it. Null
    * while that question is loading, and on the result screen.
    */
-  readonly currentQuestion: QuizState | null
+  readonly currentQuestion: QuestionSequenceState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
   /**
@@ -61,7 +61,7 @@ interface TopicAnswerResult extends ScorableAnswer {
   readonly misconceptions?: readonly string[]
 }
 
-const misconceptionsOf = (quiz: QuizState): readonly string[] => {
+const misconceptionsOf = (quiz: QuestionSequenceState): readonly string[] => {
   const question = currentQuizQuestion(quiz)
   if (!('options' in question)) return question.misconceptions
   return quiz.input.picked.flatMap(index => question.options[index]?.misconception ?? [])
@@ -107,7 +107,7 @@ const resumeWithAnswers = (
 
 /** Starts or resumes a quiz of all the topic's questions, as opposed to a short round of some of them. */
 export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): TopicQuizState => {
-  const latestAnswers = answersOfLatestSitting(topic.handWrittenSets, topic.id, progress)
+  const latestAnswers = answersSinceQuizRestart(topic.handWrittenSets, topic.id, progress)
   const remaining = remainingTopicQuestions(
     topic,
     progress,
@@ -166,7 +166,7 @@ export const withLoadedQuestion = (
   progress: Progress,
 ): TopicQuizState => {
   if (!isLoadingQuestion(state, ref)) return state
-  const timesAsked = [countQuestionAttempts(progress, lessonIdToSaveAnswerUnder(ref), question)]
+  const timesAsked = [countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)]
   return {
     ...state,
     currentQuestion:
@@ -206,7 +206,7 @@ export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQ
  * The id of the lesson or track that holds the question, or a made-up id for a generated question. The journal saves
  * all three in an answer's `lesson` field.
  */
-export const lessonIdToSaveAnswerUnder = (ref: QuestionRef): string =>
+export const ownerIdOfQuestion = (ref: QuestionRef): string =>
   ref.kind === 'hand-written' ? ref.ownerId : pseudoLessonIdFor(ref.generatedKind)
 
 /** The results from before any retry of the mistakes. The score is based on them. */

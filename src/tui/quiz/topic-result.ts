@@ -1,14 +1,14 @@
 import { CERTAINTY_FAIRLY_SURE } from '../../course/quiz/grade.ts'
 import {
-  type LessonScore,
+  type LessonOrTrackScore,
   lessonScores,
   MIN_RIGHT_ANSWERS_TO_SKIP_LESSON,
+  perfectScoresOfUnstartedLessons,
   type ScorableAnswer,
-  unstartedLessonsWithPerfectScore,
   weakLessonScores,
 } from '../../course/quiz/scores.ts'
 import { findRoute } from '../../course/route/route.ts'
-import { pageToResume, statusOfRoute } from '../../course/route/route-progress.ts'
+import { routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -28,7 +28,7 @@ import { firstTryResults, rankedMisconceptions, type TopicQuizState } from './to
 export const paginateWeakLessons = (
   state: TopicQuizState,
   { course, size }: ScreenContext,
-): { readonly pages: readonly (readonly LessonScore[])[]; readonly current: number } => {
+): { readonly pages: readonly (readonly LessonOrTrackScore[])[]; readonly current: number } => {
   const weak = weakLessonScores(lessonScores(course, firstTryResults(state)))
   const pageSize = size.columns >= 80 && size.rows >= 23 ? 9 : 3
   const pages = weak.flatMap((_, index) => (index % pageSize === 0 ? [weak.slice(index, index + pageSize)] : []))
@@ -54,7 +54,11 @@ const formatScoresByCertainty = (answers: readonly ScorableAnswer[]): readonly s
  */
 const endsRoute = ({ topic }: TopicQuizState, { course, progress }: ScreenContext): boolean => {
   const route = findRoute(course, topic.id)
-  return route !== undefined && pageToResume(route, progress) === null && statusOfRoute(route, progress) === 'finished'
+  return (
+    route !== undefined &&
+    routePageToContinue(route, progress) === null &&
+    statusOfRoute(route, progress) === 'finished'
+  )
 }
 
 const drawScore = (state: TopicQuizState, columns: number): LineBlock => {
@@ -72,9 +76,9 @@ const drawScore = (state: TopicQuizState, columns: number): LineBlock => {
  * Returns functions that draw the heading and the rows of a table of lesson titles, scores and remarks. Even a perfect
  * score gets no tick, because some lesson titles state a fallacy, which a tick would seem to endorse.
  */
-const createScoreTable = (scores: readonly LessonScore[], { size, theme }: ScreenContext) => {
+const createScoreTable = (scores: readonly LessonOrTrackScore[], { size, theme }: ScreenContext) => {
   const columns = size.columns - 2
-  const scoreText = ({ right, asked }: LessonScore): string => `${right} of ${asked}`
+  const scoreText = ({ right, asked }: LessonOrTrackScore): string => `${right} of ${asked}`
   const widest = Math.max(16, ...scores.map(({ title }) => stringWidth(sanitizeLine(title))))
   const titleColumns = Math.min(widest, Math.floor(columns / 2)) + 2
   const scoreColumns = Math.max(6, ...scores.map(score => scoreText(score).length)) + 2
@@ -85,7 +89,7 @@ const createScoreTable = (scores: readonly LessonScore[], { size, theme }: Scree
         ? line(`${title}:`)
         : [...line(pad(title, titleColumns + 2), 'strong'), ...line(pad('right', scoreColumns) + remark, 'dim')],
     ],
-    row: (key: string, score: LessonScore, remark: string): LineBlock => {
+    row: (key: string, score: LessonOrTrackScore, remark: string): LineBlock => {
       const title = sanitizeLine(score.title)
       const digit = line(key.padEnd(2), 'key')
       if (theme.screenReader || stringWidth(title) + 2 > titleColumns)
@@ -109,15 +113,15 @@ const drawWeakLessons = (state: TopicQuizState, context: ScreenContext, table: T
 
 /**
  * Lists the lessons on which every answer in this quiz (`scores`) was right, and marks those that seem safe to skip.
- * Only `skipCandidates`, which come from `unstartedLessonsWithPerfectScore`, can be marked.
+ * Only `skipCandidates`, which come from `perfectScoresOfUnstartedLessons`, can be marked.
  */
 const drawFlawlessLessons = (
-  scores: readonly LessonScore[],
-  skipCandidates: readonly LessonScore[],
+  scores: readonly LessonOrTrackScore[],
+  skipCandidates: readonly LessonOrTrackScore[],
   table: Table,
   { columns, rows }: Size,
 ): LineBlock => {
-  const isSafeToSkip = ({ id }: LessonScore): boolean =>
+  const isSafeToSkip = ({ id }: LessonOrTrackScore): boolean =>
     skipCandidates.some(score => score.id === id && score.rightWithoutGuessing >= MIN_RIGHT_ANSWERS_TO_SKIP_LESSON)
   const flawless = scores.filter(({ asked, right }) => right === asked)
   const caveat =
@@ -159,7 +163,7 @@ export const drawTopicQuizResult = (state: TopicQuizState, context: ScreenContex
   const columns = size.columns - 2
   const answers = firstTryResults(state)
   const scores = lessonScores(course, answers)
-  const skipCandidates = unstartedLessonsWithPerfectScore(course, progress, scores)
+  const skipCandidates = perfectScoresOfUnstartedLessons(course, progress, scores)
   const table = createScoreTable(scores, context)
   const correctlyAnswered = answers.flatMap(({ question, right }) => (right ? (question ?? []) : []))
   const sections: readonly ((room: Size) => LineBlock)[] = [

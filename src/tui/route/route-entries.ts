@@ -1,5 +1,5 @@
 import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
-import { pageToResume, statusOfRoute } from '../../course/route/route-progress.ts'
+import { routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { progressGlyphsOf } from '../home/progress-marks.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -13,7 +13,7 @@ export const formatRoutePosition = (route: Route, page: RoutePageRef): string =>
 
 /** The description of a route in a menu: what it is about, its length, and how far the learner has got. */
 export const describeRoute = (route: Route, { progress }: ScreenContext): string => {
-  const page = pageToResume(route, progress)
+  const page = routePageToContinue(route, progress)
   const status = statusOfRoute(route, progress)
   const progressText =
     page !== null

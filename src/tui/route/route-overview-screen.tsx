@@ -3,7 +3,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'
 import { Screen } from '../screen/screen.tsx'
 import { enterKeyLabelAtRouteEnd } from './route-entries.ts'
-import { type RouteOverviewState, routeOverviewWindow } from './route-overview.ts'
+import { type RouteOverviewState, scrollWindowOfRouteOverview } from './route-overview.ts'
 
 /**
  * The screen that opens or closes a route. Before the first page it lists the route's lessons. After the last page it
@@ -11,7 +11,7 @@ import { type RouteOverviewState, routeOverviewWindow } from './route-overview.t
  */
 export const RouteOverviewScreen = ({ context, state }: ScreenComponentProps<RouteOverviewState>): ReactNode => {
   const { route, part } = state
-  const { lines, keys } = routeOverviewWindow(state, context)
+  const { lines, keys } = scrollWindowOfRouteOverview(state, context)
   const navigationKeys =
     part === 'introduction'
       ? [{ key: 'enter', label: 'begin' }]

@@ -58,7 +58,7 @@ const drawSummary = ({ stops }: Route, columns: number): readonly Line[] => [
 ]
 
 /** The part of a route's overview that is visible at its scroll position. */
-export const routeOverviewWindow = (
+export const scrollWindowOfRouteOverview = (
   { route, part, scrolledRows }: RouteOverviewState,
   context: ScreenContext,
 ): ScrollWindow => {

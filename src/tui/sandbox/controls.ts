@@ -1,19 +1,19 @@
 import type { LabKeyBinding } from '../../lab/definition/lab.ts'
-import type { Session } from '../../lab/session/session.ts'
-import { describeCommandInLab } from '../../lab/story/describe-command.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { describeCommandResolvingKeys } from '../../lab/story/describe-command.ts'
 import { labKeyHints } from '../lesson/lesson-footer.ts'
 import type { Line } from '../line.ts'
 import { blankLine, joinColumns, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { collapseKnobHints, keyLabelLine, wrapKeyHints } from '../screen/keys.tsx'
+import { collapseKnobHints, hintTextAfterKey, wrapKeyHints } from '../screen/keys.tsx'
 import type { Layout, Size } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { isKnobCommand } from '../stage/lab-keys.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
-type Run = Pick<Session, 'lab' | 'commandLog' | 'settings'>
+type Run = Pick<LabSession, 'lab' | 'commandLog' | 'settings'>
 
 const INSTRUCTIONS = 'Press enter to choose a machine, a message or a link.'
 
@@ -58,7 +58,7 @@ const drawKnobs = ({ lab, settings }: Run, columns: number, rows: number, theme:
     }),
   )
   const draw = (knobHints: readonly KeyHint[]): readonly Line[] =>
-    knobHints.flatMap(hint => keyLines(hint.key, keyLabelLine(hint, theme.screenReader), columns))
+    knobHints.flatMap(hint => keyLines(hint.key, hintTextAfterKey(hint, theme.screenReader), columns))
   return draw(collapseKnobHints(hints, candidates => draw(candidates).length <= rows))
 }
 
@@ -79,7 +79,10 @@ const drawCommandLog = ({ lab, commandLog }: Run, layout: Layout, rows: number):
     )
     .filter(({ command }) => !isKnobCommand(lab, command.do))
     .slice(-rows)
-    .map(({ command, atUs }) => `${Number(((atUs ?? 0) / 1e6).toFixed(2))} s ${describeCommandInLab(lab, command.do)}`)
+    .map(
+      ({ command, atUs }) =>
+        `${Number(((atUs ?? 0) / 1e6).toFixed(2))} s ${describeCommandResolvingKeys(lab, command.do)}`,
+    )
     .map(text => wrapText(sanitizeLine(text), layout.proseColumns))
   while (entries.flat().length > rows) entries.shift()
   return entries.flat()

@@ -4,7 +4,7 @@ import { requestsToInterleave } from '../../lab/explore/requests.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import type { SeedSweep } from '../../lab/sweep/lab-runs.ts'
 import { isKnobCommand } from '../stage/lab-keys.ts'
@@ -75,7 +75,7 @@ const MAX_LOOKAHEAD_EVENTS = 3000
 export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | null => {
   const { session } = run
   const isWanted = ({ name }: Finding): boolean => name === finding
-  const later = (): Session =>
+  const later = (): LabSession =>
     session.advanceTo(Math.max(session.nowUs, session.lab.untilUs), { events: MAX_LOOKAHEAD_EVENTS })
   const extended = session.findings.some(isWanted) ? session : later()
   const found = extended.findings.find(isWanted)
@@ -96,7 +96,7 @@ const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
  * each of the lab's request keys once. The made-up run starts with the knobs as they are now, instead of replaying
  * their changes.
  */
-const prepareSeedSweep = (session: Session): Pick<FindingSearchJob, 'seedSweep' | 'usesSyntheticRequests'> => {
+const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = session
   const seedSweep = { ...createSweepMode(session).sweep, count: SEEDS_TO_TRY }
   const sendsRequest = (command: Command): boolean =>
@@ -123,7 +123,7 @@ const prepareSeedSweep = (session: Session): Pick<FindingSearchJob, 'seedSweep' 
 }
 
 /** Handles a digit in the menu of findings: 0 turns the page, and any other starts the search for that finding. */
-export const onFindingMenuDigit = (page: number, digit: number, session: Session): SandboxSearchMode => {
+export const onFindingMenuDigit = (page: number, digit: number, session: LabSession): SandboxSearchMode => {
   if (digit === 0) return { kind: 'finding-menu', page: page + 1 }
   const finding = findingsOnMenuPage(page)[digit - 1]
   if (finding === undefined) return { kind: 'finding-menu', page }

@@ -1,10 +1,10 @@
 import { formatUsAsSeconds } from '../../kernel/time.ts'
-import { keyBindingOf } from '../../lab/definition/key-press.ts'
+import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
-import { runWithoutCommand } from '../../lab/session/counterfactual.ts'
-import type { Session } from '../../lab/session/session.ts'
-import { describeCommandInLab } from '../../lab/story/describe-command.ts'
+import { counterfactualWithoutCommand } from '../../lab/session/counterfactual.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { describeCommandResolvingKeys } from '../../lab/story/describe-command.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Layout } from '../screen/layout.ts'
@@ -12,7 +12,7 @@ import { layoutOf } from '../screen/layout.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { applyRunControlAction, type LabKeyResult, onLabKey } from '../stage/lab-keys.ts'
 import { hitTestStage } from '../stage/stage.ts'
-import { pauseStageRunIfPlaying, playStageRun, type StageRun, withSession } from '../stage/stage-run.ts'
+import { pauseStageRunKeepingAutoPause, playStageRun, type StageRun, withSession } from '../stage/stage-run.ts'
 import type { SandboxSearchMode } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
@@ -82,9 +82,9 @@ const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
  * the latest command that is not a client request, and so usually a fault. If all are requests, it is the last one.
  * Returns -1 if there are no commands.
  */
-const defaultCommandToLeaveOut = ({ lab, commands }: Session): number => {
+const defaultCommandToLeaveOut = ({ lab, commands }: LabSession): number => {
   const isNonRequest = ({ do: command }: ScheduledCommand): boolean => {
-    const first = command.verb === 'key' ? keyBindingOf(lab, command)?.commands[0]?.do : command
+    const first = command.verb === 'key' ? labKeyBindingOf(lab, command)?.commands[0]?.do : command
     return first?.verb !== 'request'
   }
   const index = commands.findLastIndex(isNonRequest)
@@ -96,13 +96,13 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
   const original = state.counterfactual?.original ?? state.run
   const command = original.session.commands[index]
   if (command === undefined) return { state, notice: 'There is no fault to leave out yet.' }
-  const { without, divergence } = runWithoutCommand(original.session, index)
+  const { without, divergence } = counterfactualWithoutCommand(original.session, index)
   const divergenceText =
     divergence === null
       ? 'It makes no difference so far.'
       : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
-  const run = pauseStageRunIfPlaying({ ...original, session: without, story: without.story })
-  const notice = `Without "${describeCommandInLab(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
+  const run = pauseStageRunKeepingAutoPause({ ...original, session: without, story: without.story })
+  const notice = `Without "${describeCommandResolvingKeys(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
   return change(state, { selection: null, counterfactual: { index, original }, run }, notice)
 }
 
@@ -183,7 +183,7 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
 }
 
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
-  const paused: SandboxState = { ...state, run: pauseStageRunIfPlaying(state.run) }
+  const paused: SandboxState = { ...state, run: pauseStageRunKeepingAutoPause(state.run) }
   if (action === 'next') return moveSelection(paused, 1)
   if (action === 'select-by-letter') return change(paused, { mode: { kind: 'letters' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.run.session) })
@@ -220,5 +220,5 @@ export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y
   const hit = hitTestStage(state.run, layout, x, y, sandboxStageOptions(state.run, state, layout))
   const selection =
     selectableItems(state.run).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null
-  return { ...state, selection, menuPage: 0, run: pauseStageRunIfPlaying(state.run) }
+  return { ...state, selection, menuPage: 0, run: pauseStageRunKeepingAutoPause(state.run) }
 }

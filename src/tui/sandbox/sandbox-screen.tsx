@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import { commandMenuItemsFor, type SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { lightCone } from '../../lab/session/light-cone.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import { paintLines } from '../line.ts'
 import { Choices } from '../prose/choices.tsx'
@@ -27,14 +27,14 @@ import { sandboxStageOptions, tabKeyDestinationInSandbox } from './sandbox-stage
 import { COMMANDS_PER_MENU_PAGE, currentCommandMenuPage, type SandboxState } from './sandbox-state.ts'
 import { drawSweep } from './sweep.ts'
 
-const nameOf = (session: Session, selection: SelectableMapItem): string => {
+const nameOf = (session: LabSession, selection: SelectableMapItem): string => {
   if (selection.type === 'node') return selection.node
   if (selection.type === 'link') return `the link ${selection.from} to ${selection.to}`
   const message = session.messagesInFlight.find(flight => flight.message.id === selection.message)?.message
   return message === undefined ? 'a message' : `${message.info.label}, from ${message.from} to ${message.to}`
 }
 
-const describeNodeState = (session: Session, selection: SelectableMapItem): readonly string[] => {
+const describeNodeState = (session: LabSession, selection: SelectableMapItem): readonly string[] => {
   if (selection.type !== 'node') return []
   const { role, facts } = session.view(selection.node)
   return [role, ...facts.slice(0, 2).map(({ label, value }) => `${label}: ${value}`)]
@@ -101,7 +101,7 @@ const SelectionMenu = ({
 }
 
 /** Keeps the story's current line and its possible causes and effects, by the happened-before relation. */
-const filterByCausality = (story: StoryView, session: Session): StoryView => {
+const filterByCausality = (story: StoryView, session: LabSession): StoryView => {
   const line = story.lines[story.current]
   if (line === undefined) return story
   const { past, future } = lightCone(session.trace, line.index)

@@ -6,7 +6,7 @@ import { type Layout, layoutOf } from '../screen/layout.ts'
 import { isStillPanel } from '../stage/requested-sections.ts'
 import { heightOfMapPanel, type StageOptions } from '../stage/stage.ts'
 import type { DrawableRun } from '../stage/stage-run.ts'
-import { nextTabDestination, showListInStageMode, type TabDestination } from '../stage/tab-cycle.ts'
+import { entriesShownInStageMode, type TabDestination, tabKeyDestination } from '../stage/tab-cycle.ts'
 import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
 
 /**
@@ -38,7 +38,7 @@ export const sandboxStageOptions = (
   layout: Layout,
 ): StageOptions => {
   const options = {
-    showList: showListInStageMode(stageMode, showListOf(run.session.lab, layout)),
+    showList: entriesShownInStageMode(stageMode, showListOf(run.session.lab, layout)),
     fillsSpareRows: true,
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
@@ -61,5 +61,5 @@ export const tabKeyDestinationInSandbox = (
   const { lab } = run.session
   const layout = layoutOf(context.size)
   const isBusy = mode.kind !== 'normal' || (selection !== null && !layout.isSideBySide)
-  return isBusy ? null : nextTabDestination(stageMode, showListOf(lab, layout), lab, context)
+  return isBusy ? null : tabKeyDestination(stageMode, showListOf(lab, layout), lab, context)
 }

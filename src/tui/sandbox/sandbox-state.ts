@@ -64,7 +64,7 @@ const advanceToTime = (run: StageRun, atUs: number | null): StageRun =>
   atUs === null ? run : withSession(run, run.session.advanceTo(atUs))
 
 /** A sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
-export const openSandbox = (lab: Lab, inputs: RunInputs, atUs: number | null = null): SandboxState => ({
+export const initialSandboxState = (lab: Lab, inputs: RunInputs, atUs: number | null = null): SandboxState => ({
   labId: lab.id,
   // A restart replays `run.script`. Leave it empty, so that a learner who opens somebody else's run code can
   // restart the lab without that person's commands.
@@ -79,8 +79,8 @@ export const openSandbox = (lab: Lab, inputs: RunInputs, atUs: number | null = n
 })
 
 /** A sandbox that plays the run `inputs` at once, with the texts and the stopping point of `demo`. */
-export const openSandboxDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
-  const state = openSandbox(lab, inputs)
+export const initialSandboxStateForDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
+  const state = initialSandboxState(lab, inputs)
   return { ...state, demo, run: playStageRun(state.run) }
 }
 
@@ -89,9 +89,13 @@ export const countWaitingCommandsFromKeyPresses = ({ session }: StageRun): numbe
   session.commandLog.filter(({ isScheduledByKeyPress, state }) => isScheduledByKeyPress && state === 'waiting').length
 
 /** A sandbox with one of the failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
-export const openFromGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs): SandboxState => {
+export const initialSandboxStateForGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const hint = `Press ! to start again. The lesson ${demo.lesson} explains this run.`
-  const state = openSandboxDemo({ title: demo.title, about: demo.about, hint, stopAtGoal: demo.goal }, lab, inputs)
+  const state = initialSandboxStateForDemo(
+    { title: demo.title, about: demo.about, hint, stopAtGoal: demo.goal },
+    lab,
+    inputs,
+  )
   return { ...state, run: { ...state.run, script: inputs.commands ?? [] } }
 }
 
@@ -121,8 +125,11 @@ export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxStat
 }
 
 /** Resets the sandbox to the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */
-export const showFoundRun = ({ run, counterfactual, replacedRuns }: SandboxState, inputs: RunInputs): SandboxState => ({
-  ...openSandbox(run.session.lab, inputs),
+export const replaceRunWithSearchResult = (
+  { run, counterfactual, replacedRuns }: SandboxState,
+  inputs: RunInputs,
+): SandboxState => ({
+  ...initialSandboxState(run.session.lab, inputs),
   replacedRuns: [...replacedRuns, counterfactual?.original ?? run],
 })
 

@@ -1,6 +1,6 @@
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import {
   latencyPercentilesOf,
@@ -38,7 +38,7 @@ export const createSweepMode = ({
   initialSettings: settings,
   commands,
   nowUs,
-}: Session): SandboxSweepMode => ({
+}: LabSession): SandboxSweepMode => ({
   kind: 'sweep',
   sweep: { lab, inputs: { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }, count: SWEEP_RUN_COUNT },
   results: null,

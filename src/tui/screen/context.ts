@@ -9,7 +9,7 @@ import type { WorkshopState } from '../workshop/workshop.ts'
 import type { Pane, ScreenSize } from './layout.ts'
 
 /** A lab as the sandbox's menu lists it. */
-export interface SandboxLabSummary {
+export interface SandboxMenuLab {
   /** The lab's id, as in `netsplit lab NAME`. */
   readonly name: string
   readonly title: string
@@ -23,7 +23,7 @@ export interface ScreenContext {
   readonly size: ScreenSize
   readonly theme: Theme
   readonly course: CourseIndex
-  readonly labs: readonly SandboxLabSummary[]
+  readonly labs: readonly SandboxMenuLab[]
   readonly glossary: readonly GlossaryEntry[]
   /** The atlas's descriptions of real systems. Empty until a screen needs them. */
   readonly atlas: readonly AtlasSystem[]

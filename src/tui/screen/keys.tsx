@@ -25,7 +25,7 @@ export interface KeyHint {
  * The text that follows the key in a hint: its label and, for a knob, its values with the current one in brackets, as
  * in `replicas 1 [3] 5`.
  */
-export const keyLabelLine = (
+export const hintTextAfterKey = (
   { label, current, values = current === undefined ? [] : [current] }: KeyHint,
   screenReader = false,
 ): Line => {
@@ -49,7 +49,7 @@ export const keyLabelLine = (
 const hintLine = (hint: KeyHint, dimmed = false, screenReader = false): Line => [
   { text: hint.key, style: 'key' },
   { text: ' ' },
-  ...keyLabelLine(hint, screenReader).map((span): TextSpan => (dimmed ? { ...span, style: 'dim' } : span)),
+  ...hintTextAfterKey(hint, screenReader).map((span): TextSpan => (dimmed ? { ...span, style: 'dim' } : span)),
 ]
 
 const MARGIN_COLUMNS = 1
@@ -83,7 +83,7 @@ export const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readon
  * Like `wrapKeyHints`, but first shortens as many knob hints as it takes to stay within `maxRows`. If even that is not
  * enough, the result has more rows.
  */
-export const layOutKeyHints = (
+export const shortenAndWrapKeyHints = (
   hints: readonly KeyHint[],
   columns: number,
   maxRows: number,
@@ -115,7 +115,7 @@ interface KeyHintRowProps {
 }
 
 /** A page's own keys are bright, and common keys such as enter and esc are dimmed. */
-export const KeyRow = memo(({ hints, columns, dimmed = false }: KeyHintRowProps): ReactNode => {
+export const KeyHintRow = memo(({ hints, columns, dimmed = false }: KeyHintRowProps): ReactNode => {
   const theme = useTheme()
   const lines = hints.map(hint => hintLine(hint, dimmed, theme.screenReader))
   const gap = gapOf(hints, columns)

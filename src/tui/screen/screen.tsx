@@ -6,7 +6,7 @@ import { StyledText } from '../prose/styled-text.tsx'
 import { PaintedRows } from '../terminal/rows.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ScreenContext } from './context.ts'
-import { fitCommonKeyHints, type KeyHint, KeyRow, layOutKeyHints } from './keys.tsx'
+import { fitCommonKeyHints, type KeyHint, KeyHintRow, shortenAndWrapKeyHints } from './keys.tsx'
 import { layoutOf } from './layout.ts'
 
 interface ScreenProps {
@@ -68,7 +68,7 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   const footerBudget = USUAL_FOOTER_ROWS + usualBlankRows
   const maxKeyRows = Math.min(2, footerBudget - noticeLines.length)
   const keyLines =
-    keys === undefined ? [] : theme.screenReader ? [keys] : layOutKeyHints(keys, size.columns, maxKeyRows)
+    keys === undefined ? [] : theme.screenReader ? [keys] : shortenAndWrapKeyHints(keys, size.columns, maxKeyRows)
   const asideLines = linesOf(aside).length + noticeLines.length + keyLines.length <= footerBudget ? linesOf(aside) : []
   // If there is room, a row is kept for the notice even without one, so that the panes do not move when one appears.
   const minNoticeRows = keyLines.length < footerBudget ? 1 : 0
@@ -152,9 +152,9 @@ export const Screen = (props: ScreenProps): ReactNode => {
         )}
       </Box>
       {keyLines.map(hints => (
-        <KeyRow key={hints[0]?.key ?? ''} hints={hints} columns={size.columns} />
+        <KeyHintRow key={hints[0]?.key ?? ''} hints={hints} columns={size.columns} />
       ))}
-      <KeyRow hints={fitCommonKeyHints(commonKeyHints, size.columns)} columns={size.columns} dimmed />
+      <KeyHintRow hints={fitCommonKeyHints(commonKeyHints, size.columns)} columns={size.columns} dimmed />
     </Box>
   )
 }

@@ -36,7 +36,7 @@ const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWit
 /**
  * Only the animated formats, `svg` and `cast`, use `showList`. If it is empty, `recordScreencast` chooses what to draw.
  */
-export const formatRunForExport = (
+export const simulateAndFormatRun = (
   lab: Lab,
   code: RunCodeInputs,
   format: ShareFormat,

@@ -2,13 +2,13 @@ import { sum } from '../../kernel/sum.ts'
 import type { LabChart } from '../../lab/definition/lab.ts'
 import type { MeasureSelector } from '../../lab/language/measure-selector.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { PARTIAL_BLOCKS } from '../glyphs.ts'
 import { alignLeftAndRight, blankLine, type Line, line } from '../line.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { Panel } from './panel.ts'
-import { describeRates, drawRates, type RatesView, ratesOfRun } from './rates.ts'
+import { describeRates, drawRateChart, type RateChartView, rateChartViewOf } from './rates.ts'
 import { drawPanelHeading } from './story-rows.ts'
 
 /** One bar of a chart. `value` is null if there is nothing to measure yet. */
@@ -31,10 +31,10 @@ export interface ChartView {
   /** The value of a full-width bar (default: the largest value). */
   readonly max?: number
   readonly table?: Table
-  readonly rates?: RatesView
+  readonly rates?: RateChartView
 }
 
-const tableOfRun = (session: Session, table: NonNullable<LabChart['table']>): Table => {
+const tableOfRun = (session: LabSession, table: NonNullable<LabChart['table']>): Table => {
   const cell = (selector: MeasureSelector, column: number): string => {
     const value = session.measure(selector)
     return value === null ? '' : formatQuantity(value, table.columns[column]?.unit ?? 'count')
@@ -46,7 +46,7 @@ const tableOfRun = (session: Session, table: NonNullable<LabChart['table']>): Ta
 }
 
 /** A line for each time series, bar or table row. */
-export const describeCharts = (charts: readonly ChartView[]): readonly string[] =>
+export const describeChartsForScreenReader = (charts: readonly ChartView[]): readonly string[] =>
   charts.flatMap(({ bars, rates, table: [heads = [], ...rows] = [] }) => [
     ...(rates ? describeRates(rates) : []),
     ...bars.map(({ label, valueText }) => `${label}: ${valueText}`),
@@ -56,16 +56,16 @@ export const describeCharts = (charts: readonly ChartView[]): readonly string[] 
   ])
 
 /** The current data of the lab's charts with these `ids`. If `ids` is empty, the charts that have no id are used. */
-export const chartsOfRun = (session: Session, ids: readonly string[] = []): readonly ChartView[] =>
+export const chartsOfRun = (session: LabSession, ids: readonly string[] = []): readonly ChartView[] =>
   session.lab.charts
     .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
     .map(chart => ({
       ...barsOf(session, chart),
       ...(chart.table !== null && { table: tableOfRun(session, chart.table) }),
-      ...(chart.rates.length > 0 && { rates: ratesOfRun(session, chart) }),
+      ...(chart.rates.length > 0 && { rates: rateChartViewOf(session, chart) }),
     }))
 
-const barsOf = (session: Session, { title, unit, bars }: LabChart): ChartView => ({
+const barsOf = (session: LabSession, { title, unit, bars }: LabChart): ChartView => ({
   title,
   bars: bars.map(({ label, quantity }) => {
     const value = typeof quantity === 'number' ? quantity : session.measure(quantity)
@@ -120,7 +120,7 @@ export const drawCharts = (
       label: alignLeftAndRight(line(label), line(valueText, 'strong'), width, theme),
       bar: line(barText(value ?? 0, max, width, theme), 'accent'),
     }))
-    const ratePlots = rates && drawRates(rates, width, height - rows.length - 1, theme)
+    const ratePlots = rates && drawRateChart(rates, width, height - rows.length - 1, theme)
     const chartLines = [
       heading,
       ...labelledBars.flatMap(({ label, bar }) => [label, bar]),
@@ -151,5 +151,5 @@ export const chartsPanel = (charts: readonly ChartView[], timeText: string): Pan
     max: charts.reduce((rows, chart) => rows + chartRows(chart, 6) + 1, -1),
   }),
   draw: (width, height, theme) => drawCharts(charts, timeText, Math.min(width, MAX_CHART_WIDTH), height, theme),
-  describe: () => describeCharts(charts).map(text => line(text)),
+  describe: () => describeChartsForScreenReader(charts).map(text => line(text)),
 })

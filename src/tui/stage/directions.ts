@@ -8,15 +8,15 @@ export const directionOf = (from: Point, to: Point): number =>
   to.x > from.x ? RIGHT : to.x < from.x ? LEFT : to.y > from.y ? DOWN : UP
 
 /** A direction's bit in a direction mask, which is the set of directions in which lines leave a cell. */
-export const maskOf = (direction: number): number => 1 << direction
+export const directionBit = (direction: number): number => 1 << direction
 
 /** The direction masks of a cell that a straight line runs through. */
-export const VERTICAL_MASK: number = maskOf(UP) | maskOf(DOWN)
-export const HORIZONTAL_MASK: number = maskOf(LEFT) | maskOf(RIGHT)
+export const VERTICAL_MASK: number = directionBit(UP) | directionBit(DOWN)
+export const HORIZONTAL_MASK: number = directionBit(LEFT) | directionBit(RIGHT)
 
 /** The direction mask of a path's cell. `index` must not be the first or last, which have only one neighbour. */
 export const directionMaskAt = (path: readonly Point[], index: number): number =>
-  maskOf(directionOf(path[index]!, path[index - 1]!)) | maskOf(directionOf(path[index]!, path[index + 1]!))
+  directionBit(directionOf(path[index]!, path[index - 1]!)) | directionBit(directionOf(path[index]!, path[index + 1]!))
 
 /** Box-drawing characters, indexed by direction mask. */
 export const SOLID_LINE_GLYPHS = ' │─╰││╭├─╯─┴╮┤┬┼'

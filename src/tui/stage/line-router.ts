@@ -1,4 +1,4 @@
-import { directionMaskAt, HORIZONTAL_MASK, maskOf, VERTICAL_MASK } from './directions.ts'
+import { directionBit, directionMaskAt, HORIZONTAL_MASK, VERTICAL_MASK } from './directions.ts'
 import type { BoxSize, CellBox, Point } from './free-space.ts'
 
 /** One step's change of column and row, indexed by direction. */
@@ -104,7 +104,7 @@ export class LineRouter {
     if (this.#directionMasks[cell] === 0 || this.#isShared(cell, entry, exit, bundle)) return 0
     let otherBundlesMask = 0
     for (let direction = 0; direction < 4; direction++)
-      if ((this.#bundleByExit[4 * cell + direction] ?? bundle) !== bundle) otherBundlesMask |= maskOf(direction)
+      if ((this.#bundleByExit[4 * cell + direction] ?? bundle) !== bundle) otherBundlesMask |= directionBit(direction)
     if (otherBundlesMask === 0) return 0
     return entry === exit && otherBundlesMask === (exit & 1 ? VERTICAL_MASK : HORIZONTAL_MASK)
       ? LINE_ROUTING_COSTS.crossing

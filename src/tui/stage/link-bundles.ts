@@ -22,7 +22,7 @@ export interface MapLink extends LinkEnds {
   readonly isCaptionOnly?: boolean
 }
 
-export const linkIdOf = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
+export const undirectedLinkIdOf = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
 /**
  * If at least this many machines are fully connected, they share one line (a bus), because a line for each pair would
@@ -40,12 +40,12 @@ const MAX_CUT_LINES = 3
 
 /** Greedily finds disjoint cliques (fully connected sets) of at least `MIN_BUS_MACHINES` machines. */
 const findCliques = (ids: readonly string[], pairs: readonly LinkEnds[]): readonly (readonly string[])[] => {
-  const linked = new Set(pairs.map(linkIdOf))
+  const linked = new Set(pairs.map(undirectedLinkIdOf))
   const cliques: string[][] = []
   for (const first of ids) {
     const free = ids.filter(id => !cliques.some(clique => clique.includes(id)))
     const clique = [first]
-    for (const to of free) if (clique.every(from => linked.has(linkIdOf({ from, to })))) clique.push(to)
+    for (const to of free) if (clique.every(from => linked.has(undirectedLinkIdOf({ from, to })))) clique.push(to)
     if (free.includes(first) && clique.length >= MIN_BUS_MACHINES) cliques.push(clique)
   }
   return cliques
@@ -121,7 +121,7 @@ export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly 
     ...view.selectableLinks,
     ...view.messages,
   ]) {
-    const bundle = linkIdOf(pair)
+    const bundle = undirectedLinkIdOf(pair)
     if (found.has(bundle) || pair.from === pair.to) continue
     const [isForwardCut, isBackwardCut] = [cuts.has(`${pair.from} ${pair.to}`), cuts.has(`${pair.to} ${pair.from}`)]
     const [from, to] = isBackwardCut && !isForwardCut ? [pair.to, pair.from] : [pair.from, pair.to]
@@ -193,8 +193,8 @@ export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly 
     clients.flatMap(({ id, homeServer }) => (homeServer === null ? [] : [[id, homeServer]])),
   )
   const cliques = findCliques(ids, links)
-  const unmarked = new Set(links.filter(link => !hasCutMarker(link)).map(linkIdOf))
-  const visuallyConnectedGroups = connectedGroupsOf(ids, (from, to) => unmarked.has(linkIdOf({ from, to })))
+  const unmarked = new Set(links.filter(link => !hasCutMarker(link)).map(undirectedLinkIdOf))
+  const visuallyConnectedGroups = connectedGroupsOf(ids, (from, to) => unmarked.has(undirectedLinkIdOf({ from, to })))
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOf = (id: string): string | undefined => {
     const [clique, connectedGroup] = [cliques, visuallyConnectedGroups].map(groups =>
@@ -229,7 +229,7 @@ export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly 
     else if (clientWithHome !== undefined)
       groups.clientsBypassingHomeServer.push({
         ...link,
-        bundle: bus ?? linkIdOf({ from: clientWithHome, to: homeServerByClient.get(clientWithHome)! }),
+        bundle: bus ?? undirectedLinkIdOf({ from: clientWithHome, to: homeServerByClient.get(clientWithHome)! }),
       })
     else if (bus !== undefined) groups.buses.push({ ...link, bundle: bus, isBus: true })
     else if (!ids.includes(from) || !ids.includes(to)) groups.clientsWithoutHomeServer.push(link)

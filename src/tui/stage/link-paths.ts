@@ -3,7 +3,7 @@ import { stringWidth } from '../width.ts'
 import { DOWN, LEFT, RIGHT, UP } from './directions.ts'
 import { type CellBox, expandBox, type Point } from './free-space.ts'
 import { LINE_ROUTING_COSTS, type LineAnchor, LineRouter } from './line-router.ts'
-import { bundleLinks, linkIdOf, linksOnMap, type MapLink } from './link-bundles.ts'
+import { bundleLinks, linksOnMap, type MapLink, undirectedLinkIdOf } from './link-bundles.ts'
 import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 import type { PartitionWall } from './walls.ts'
@@ -107,7 +107,7 @@ const routeInOrder = (
         ? []
         : router.connect(anchorsOf(link.from, bundle), anchorsOf(link.to, bundle), bundle)
       joined.set(`${link.from} ${bundle}`, path[0]).set(`${link.to} ${bundle}`, path.at(-1))
-      placedLinks.set(linkIdOf(link), { ...link, path })
+      placedLinks.set(undirectedLinkIdOf(link), { ...link, path })
     }
   return placedLinks
 }

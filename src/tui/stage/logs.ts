@@ -1,7 +1,7 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import type { TraceCause } from '../../kernel/trace.ts'
 import { lightCone } from '../../lab/session/light-cone.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import type { Theme } from '../theme.ts'
 import type { StoryView } from './story-rows.ts'
 
@@ -15,7 +15,7 @@ const requestOf = (cause: TraceCause): string | undefined =>
  * With `groupByRequest`, the lines are tagged with their request's id and sorted by that id. The timestamps are
  * ignored, so each request's lines keep their true order.
  */
-const asLogs = (story: StoryView, { trace, lab }: Session, groupByRequest: boolean): StoryView => {
+const asLogs = (story: StoryView, { trace, lab }: LabSession, groupByRequest: boolean): StoryView => {
   const causes = new Map(trace.map(({ index, cause }) => [index, cause]))
   const logged = story.lines.slice(0, story.current + 1).flatMap(line => {
     const cause = causes.get(line.index)
@@ -35,7 +35,7 @@ const asLogs = (story: StoryView, { trace, lab }: Session, groupByRequest: boole
 }
 
 /** Marks the story lines whose events happened before the current line's (in Lamport's sense), as possible causes. */
-const markCausalPast = (story: StoryView, { trace }: Session, mark: string): StoryView => {
+const markCausalPast = (story: StoryView, { trace }: LabSession, mark: string): StoryView => {
   const current = story.lines[story.current]
   if (current === undefined) return story
   const { past } = lightCone(trace, current.index)
@@ -52,7 +52,7 @@ const markCausalPast = (story: StoryView, { trace }: Session, mark: string): Sto
 export const storyForShowList = (
   showList: readonly ShowEntry[],
   story: StoryView,
-  session: Session,
+  session: LabSession,
   theme: Theme,
 ): StoryView => {
   if (showList.includes('logs')) return asLogs(story, session, showList.includes('ids'))

@@ -62,7 +62,7 @@ const defaultCardLines = (view: NodeView, labelOf: (text: string) => string): re
 ]
 
 /** Returns a function that gives the lab's own word for a role, a value or a message label, or else the text itself. */
-export const valueLabelLookupOf =
+export const createValueLabeller =
   ({ valueLabels }: Lab) =>
   (text: string): string =>
     valueLabels[text] ?? text
@@ -89,7 +89,7 @@ export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRol
   const templates = templatesByRole[lab.nodes.find(node => node.id === id)?.role ?? '']
   const cached = cardLinesCache.get(view)
   if (cached !== undefined && cached.templates === templates) return cached.lines
-  const labelOf = valueLabelLookupOf(lab)
+  const labelOf = createValueLabeller(lab)
   const visibleTemplates = templates?.filter(template => !isHiddenLine(template, view, labelOf))
   const lines = cleanCardLines(
     visibleTemplates?.map(template => fillCardTemplate(template, view, labelOf)) ?? defaultCardLines(view, labelOf),

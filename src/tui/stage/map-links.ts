@@ -10,7 +10,7 @@ import {
   VERTICAL_MASK,
 } from './directions.ts'
 import { type CellBox, expandBox, oneRowBox, type Point } from './free-space.ts'
-import { linkIdOf } from './link-bundles.ts'
+import { undirectedLinkIdOf } from './link-bundles.ts'
 import type { PlacedLink, PlacedLinks } from './link-paths.ts'
 import type { MapDrawContext } from './map-draw-context.ts'
 
@@ -42,9 +42,9 @@ const linksThroughCell = ({ placedLinks }: MapDrawContext, point: Point): LineCe
  */
 export const drawMapLinks = ({ canvas, view, placedLinks }: MapDrawContext): void => {
   const busy = new Set(
-    [...view.uncutLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(linkIdOf),
+    [...view.uncutLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(undirectedLinkIdOf),
   )
-  const selected = view.selectableLinks.filter(link => link.selected).map(linkIdOf)
+  const selected = view.selectableLinks.filter(link => link.selected).map(undirectedLinkIdOf)
   for (const { x, y, linksThrough } of cellsOf(placedLinks).values()) {
     // Where two lines cross without merging, the vertical one hides the horizontal one, so that they do not seem to
     // join.
@@ -69,11 +69,11 @@ export const drawMapLinks = ({ canvas, view, placedLinks }: MapDrawContext): voi
 }
 
 /** The indexes of all of a path's cells except its two ends, those nearest to `index` first. */
-export const innerPathIndexesNearestTo = (path: readonly Point[], index: number): readonly number[] =>
+export const interiorIndexesByDistanceFrom = (path: readonly Point[], index: number): readonly number[] =>
   [...path.keys()].slice(1, -1).sort((a, b) => Math.abs(a - index) - Math.abs(b - index))
 
 const interiorIndexesFromMiddle = (path: readonly Point[]): readonly number[] =>
-  innerPathIndexesNearestTo(path, (path.length - 1) / 2)
+  interiorIndexesByDistanceFrom(path, (path.length - 1) / 2)
 
 /**
  * Whether text can go in the box's first row without hiding a link. The text may cover a horizontal stretch of
@@ -180,7 +180,7 @@ export const markCutLinks = (context: MapDrawContext): void => {
 export const markSelectableLinks = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph
   for (const link of context.view.selectableLinks) {
-    const placedLink = context.placedLinks.get(linkIdOf(link))
+    const placedLink = context.placedLinks.get(undirectedLinkIdOf(link))
     if (placedLink === undefined) continue
     const marker = link.letter ?? pointer
     const unsharedCell = interiorIndexesFromMiddle(placedLink.path)
@@ -197,7 +197,7 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
  */
 export const labelLinkDelays = (context: MapDrawContext): void => {
   const { canvas, view, placedLinks, space } = context
-  const delays = new Map(view.uncutLinks.map(link => [linkIdOf(link), link.delay]))
+  const delays = new Map(view.uncutLinks.map(link => [undirectedLinkIdOf(link), link.delay]))
   const tried = new Set<string>()
   for (const [linkId, delay] of delays) {
     const placedLink = placedLinks.get(linkId)

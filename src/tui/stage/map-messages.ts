@@ -2,10 +2,10 @@ import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { directionOf } from './directions.ts'
 import { boxesOverlap, type CellBox, expandBox, oneRowBox, type Point } from './free-space.ts'
-import { linkIdOf } from './link-bundles.ts'
+import { undirectedLinkIdOf } from './link-bundles.ts'
 import type { PlacedLink } from './link-paths.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
-import { innerPathIndexesNearestTo, isClearOfLinks, placesForLabel } from './map-links.ts'
+import { interiorIndexesByDistanceFrom, isClearOfLinks, placesForLabel } from './map-links.ts'
 import type { MapMessage } from './map-view.ts'
 
 /** A message that was drawn on the map, with the cell of its arrowhead. */
@@ -36,7 +36,7 @@ const drawArrowhead = (context: MapDrawContext, message: MapMessage, placedLink:
   const wallIndex =
     wall && message.state === 'lost' ? path.findIndex(point => boxesOverlap(oneRowBox(point), wall.box)) : -1
   const wanted = 1 + Math.round(message.progress * (path.length - 3))
-  const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : innerPathIndexesNearestTo(path, wanted)
+  const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : interiorIndexesByDistanceFrom(path, wanted)
   const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(oneRowBox(path[at]!)))
   // A message that is selected, or is offered for selection under a `letter`, must be drawn even if its link has no
   // free cell.
@@ -86,7 +86,7 @@ const placeLabel = (
  */
 export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[] => {
   const drawn = context.view.messages.flatMap(message => {
-    const placedLink = context.placedLinks.get(linkIdOf(message))
+    const placedLink = context.placedLinks.get(undirectedLinkIdOf(message))
     const head = placedLink && drawArrowhead(context, message, placedLink)
     return placedLink && head ? [{ message, placedLink, head }] : []
   })

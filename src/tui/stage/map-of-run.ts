@@ -11,18 +11,18 @@ import type { Fact, NodeView } from '../../kernel/view.ts'
 import type { Lab, Zone } from '../../lab/definition/lab.ts'
 import { formatStoredValue } from '../../lab/panels/value-text.ts'
 import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { outcomeNameOf } from '../../lab/story/default-sentences.ts'
 import { wallClockUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
-import { cardLinesOf, cleanCardLines, fillCardTemplate, maxCardLines, valueLabelLookupOf } from './map-card-text.ts'
+import { cardLinesOf, cleanCardLines, createValueLabeller, fillCardTemplate, maxCardLines } from './map-card-text.ts'
 import type { LinkEnds, MapCard, MapClient, MapMessage, MapView } from './map-view.ts'
 import { networkLinksOfRun } from './network-of-run.ts'
 import { currentStoryLineIndex, type DrawableRun, setupEndUsOf } from './stage-run.ts'
 
-const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
+const faultOf = (session: LabSession, id: NodeId): MapCard['fault'] => {
   const status = session.status(id)
   if (status !== 'up') return status
   const state = session.world.nodes[id]
@@ -32,15 +32,15 @@ const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
 }
 
 /** The item that is selected on the map and, while the sandbox offers selection by letter, what each letter selects. */
-export interface SelectionOnMap {
+export interface MapSelectionState {
   readonly selection: SelectableMapItem | null
   readonly letters: ReadonlyMap<string, SelectableMapItem>
 }
 
-const NOTHING_SELECTED: SelectionOnMap = { selection: null, letters: new Map() }
+const NOTHING_SELECTED: MapSelectionState = { selection: null, letters: new Map() }
 
 const selectionMarksOf = (
-  { selection, letters }: SelectionOnMap,
+  { selection, letters }: MapSelectionState,
   target: SelectableMapItem,
 ): { readonly selected: boolean; readonly letter: string | null } => {
   if (selection === null && letters.size === 0) return { selected: false, letter: null }
@@ -53,7 +53,7 @@ const selectionMarksOf = (
  * Adds a `clock` fact to a machine's view. It gives the clock's offset from true time, which the machine itself cannot
  * know. Only machines that synchronise their clocks, and so report a correction, get this fact.
  */
-const withClockOffset = (session: Session, id: NodeId): NodeView => {
+const withClockOffset = (session: LabSession, id: NodeId): NodeView => {
   const view = session.view(id)
   const clock = session.world.nodes[id]?.clock
   if (view.clockCorrectionUs === undefined || clock === undefined) return view
@@ -66,7 +66,7 @@ const withClockOffset = (session: Session, id: NodeId): NodeView => {
  * Adds the number of messages in a paused machine's inbox to the `queue` length on its card. The machine's own figure
  * leaves them out, because it runs no code while it is paused.
  */
-const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): NodeView => {
+const withInboxAddedToQueue = (view: NodeView, session: LabSession, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
   const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
   // A queue with a limit, shown as `3/5`, is left alone, because it may reject some of the inbox.
@@ -81,7 +81,12 @@ const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): No
 /** The default text on a machine's card if the card has nothing else to show. */
 const STATUS_TEXTS = { up: 'up', paused: 'frozen', down: 'dead' } as const
 
-const cardOf = (session: Session, id: NodeId, selectionState: SelectionOnMap, cardTemplates: Lab['cards']): MapCard => {
+const cardOf = (
+  session: LabSession,
+  id: NodeId,
+  selectionState: MapSelectionState,
+  cardTemplates: Lab['cards'],
+): MapCard => {
   const { lab, event } = session
   const view = withInboxAddedToQueue(withClockOffset(session, id), session, id)
   const fault = faultOf(session, id)
@@ -115,7 +120,7 @@ const REQUEST_STATE_TEXTS: { readonly [state: string]: string } = {
  * A client's pending request, or else its latest one. Requests that completed before the learner started watching are
  * ignored.
  */
-const latestRequestOf = ({ lab, history }: Session, client: string): Operation | undefined => {
+const latestRequestOf = ({ lab, history }: LabSession, client: string): Operation | undefined => {
   const clientOps = history.filter(op => op.client === client && (op.returnedUs ?? Infinity) > setupEndUsOf(lab))
   return clientOps.findLast(isAwaitingReply) ?? clientOps.at(-1)
 }
@@ -128,9 +133,9 @@ const requestStateOf = (op: Operation | undefined): string =>
   op === undefined ? '' : isAwaitingReply(op) ? 'waits' : outcomeNameOf(op)
 
 const mapClientOf = (
-  session: Session,
+  session: LabSession,
   id: NodeId,
-  selectionState: SelectionOnMap,
+  selectionState: MapSelectionState,
   cardTemplates: Lab['cards'],
 ): MapClient => {
   const { lab } = session
@@ -138,7 +143,7 @@ const mapClientOf = (
   const op = latestRequestOf(session, id)
   const state = requestStateOf(op)
   const template = cardTemplates[node?.role ?? '']?.[0]
-  const labelOf = valueLabelLookupOf(lab)
+  const labelOf = createValueLabeller(lab)
   // A lab can hide the value that a read returned, by mapping that value to `""` in its `words` table.
   const readValue = op?.outcome === 'ok' && isRead(op) ? labelOf(formatStoredValue(op.output)) : ''
   const readText = readValue === '' ? undefined : `${labelOf('reads')} ${readValue}`
@@ -162,15 +167,15 @@ const mapClientOf = (
  * The id under which a node is drawn. Three or more numbered clients, such as c1 to c9, are drawn as one crowd, under
  * the id of the first. `resolveMapPositions` gives all members of a crowd the same position object.
  */
-const representativeOf = ({ lab, clients }: Session, id: string): string => {
+const representativeOf = ({ lab, clients }: LabSession, id: string): string => {
   const spot = lab.map[id]
   return clients.find(other => lab.map[other] === spot) ?? id
 }
 
 /** The clients on the map. A crowd is a single entry, whose status says how many of its clients are waiting. */
 const mapClientsOf = (
-  session: Session,
-  selectionState: SelectionOnMap,
+  session: LabSession,
+  selectionState: MapSelectionState,
   cardTemplates: Lab['cards'],
 ): readonly MapClient[] => {
   const representatives = session.clients.filter(id => representativeOf(session, id) === id)
@@ -200,8 +205,8 @@ const DEFAULT_MESSAGE_WORDS: { readonly [purpose in MessagePurpose]: string } = 
   control: 'notice',
 }
 
-const messageLabelOf = ({ lab }: Session, { word, purpose }: MessageInfo): string =>
-  sanitizeLine(valueLabelLookupOf(lab)(word ?? DEFAULT_MESSAGE_WORDS[purpose]))
+const messageLabelOf = ({ lab }: LabSession, { word, purpose }: MessageInfo): string =>
+  sanitizeLine(createValueLabeller(lab)(word ?? DEFAULT_MESSAGE_WORDS[purpose]))
 
 /** A lost message stays on the map until the story has advanced by this many lines. */
 const LOST_MESSAGE_STORY_LINES = 2
@@ -223,7 +228,7 @@ const lostMessagesOf = (run: DrawableRun): readonly MapMessage[] => {
     }))
 }
 
-const messagesOf = (run: DrawableRun, selectionState: SelectionOnMap): readonly MapMessage[] => {
+const messagesOf = (run: DrawableRun, selectionState: MapSelectionState): readonly MapMessage[] => {
   const { session, showsBackgroundTraffic } = run
   const { nowUs } = session
   const travelling = session.messagesInFlight
@@ -243,14 +248,14 @@ const messagesOf = (run: DrawableRun, selectionState: SelectionOnMap): readonly 
   return [...lostMessagesOf(run), ...travelling]
 }
 
-const zonesOf = ({ lab, settings }: Session): readonly Zone[] => {
+const zonesOf = ({ lab, settings }: LabSession): readonly Zone[] => {
   const values = lab.knobs.flatMap(knob => knob.values.filter(({ name }) => name === settings[knob.name]))
   const zones = values.findLast(value => value.zones !== null)?.zones ?? lab.zones
   return zones.map(zone => ({ ...zone, label: sanitizeLine(zone.label) }))
 }
 
 /** The servers that have no highlight, no fault and no traffic so far. Empty if the page highlights no node. */
-const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[]): readonly string[] => {
+const dimmedMachinesOf = (session: LabSession, highlightedNames: readonly string[]): readonly string[] => {
   const { lab, servers, counters } = session
   if (!lab.nodes.some(({ id }) => highlightedNames.includes(id))) return []
   const active = Object.entries(counters.linkBytes).flatMap(([from, receivers]) => [from, ...Object.keys(receivers)])
@@ -263,7 +268,7 @@ const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[])
  */
 export const buildMapViewOfRun = (
   run: DrawableRun,
-  selectionState: SelectionOnMap = NOTHING_SELECTED,
+  selectionState: MapSelectionState = NOTHING_SELECTED,
   showList: readonly ShowEntry[] = [],
   highlightedNames: readonly string[] = [],
 ): MapView => {

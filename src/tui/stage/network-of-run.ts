@@ -2,13 +2,13 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { MIN_RETAINED_EVENTS } from '../../lab/session/rewindable-run.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { compileSpec } from '../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { DurationDistributionMs } from '../../sim/spec.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import { linkIdOf } from './link-bundles.ts'
+import { undirectedLinkIdOf } from './link-bundles.ts'
 import type { CutLinkDirection, MapView, UncutLink } from './map-view.ts'
 
 type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
@@ -33,7 +33,7 @@ const neighbourCandidatesIn = (config: Json | undefined): readonly unknown[] => 
 ]
 
 /** For each node, the neighbours that its configuration can name under any setting of the knobs. */
-const configurableNeighboursOf = memoizeLast((lab: Session['lab'], spec: Session['spec']) => {
+const configurableNeighboursOf = memoizeLast((lab: LabSession['lab'], spec: LabSession['spec']) => {
   const changes = lab.knobs.flatMap(knob => knob.values)
   return new Map(
     lab.nodes.map(({ id, role }) => {
@@ -46,7 +46,7 @@ const configurableNeighboursOf = memoizeLast((lab: Session['lab'], spec: Session
 /** A link is labelled with its delay if the median one-way delay is at least this long. */
 const SLOW_LINK_MS = 30
 
-const latencyOf = ({ spec, world }: Session, from: NodeId, to: NodeId): DurationDistributionMs =>
+const latencyOf = ({ spec, world }: LabSession, from: NodeId, to: NodeId): DurationDistributionMs =>
   world.links[from]?.[to]?.overrides?.latencyMs ?? compileSpec(spec).link(from, to).spec.latencyMs
 
 /**
@@ -81,7 +81,7 @@ const RECENT_TRAFFIC_US = 1_000_000
  * which nodes talk to each other.
  */
 const pairsWithRecentTraffic = (
-  { trace, nowUs, messagesInFlight }: Session,
+  { trace, nowUs, messagesInFlight }: LabSession,
   includesBackgroundTraffic: boolean,
 ): ReadonlySet<string> => {
   const messages = messagesInFlight.map(({ message }) => message)
@@ -91,7 +91,9 @@ const pairsWithRecentTraffic = (
     if (atUs < nowUs - RECENT_TRAFFIC_US || (cause.type === 'act' && cause.kind === 'configure')) break
     for (const effect of effects) if (effect.type === 'sent') messages.push(effect.message)
   }
-  return new Set(messages.filter(({ info }) => includesBackgroundTraffic || !isBackgroundTraffic(info)).map(linkIdOf))
+  return new Set(
+    messages.filter(({ info }) => includesBackgroundTraffic || !isBackgroundTraffic(info)).map(undirectedLinkIdOf),
+  )
 }
 
 /**
@@ -105,7 +107,7 @@ const isFullyMeshed = ({ role, term }: NodeView): boolean =>
  * The uncut and the cut links that the map draws now. Two nodes get a link if they `haveLastingLink`, or while they are
  * among the `pairsWithRecentTraffic`. A client that has a home server (`at`) has a lasting link to no other server.
  */
-export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: boolean): NetworkLinks => {
+export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
   const nodes = new Map(lab.nodes.map(node => [node.id, node]))
   const configured = new Map(
@@ -131,7 +133,7 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
   const cuts: CutLinkDirection[] = []
   const add = (from: NodeId, to: NodeId, isLasting: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
-    const hasRecentTraffic = activePairs.has(linkIdOf({ from, to }))
+    const hasRecentTraffic = activePairs.has(undirectedLinkIdOf({ from, to }))
     const isLinkUnused = !isLasting && !hasRecentTraffic
     if (isForwardCut) cuts.push({ from, to, isLinkUnused })
     if (isBackwardCut) cuts.push({ from: to, to: from, isLinkUnused })

@@ -1,7 +1,7 @@
 import type { LabChart } from '../../lab/definition/lab.ts'
 import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
 import { MAX_CHART_INTERVALS } from '../../lab/run/rate-chart-counts.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
 import { alignLeftAndRight, type Line, line } from '../line.ts'
 import type { Theme } from '../theme.ts'
@@ -17,7 +17,7 @@ interface Series {
 }
 
 /** Events counted in time buckets (intervals). All series share one scale. */
-export interface RatesView {
+export interface RateChartView {
   readonly intervalUs: number
   /**
    * The exclusive end of the intervals in `counts`, as an index from the start of the run. During a long idle period it
@@ -30,7 +30,7 @@ export interface RatesView {
 }
 
 /** For each of a chart's `rates`, counts the events in each of the latest `MAX_CHART_INTERVALS` time buckets. */
-export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): RatesView => {
+export const rateChartViewOf = (session: LabSession, { rates, intervalUs }: LabChart): RateChartView => {
   const latest = Math.max(0, ...rates.map(rate => session.rateChartCounts.get(rate)?.at(-1)?.interval ?? 0))
   // In a long idle period, stop scrolling once the last event has reached the middle of the chart, so that the event
   // stays in view.
@@ -53,7 +53,7 @@ export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): R
 const DESCRIBED_INTERVALS = 20
 
 /** Describes each series for a screen reader: its total, and its latest counts. */
-export const describeRates = ({ series, intervalUs }: RatesView): readonly string[] =>
+export const describeRates = ({ series, intervalUs }: RateChartView): readonly string[] =>
   series.map(
     ({ label, total, counts }) =>
       `${label}: ${total} in all; every ${intervalUs / 1e6} s: ${counts.slice(-DESCRIBED_INTERVALS).join(', ')}`,
@@ -65,7 +65,7 @@ const MAX_SERIES_ROWS = 5
  * Trims a long idle period from the end of the series, so that scrolling stops when the last non-zero count is in the
  * middle of the chart. It keeps at least `width` intervals, and all intervals up to the lab's end time.
  */
-const withoutIdleTail = (view: RatesView, width: number): RatesView => {
+const withoutIdleTail = (view: RateChartView, width: number): RateChartView => {
   const idle = Math.min(...view.series.map(({ counts }) => counts.length - 1 - counts.findLastIndex(Boolean)))
   const idlePastMiddle = idle - Math.floor(width / 2)
   const minEndInterval = Math.max(width, view.intervalsInFullRun)
@@ -84,7 +84,7 @@ interface RatePlots {
 /**
  * Draws a column chart for each series, above a shared time axis. The charts scroll when the run outgrows the width.
  */
-export const drawRates = (view: RatesView, width: number, height: number, theme: Theme): RatePlots => {
+export const drawRateChart = (view: RateChartView, width: number, height: number, theme: Theme): RatePlots => {
   const { series, endInterval, intervalsInFullRun, intervalUs } = withoutIdleTail(view, width)
   const slots = Math.min(width, MAX_CHART_INTERVALS, Math.max(intervalsInFullRun, endInterval))
   const first = Math.max(0, endInterval - slots)

@@ -62,6 +62,6 @@ export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
  * Whether the page shows anything but still panels. If not, `addedSectionsOf` adds no map or story, because they would
  * show a run left over from an earlier page.
  */
-export const dependsOnRun = (showList: readonly ShowEntry[], lab: Lab): boolean =>
+export const hasLiveContent = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||
   namesInShowList(showList, 'panel').some(name => !isStillPanel(lab, name))

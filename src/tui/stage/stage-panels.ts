@@ -6,13 +6,13 @@ import type { PanelPageContext } from '../../lab/panels/data-source.ts'
 import type { Layout } from '../screen/layout.ts'
 import { chartsOfRun, chartsPanel } from './charts.ts'
 import { sequenceDiagramOfRun, spaceTimeViewOfRun } from './diagrams-of-run.ts'
-import { buildMapViewOfRun, type SelectionOnMap } from './map-of-run.ts'
+import { buildMapViewOfRun, type MapSelectionState } from './map-of-run.ts'
 import { mapPanel } from './map-panel.ts'
 import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
-import { picturePanel } from './picture-panel.ts'
+import { panelFromPicture } from './picture-panel.ts'
 import {
-  dependsOnRun,
+  hasLiveContent,
   isDiagramOrChart,
   mandatorySections,
   requestedSections,
@@ -23,7 +23,7 @@ import { spaceTimePanel } from './space-time-diagram.ts'
 import type { DrawableRun } from './stage-run.ts'
 import { MIN_STORY_ROWS, storyPanel } from './story-panel.ts'
 import type { StoryView } from './story-rows.ts'
-import { shownTradeoffPoints, tradeoffPanel } from './tradeoff.ts'
+import { tradeoffPanel, tradeoffPointsOfRun } from './tradeoff.ts'
 
 /** What the stage's panels are built from: a run, and the options for showing it. */
 export interface StageContext {
@@ -35,7 +35,7 @@ export interface StageContext {
   /** The names of nodes and values that the page's text highlights. The panels highlight them too. */
   readonly highlightedNames: readonly string[]
   /** What the learner has selected on the map, and the letters that they can type to select something else. */
-  readonly selectionState?: SelectionOnMap
+  readonly selectionState?: MapSelectionState
   /** Whether to fill spare rows with sections that the page did not ask for (default: `layout.isTall`). */
   readonly fillsSpareRows?: boolean
   /** The minimum height of the story panel, in rows. Other panels shrink to make room for it. */
@@ -102,9 +102,9 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
   panel: context =>
     namesInShowList(context.showList, 'panel')
       .flatMap(name => context.run.session.picture(name, pageContextOf(context)) ?? [])
-      .map(picture => silentWhilePlaying(context, picturePanel(picture))),
+      .map(picture => silentWhilePlaying(context, panelFromPicture(picture))),
   lanes: ({ run }) => [spaceTimePanel(spaceTimeViewOfRun(run))],
-  tradeoff: ({ run }) => [tradeoffPanel(shownTradeoffPoints(run.session))],
+  tradeoff: ({ run }) => [tradeoffPanel(tradeoffPointsOfRun(run.session))],
   bars: context => {
     const { session } = context.run
     const charts = chartsOfRun(session, namesInShowList(context.showList, 'chart'))
@@ -129,7 +129,7 @@ const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection
  */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
   const { showList, run, layout, fillsSpareRows = layout.isTall } = context
-  if (!dependsOnRun(showList, run.session.lab)) return []
+  if (!hasLiveContent(showList, run.session.lab)) return []
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
   return hasDiagramOrChart(context) ? ['map', 'story'] : ['story']

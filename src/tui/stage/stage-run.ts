@@ -4,8 +4,8 @@ import type { KnobSettings, Lab } from '../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { Session } from '../../lab/session/session.ts'
-import { isBackgroundTraffic, isVisibleEvent } from '../../lab/story/background-traffic.ts'
+import { LabSession } from '../../lab/session/session.ts'
+import { isBackgroundTraffic, isEventVisibleOnMap } from '../../lab/story/background-traffic.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import {
@@ -26,7 +26,7 @@ interface StageRunData {
   /** When the learner starts watching, in simulated time. Earlier events are set-up, and are left out of the story. */
   readonly setupEndUs: number
   /** The simulation, at the moment that is on the screen. */
-  readonly session: Session
+  readonly session: LabSession
   /** The commands that are scheduled whenever the run starts or restarts, such as those of a page's demonstration. */
   readonly script: readonly ScheduledCommand[]
   readonly showsBackgroundTraffic: boolean
@@ -65,7 +65,7 @@ export const playStageRun = (run: StageRunData, spaceKeepsPlaying = false): Acti
 export const pauseStageRun = (run: StageRunData): PausedPlayback<StageRunData> => pausePlayback(labPlaybackDriver, run)
 
 /** Like `pauseStageRun`, but a run that is already auto-paused stays so, and still resumes on a lab key. */
-export const pauseStageRunIfPlaying = (run: StageRun): PausedPlayback<StageRunData> =>
+export const pauseStageRunKeepingAutoPause = (run: StageRun): PausedPlayback<StageRunData> =>
   run.playing ? pauseStageRun(run) : run
 
 /** Whether playback paused by itself because there was nothing more to see. */
@@ -77,7 +77,7 @@ export const isAutoPaused = (run: StageRun): boolean => !run.playing && run.auto
  */
 export const setupEndUsOf = (lab: Lab): number => lab.openAtMs * 1000
 
-const storyAfterSetup = ({ story }: Session, setupEndUs: number): readonly StoryLine[] =>
+const storyAfterSetup = ({ story }: LabSession, setupEndUs: number): readonly StoryLine[] =>
   setupEndUs === 0 ? story : story.filter(({ atUs }) => atUs > setupEndUs)
 
 /**
@@ -89,7 +89,7 @@ export const createStageRun = (
   inputs: RunInputs = {},
   showsBackgroundTraffic = false,
   setupEndUs = setupEndUsOf(lab),
-): StageRun => openSession(Session.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
+): StageRun => openSession(LabSession.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
  * Restarts the run, paused where the learner first started watching. Ignores the knobs that the learner cannot change
@@ -109,7 +109,7 @@ export const restartStageRun = (
 }
 
 const openSession = (
-  start: Session,
+  start: LabSession,
   script: StageRun['script'],
   showsBackgroundTraffic: boolean,
   setupEndUs: number,
@@ -128,7 +128,7 @@ const openSession = (
  * A copy of the run with a new `session`, and the story of that session. After a mere rewind (the same commands), the
  * longer story is kept, so that the stage can show the later lines dimmed.
  */
-export const withSession = <Run extends StageRunData>(run: Run, session: Session): Run => {
+export const withSession = <Run extends StageRunData>(run: Run, session: LabSession): Run => {
   const story = storyAfterSetup(session, run.setupEndUs)
   const isRewound = run.story.length > story.length && areShallowEqual(run.session.commands, session.commands)
   return { ...run, session, story: isRewound || areShallowEqual(run.story, story) ? run.story : story }
@@ -142,7 +142,7 @@ const MAX_EVENTS_PER_TICK = 400
  * second. Other labs get 0, meaning no fixed pace. Slowing down for each message would not suit a workload, which
  * always has a message in flight.
  */
-const workloadPaceUsPerS = ({ lab, clients }: Session): number =>
+const workloadPaceUsPerS = ({ lab, clients }: LabSession): number =>
   lab.workloads.some(load => load.clients.some(client => clients.includes(client))) ? lab.paceMsPerS * 1000 : 0
 
 const latenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonly number[] =>
@@ -198,10 +198,10 @@ const advance = (
   const next = session.advanceTo(session.nowUs + us, {
     events: MAX_EVENTS_PER_TICK,
     isAt: (event, runView) =>
-      (isFastForwarding && isVisibleEvent(event, showsBackgroundTraffic)) || (shouldEndTick?.(runView) ?? false),
+      (isFastForwarding && isEventVisibleOnMap(event, showsBackgroundTraffic)) || (shouldEndTick?.(runView) ?? false),
   })
   const isAtVisibleEvent =
-    next.event !== session.event && next.event !== null && isVisibleEvent(next.event, showsBackgroundTraffic)
+    next.event !== session.event && next.event !== null && isEventVisibleOnMap(next.event, showsBackgroundTraffic)
   return { run: withSession(run, next), isAtVisibleEvent }
 }
 
@@ -221,7 +221,8 @@ export const tickStageRun = (run: StageRun, elapsedMs: number, shouldEndTick?: T
     elapsedMs,
   )
 
-const seekPastEvent = (session: Session, eventIndex: number): Session => session.seek({ eventCount: eventIndex + 1 })
+const seekPastEvent = (session: LabSession, eventIndex: number): LabSession =>
+  session.seek({ eventCount: eventIndex + 1 })
 
 /** How many events one press of the right arrow may simulate in search of an event that shows on the map. */
 const MAX_EVENTS_PER_ARROW_PRESS = 5000
@@ -232,7 +233,7 @@ const MAX_EVENTS_PER_ARROW_PRESS = 5000
  * `MAX_EVENTS_PER_ARROW_PRESS` events.
  */
 export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageRun => {
-  const isVisible = (event: TraceEvent): boolean => isVisibleEvent(event, run.showsBackgroundTraffic)
+  const isVisible = (event: TraceEvent): boolean => isEventVisibleOnMap(event, run.showsBackgroundTraffic)
   if (direction === 1) {
     const next = run.session.advanceTo(Number.POSITIVE_INFINITY, {
       events: MAX_EVENTS_PER_ARROW_PRESS,

@@ -3,7 +3,7 @@ import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf, type Pane, type ScreenSize } from '../screen/layout.ts'
-import { dependsOnRun, isDiagramOrChart, requestedSections } from './requested-sections.ts'
+import { hasLiveContent, isDiagramOrChart, requestedSections } from './requested-sections.ts'
 
 /**
  * What the stage shows. The `tab` key cycles through the modes, which the help calls views.
@@ -29,14 +29,14 @@ export interface TabDestination {
  * - the story with a sequence diagram (the `timeline` mode);
  * - the prose, if the screen is too small to show it beside the stage.
  */
-export const nextTabDestination = (
+export const tabKeyDestination = (
   stageMode: StageMode,
   showList: readonly ShowEntry[],
   lab: Lab,
   { size, focus }: { readonly size: ScreenSize; readonly focus: Pane },
 ): TabDestination | null => {
   const { isSideBySide, isWide } = layoutOf(size)
-  const isLive = dependsOnRun(showList, lab)
+  const isLive = hasLiveContent(showList, lab)
   if (showList.length === 0 || (isSideBySide && !isLive)) return null
   if (!isSideBySide && focus === 'prose') return { stageMode: 'default', focus: 'stage', label: 'picture' }
   if (stageMode === 'timeline' || !isLive)
@@ -71,7 +71,7 @@ export const tabHints = (
  * The `timeline` mode needs only `story`, because the story panel adds the sequence diagram when it is alone on the
  * stage. The `map` mode keeps the page's choice of text for the machines' cards (`cards=NAME`).
  */
-export const showListInStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
+export const entriesShownInStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
   if (stageMode === 'default') return showList
   return stageMode === 'timeline'
     ? ['story']

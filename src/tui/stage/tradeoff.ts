@@ -1,5 +1,5 @@
 import { formatPercent } from '../../kernel/format-number.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { estimateTradeoffChartPoints, type TradeoffChartPoint } from '../../lab/staleness/tradeoff.ts'
 import { Canvas } from '../canvas.ts'
 import type { Line } from '../line.ts'
@@ -15,7 +15,7 @@ interface ShownPoint extends TradeoffChartPoint {
 }
 
 /** All points of the lab's tradeoff chart, if it has one, with that of the knob's current value marked. */
-export const shownTradeoffPoints = ({ lab, settings }: Session): readonly ShownPoint[] =>
+export const tradeoffPointsOfRun = ({ lab, settings }: LabSession): readonly ShownPoint[] =>
   estimateTradeoffChartPoints(lab, settings).map(point => ({
     ...point,
     isChosen: point.knobValue === (settings[lab.tradeoffChart?.knob.name ?? ''] ?? lab.tradeoffChart?.knob.initial),

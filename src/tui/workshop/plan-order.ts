@@ -23,7 +23,7 @@ export const lessonBeforeExercise = (context: ScreenContext, exercise: string): 
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
 /** What follows a lesson or an exercise. `label` is a lesson's title, or a phrase such as "the exercise". */
-export interface NextActivity {
+export interface WhatFollowsLabel {
   readonly label: string
   readonly isLesson?: boolean
 }
@@ -32,7 +32,7 @@ export interface NextActivity {
  * The short label of the key that goes on to this activity, for a crowded footer. It is just "next", except in a
  * workshop's plan, which mixes lessons and exercises.
  */
-export const shortLabelOfNextActivity = ({ course }: ScreenContext, { label, isLesson }: NextActivity): string => {
+export const shortLabelOfWhatFollows = ({ course }: ScreenContext, { label, isLesson }: WhatFollowsLabel): string => {
   if (!course.isWorkshopSelection) return 'next'
   return isLesson ? 'next lesson' : label.toLowerCase()
 }

@@ -2,12 +2,12 @@ import type { Progress } from '../../course/learner/progress.ts'
 import type { OptionFeedback } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
 import { advanceLesson, firstOpenGoal, type LessonTransition } from '../lesson/lesson-keys.ts'
-import { currentPageOf, type LessonState, type TaskState } from '../lesson/lesson-state.ts'
+import { currentPageOf, type LessonState, type PageTaskState } from '../lesson/lesson-state.ts'
 import { describeGoalAdvice, type PlayPrompts } from '../lesson/tips.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
-import type { WorkshopHints } from './workshop.ts'
+import type { WorkshopFooter } from './workshop.ts'
 
 const INSTRUCTOR_PLAY_PROMPTS: PlayPrompts = { play: 'Press space to run', playUntil: 'Press → until' }
 
@@ -39,7 +39,7 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
  * The graded options of the current question, in display order. Empty until the question has been answered, and for a
  * question that asks to put the options in order.
  */
-const gradedOptions = (task: TaskState): readonly OptionFeedback[] => {
+const gradedOptions = (task: PageTaskState): readonly OptionFeedback[] => {
   if (task.kind !== 'questions' || task.quiz === null || task.quiz.input.format === 'order') return []
   const { input, feedback } = task.quiz
   return input.displayOrder.flatMap(index => feedback?.grade.options[index] ?? [])
@@ -49,7 +49,7 @@ const gradedOptions = (task: TaskState): readonly OptionFeedback[] => {
  * The instructor's key hint after a question is answered, which says that pressing an option's digit explains that
  * option. Null if there is nothing to explain.
  */
-export const optionExplanationHints = (task: TaskState): WorkshopHints | null => {
+export const footerToExplainAnswers = (task: PageTaskState): WorkshopFooter | null => {
   const key = gradedOptions(task)
     .map((_, index) => index + 1)
     .join(' ')

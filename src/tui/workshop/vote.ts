@@ -1,9 +1,9 @@
 import { lessonProgress } from '../../course/learner/progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import { answerPrediction, type LessonTransition, startPredictionRun } from '../lesson/lesson-keys.ts'
-import { type LessonState, lastChosenOptionIndex, type TaskState, withTaskChanges } from '../lesson/lesson-state.ts'
+import { type LessonState, lastChosenOptionIndex, type PageTaskState, withTaskChanges } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { WorkshopHints, WorkshopRole } from './workshop.ts'
+import type { WorkshopFooter, WorkshopRole } from './workshop.ts'
 
 // In a workshop, a prediction is answered by peer instruction (Mazur, 1997): participants vote on their own, talk to a
 // neighbour, vote again, and only then see the run.
@@ -12,7 +12,7 @@ import type { WorkshopHints, WorkshopRole } from './workshop.ts'
  * How many of the two rounds the learner has voted in, or null if no voting is in progress. In a workshop, voting
  * begins when the page opens. A learner on their own begins it by pressing V. It ends when the run starts.
  */
-const roundsVoted = (task: TaskState, role: WorkshopRole): number | null =>
+const roundsVoted = (task: PageTaskState, role: WorkshopRole): number | null =>
   task.kind === 'predict' && !task.hasRunStarted && (task.isVoting || role !== 'alone') ? task.lastVoteRound : null
 
 /** When the learner returns to a prediction during voting, restores their choice from the earlier visit. */
@@ -56,7 +56,7 @@ export const onVoteKey = (
  * The instruction and the key hints to show while a workshop votes on the answer to a prediction. Null if no vote is in
  * progress.
  */
-export const hintsDuringVote = (task: TaskState, role: WorkshopRole): WorkshopHints | null => {
+export const hintsDuringVote = (task: PageTaskState, role: WorkshopRole): WorkshopFooter | null => {
   const rounds = roundsVoted(task, role)
   if (rounds === null || task.kind !== 'predict') return null
   const digits = task.order.map((_, index) => index + 1).join(' ')

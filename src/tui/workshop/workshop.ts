@@ -16,7 +16,7 @@ export type WorkshopRole = 'alone' | 'participant' | 'instructor'
 export type WorkshopBanner = 'done' | 'help' | { readonly digit: number; readonly optionText: string }
 
 /** What a workshop puts into a lesson's footer: an instruction, and key hints that replace the page's own. */
-export interface WorkshopHints {
+export interface WorkshopFooter {
   readonly instruction: string | null
   readonly keys: readonly KeyHint[]
 }

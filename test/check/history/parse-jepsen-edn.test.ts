@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { CheckRequest } from '../../../src/check/check-history.ts'
+import type { HistoryCheckInput } from '../../../src/check/check-history.ts'
 import { check, told } from '../check.ts'
 
 const edn = (...ops: string[]) => ops.map(one => `{${one}}`).join('\n')
@@ -100,7 +100,8 @@ const map = (words: string): string => {
   const [process, type, f, ...value] = words.split(' ')
   return `:process ${process}, :type :${type}, :f :${f}, :value ${value.length === 0 ? 'nil' : value.join(' ')}`
 }
-const judge = (lines: readonly string[], more: Partial<CheckRequest> = {}) => check(edn(...lines.map(map)), more).exit
+const judge = (lines: readonly string[], more: Partial<HistoryCheckInput> = {}) =>
+  check(edn(...lines.map(map)), more).exit
 
 /** The verdicts are those that Knossos gives, by the conventions of its history.clj and model.clj. */
 describe("Knossos's conventions", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { presetsOf } from '../../../src/course/atlas/system.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { isRead } from '../../../src/kernel/operation.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'

@@ -2,12 +2,12 @@ import { copyFileSync, mkdirSync, readFileSync } from 'node:fs'
 import { afterEach, expect, test, vi } from 'vitest'
 import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
 import type { JournalRecord, NewProgressEvent } from '../../../src/course/learner/progress-event.ts'
-import { answersOfLatestSitting } from '../../../src/course/quiz/answer-history.ts'
+import { answersSinceQuizRestart } from '../../../src/course/quiz/answer-history.ts'
 import { dueQuestions } from '../../../src/course/review/due.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import { parseJournal } from '../../../src/progress/journal.ts'
+import { journalPath } from '../../../src/progress/load-journal.ts'
 import { ProgressStore } from '../../../src/progress/progress-store.ts'
-import { journalPath } from '../../../src/progress/read-progress.ts'
 import { freshHome } from '../../progress/home.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
@@ -54,7 +54,7 @@ test('a mistake that has only a future date is due, and stays due when the learn
 
 test('a quiz resumes from the pass that was really the latest', () => {
   const events = journal([365, miss('no-answer')], [365, miss('order')], [0, miss('order')])
-  const pass = answersOfLatestSitting(bundledCourse.index.tracks[0].lessons, 'start', foldProgress(events, NOW_MS))
+  const pass = answersSinceQuizRestart(bundledCourse.index.tracks[0].lessons, 'start', foldProgress(events, NOW_MS))
   expect(pass.map(({ id }) => id)).toEqual(['e2'])
 })
 

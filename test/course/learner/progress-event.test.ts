@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isSupportedEvent, type JournalRecord } from '../../../src/course/learner/progress-event.ts'
+import { isSupportedProgressEvent, type JournalRecord } from '../../../src/course/learner/progress-event.ts'
 
 describe('understanding a stored event', () => {
   const stamp = { id: 'e', at: '2026-01-31T09:30:00.000Z', v: 1 }
@@ -18,7 +18,7 @@ describe('understanding a stored event', () => {
     },
   ]
   test.each(understood)('$kind is understood', event => {
-    expect(isSupportedEvent(event)).toBe(true)
+    expect(isSupportedProgressEvent(event)).toBe(true)
   })
 
   const kept: readonly [string, JournalRecord][] = [
@@ -34,6 +34,6 @@ describe('understanding a stored event', () => {
     ['nothing but an id', { id: 'e' }],
   ]
   test.each(kept)('%s is not', (_, event) => {
-    expect(isSupportedEvent(event)).toBe(false)
+    expect(isSupportedProgressEvent(event)).toBe(false)
   })
 })

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { bypassableGoalErrors } from '../../../src/course/lesson/bypassable-goals.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseTiny, tinyLesson } from '../tiny-lesson.ts'
 
 const [cluster] = readFileSync('test/trial-course/trial/again/puzzle.yaml', 'utf8').split('puzzle:')

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { compileCourse } from '../../../src/course/loading/compile.ts'
-import { createLabValidator } from '../../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator } from '../../../src/course/loading/lab-evaluator.ts'
 import { openCompiledCourse } from '../../../src/course/loading/load.ts'
 import { loadCourseFolder } from '../../../src/course/loading/load-course-folder.ts'
 import { withForwardSlashes } from '../../support/platform.ts'
@@ -19,7 +19,7 @@ const write = (name: string, text: string | Buffer): void => {
 
 /** What is wrong with the folder, without the folder's own name. */
 const refused = (): string =>
-  withForwardSlashes(refusal(() => loadCourseFolder(folder, createLabValidator())).replaceAll(join(folder, '/'), ''))
+  withForwardSlashes(refusal(() => loadCourseFolder(folder, createLabEvaluator())).replaceAll(join(folder, '/'), ''))
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-course-'))
@@ -39,7 +39,7 @@ describe('a course', () => {
   test('is an index, its lessons, the glossary and the labs of no lesson', () => {
     write('labs/raft.yaml', `about: To play with.\n${tinyLesson.lab}`)
     mkdirSync(join(folder, 'trial', 'not-begun'))
-    const course = loadCourseFolder(folder, createLabValidator())
+    const course = loadCourseFolder(folder, createLabEvaluator())
     expect(course.index.tracks).toMatchObject([
       { id: 'trial', lessons: [{ id: 'trial/tiny', mainPageCount: 4, goalIds: ['done'], predictionIds: ['answer'] }] },
     ])
@@ -52,7 +52,7 @@ describe('a course', () => {
   test('reads the same once it is compiled', () => {
     const out = join(folder, 'out-of-course')
     rmSync(out, { recursive: true, force: true })
-    const read = loadCourseFolder(folder, createLabValidator())
+    const read = loadCourseFolder(folder, createLabEvaluator())
     compileCourse(folder, out)
     const compiled = openCompiledCourse(out)
     expect(compiled.index).toEqual(read.index)

@@ -6,7 +6,7 @@ import { listLabs } from '../../../src/course/labs/labs.ts'
 import { resolveRunCode } from '../../../src/course/labs/resolve-run-code.ts'
 import { parseMarkdown } from '../../../src/course/lesson/markdown.ts'
 import { inlinesOfBlock, type ProseBlock } from '../../../src/course/lesson/prose.ts'
-import { createLabValidator } from '../../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator } from '../../../src/course/loading/lab-evaluator.ts'
 import { loadCourseFolder, readLessonFiles } from '../../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/course/loading/load-lesson.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
@@ -61,7 +61,7 @@ describe('run codes of the first release', () => {
 })
 
 describe('lessons in the first format', () => {
-  const course = loadCourseFolder(LESSONS, createLabValidator(), { bundled })
+  const course = loadCourseFolder(LESSONS, createLabEvaluator(), { bundled })
   const files = readLessonFiles('own/two-sites', `${LESSONS}/own/two-sites`)
   const { pages, lab, quiz } = course.lesson(files.id)
 
@@ -137,6 +137,6 @@ describe('lessons in the first format', () => {
     const { file, text } = files[part]
     const line = text.split('\n').findIndex(one => one.includes(right)) + 1
     const broken = { ...files, [part]: { file, text: text.replace(right, wrong) } }
-    expect(() => loadLesson(broken, createLabValidator())).toThrow(`${file}:${line}:`)
+    expect(() => loadLesson(broken, createLabEvaluator())).toThrow(`${file}:${line}:`)
   })
 })

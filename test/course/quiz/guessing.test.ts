@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { toGradableQuestion } from '../../../src/tui/quiz/gradable-question.ts'
 import { optionOrderOf } from '../../../src/tui/quiz/quiz-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { createLabValidator } from '../../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator } from '../../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { labSchema } from '../../../src/lab/definition/lab-schema.ts'
 import { raftDefinition } from '../mini-labs.ts'
@@ -37,7 +37,7 @@ describe('a lab file that has another form', () => {
     // JSON is YAML.
     const text = JSON.stringify({ ...file, ...change }, null, 1)
     try {
-      loadLabDefinition({ file: 'lab.yaml', text }, { id: 'x', title: 'x' }, createLabValidator())
+      loadLabDefinition({ file: 'lab.yaml', text }, { id: 'x', title: 'x' }, createLabEvaluator())
     } catch (error) {
       if (error instanceof Error && error.name === 'ContentError') return error.message
       throw error

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator, toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { parseMeasureSelector } from '../../../src/lab/language/measure-selector.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -18,7 +18,7 @@ prices: ${of}
 `
 const lab = (of: string) =>
   toRunnableLab(
-    loadLabDefinition({ file: 'lab.yaml', text: text(of) }, { id: 'price', title: 'Price' }, createLabValidator()),
+    loadLabDefinition({ file: 'lab.yaml', text: text(of) }, { id: 'price', title: 'Price' }, createLabEvaluator()),
   )
 
 const costOf = (of: string, measure = 'cost'): number | null =>

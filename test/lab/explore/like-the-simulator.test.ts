@@ -4,7 +4,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { LocalTransitionCache } from '../../../src/lab/explore/local-transition-cache.ts'
 import { createSearchOrigin } from '../../../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../../../src/lab/explore/state-space.ts'
-import { OLDEST_SYNC_TIMER, pendingSyncs } from '../../../src/lab/explore/sync-timers.ts'
+import { OLDEST_DISK_SYNC_TIMER_NAME, pendingSyncs } from '../../../src/lab/explore/sync-timers.ts'
 import { defineOptions } from '../../../src/protocols/options.ts'
 import { puppet, Theatre } from '../../sim/puppet.ts'
 
@@ -28,7 +28,7 @@ class Mirror {
   inputOf(cause) {
     if (cause.type === 'invoke') return { type: 'request', request: cause.request }
     if (cause.type === 'timer') return { type: 'timer', timer: cause.timer }
-    if (cause.type === 'synced' && !this.hasInstantDisk) return { type: 'timer', timer: OLDEST_SYNC_TIMER }
+    if (cause.type === 'synced' && !this.hasInstantDisk) return { type: 'timer', timer: OLDEST_DISK_SYNC_TIMER_NAME }
     if (cause.type === 'start' && cause.restarted) return { type: 'start', disk: cause.diskKept ? 'kept' : 'lost' }
     return cause.kind === 'crash' ? { type: 'crash' } : null
   }

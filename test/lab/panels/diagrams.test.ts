@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { picturePanel } from '../../../src/tui/stage/picture-panel.ts'
+import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -21,7 +21,7 @@ const watch = (lab: Lab, panel: string, setup: string) => {
   return (ms: number): string => {
     session = ms * 1000 < session.nowUs ? session.seek({ us: ms * 1000 }) : session.advanceTo(ms * 1000)
     const picture = session.picture(panel, { setupEndUs: 0, colourOf: () => undefined })!
-    return picturePanel(picture)
+    return panelFromPicture(picture)
       .describe(createTheme({ colour: false, unicode: true }))
       .map(plainText)
       .join('\n')

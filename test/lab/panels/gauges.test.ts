@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { picturePanel } from '../../../src/tui/stage/picture-panel.ts'
+import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 const taxis = toRunnableLab(bundledCourse.lesson('base/soft-state').lab)
 const profiles = toRunnableLab(bundledCourse.lesson('fallacies/transport-cost').lab)
 const taxisWith = (panel: PanelDefinition) => resolveLab({ ...taxis.definition, panels: { panel } }, protocolsByName)
-const read = (session: Session, panel = 'panel'): string =>
-  picturePanel(session.picture(panel, { setupEndUs: 0, colourOf: () => undefined })!)
+const read = (session: LabSession, panel = 'panel'): string =>
+  panelFromPicture(session.picture(panel, { setupEndUs: 0, colourOf: () => undefined })!)
     .describe(createTheme({ colour: false, unicode: true }))
     .map(plainText)
     .join('\n')
@@ -22,7 +22,7 @@ const read = (session: Session, panel = 'panel'): string =>
 describe('gauges', () => {
   it('divides the measured bytes into parts', () => {
     const waste = (fields: string) =>
-      read(Session.create(profiles, { settings: { fields } }).advanceTo(50_000), 'waste')
+      read(LabSession.create(profiles, { settings: { fields } }).advanceTo(50_000), 'waste')
     expect(waste('all')).toContain('thrown away: 351 kB')
     expect(waste('name')).not.toContain('thrown away')
   })
@@ -30,7 +30,7 @@ describe('gauges', () => {
   it('counts events for each node that takes part, forward and back', () => {
     const gauge = { each: 't1..t3', label: '*', amount: { events: 'delivered heartbeat from *' } }
     const lab = taxisWith({ kind: 'gauges', title: 'beats', gauges: [gauge] })
-    const session = Session.create(lab, { settings: { scene: 'five' } }).advanceTo(11e6)
+    const session = LabSession.create(lab, { settings: { scene: 'five' } }).advanceTo(11e6)
     expect(read(session)).toBe('beats\nt1: 3.\nt2: 3.')
     expect(read(session.seek({ us: 1e6 }))).toBe('beats\nt1: 1.\nt2: 1.')
   })
@@ -39,7 +39,9 @@ describe('gauges', () => {
     const gauge = { label: 'sent', unit: 'bytes', amount: { bytes: 'delivered reply to app' } } as const
     const panels = { panel: { kind: 'gauges', title: 'bytes', gauges: [gauge] } } as const
     const lab = resolveLab({ ...profiles.definition, panels }, protocolsByName)
-    expect(read(Session.create(lab, { settings: { fields: 'name' } }).advanceTo(400_000))).toBe('bytes\nsent: 204 kB.')
+    expect(read(LabSession.create(lab, { settings: { fields: 'name' } }).advanceTo(400_000))).toBe(
+      'bytes\nsent: 204 kB.',
+    )
   })
 
   it('rejects an unknown measure', () => {
@@ -48,7 +50,7 @@ describe('gauges', () => {
 })
 
 describe('ttl', () => {
-  const start = Session.create(taxis).advanceTo(20.6e6)
+  const start = LabSession.create(taxis).advanceTo(20.6e6)
 
   it('drains an entry, and calls it expired only once the registry has dropped it', () => {
     const end = start.press('k').advanceTo(37e6)
@@ -59,7 +61,7 @@ describe('ttl', () => {
 
   it("counts down by the node's own clock, even if that is wrong", () => {
     const commands = parseScript('clock(office stepMs=-60000)@1', taxis.names)
-    const skewed = Session.create(taxis, { commands }).advanceTo(20.6e6)
+    const skewed = LabSession.create(taxis, { commands }).advanceTo(20.6e6)
     expect(read(skewed, 'list')).toBe(read(start, 'list'))
   })
 
@@ -80,7 +82,7 @@ describe('ttl', () => {
 })
 
 it('gossip says who told whom, forward and back', () => {
-  const session = Session.create(taxis, { settings: { scene: 'five' } }).advanceTo(9e6)
+  const session = LabSession.create(taxis, { settings: { scene: 'five' } }).advanceTo(9e6)
   expect(read(session, 'news').match(/so \d know/g)).toEqual(['so 2 know', 'so 3 know', 'so 4 know', 'so 5 know'])
   expect(read(session, 'news')).toContain('Round 1: the office tells South')
   expect(read(session, 'news')).toContain('who knew already')

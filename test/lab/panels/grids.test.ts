@@ -1,26 +1,26 @@
 import { describe, expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import type { KnobSettings, Lab } from '../../../src/lab/definition/lab.ts'
 import type { LiveLabelDefinition } from '../../../src/lab/definition/panels/live-label-schema.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { compileLiveLabel } from '../../../src/lab/panels/live-label.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { attemptGoal } from '../../../src/lab/tasks/unreachable-goal.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { picturePanel } from '../../../src/tui/stage/picture-panel.ts'
+import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 const raft = toRunnableLab(bundledCourse.lesson('onward/raft').lab)
 const cart = toRunnableLab(bundledCourse.lesson('base/tunable-consistency').lab)
 const pageContext = { setupEndUs: 1e6, colourOf: () => undefined }
-const run = (lab: Lab, script: string, ms: number, settings: KnobSettings = {}): Session =>
-  Session.create(lab, { settings, commands: parseScript(script, lab.names) }).advanceTo(ms * 1000)
-const read = (session: Session, panel: string): string =>
-  picturePanel(session.picture(panel, pageContext)!)
+const run = (lab: Lab, script: string, ms: number, settings: KnobSettings = {}): LabSession =>
+  LabSession.create(lab, { settings, commands: parseScript(script, lab.names) }).advanceTo(ms * 1000)
+const read = (session: LabSession, panel: string): string =>
+  panelFromPicture(session.picture(panel, pageContext)!)
     .describe(createTheme({ colour: false, unicode: true }))
     .map(plainText)
     .join('\n')

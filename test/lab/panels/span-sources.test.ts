@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { picturePanel } from '../../../src/tui/stage/picture-panel.ts'
+import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { raftDefinition, registry } from '../mini-labs.ts'
 
 /** Alice reads through a cache, and Bob writes past it. Every link takes 10 ms, and the shop works for 20 ms. */
-const run = (panel, script = '', config = {}): Session => {
+const run = (panel, script = '', config = {}): LabSession => {
   const definition = {
     id: 'test/spans',
     title: 'Spans',
@@ -27,19 +27,19 @@ const run = (panel, script = '', config = {}): Session => {
     script,
     panels: { panel: { title: 'panel', ...panel } },
   }
-  return Session.create(resolveLab(definition, registry)).seek({ us: 400_000 })
+  return LabSession.create(resolveLab(definition, registry)).seek({ us: 400_000 })
 }
 
 const STALE = 'write(bob x old)@0 read(alice x)@100 write(bob x new)@200 read(alice x)@300'
 const theme = createTheme({ colour: false, unicode: true })
-const panelOf = (session: Session) =>
-  picturePanel(session.picture('panel', { setupEndUs: 0, colourOf: () => undefined }))
-const drawn = (session: Session): string =>
+const panelOf = (session: LabSession) =>
+  panelFromPicture(session.picture('panel', { setupEndUs: 0, colourOf: () => undefined }))
+const drawn = (session: LabSession): string =>
   panelOf(session)
     .draw(46, 19, theme)
     .map(row => plainText(row).trimEnd())
     .join('\n')
-const spoken = (session: Session): string => panelOf(session).describe(theme).map(plainText).join('\n')
+const spoken = (session: LabSession): string => panelOf(session).describe(theme).map(plainText).join('\n')
 
 test('a stale read is labelled, and moved before the write that it missed', () => {
   expect(drawn(run({ kind: 'requests', explain: 'sequential' }, STALE))).toMatchInlineSnapshot(`
@@ -138,7 +138,7 @@ test("two clients that miss each other's writes form a circle", () => {
     script: 'cut(n1|n2)@0 write(alice x)@10 write(bob y)@20 read(alice y)@30 read(bob x)@40',
     panels,
   }
-  const session = Session.create(resolveLab(definition, registry)).seek({ us: 90_000 })
+  const session = LabSession.create(resolveLab(definition, registry)).seek({ us: 90_000 })
   expect(drawn(session).split('\n').slice(-4).join('\n')).toMatchInlineSnapshot(`
     "✗ Not sequential: each must precede the next
     Alice sets x ──▶ Alice misses y
@@ -150,7 +150,7 @@ test("two clients that miss each other's writes form a circle", () => {
 test("a follower's acknowledgement ends its call, although it names no request", () => {
   const panels = { panel: { kind: 'waterfall', title: 'panel', of: 'alice', maxCalls: 20 } }
   const lab = resolveLab({ ...raftDefinition, script: 'write(alice x 1)@1500', panels }, registry)
-  const [{ rows }] = Session.create(lab)
+  const [{ rows }] = LabSession.create(lab)
     .seek({ us: 2_500_000 })
     .picture('panel', { setupEndUs: 0, colourOf: () => undefined }).shapes
   expect(rows.length).toBeGreaterThanOrEqual(6)

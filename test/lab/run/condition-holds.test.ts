@@ -3,7 +3,7 @@ import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { conditionHolds } from '../../../src/lab/run/condition-holds.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { quietLab, raftLab } from '../mini-labs.ts'
 
 it.each([
@@ -19,7 +19,7 @@ it.each(['bob.read ok after pause', 'bob.read unknown', 'measure ok of bob >= 1'
   'having asked before changes no answer, forwards or backwards: %s',
   text => {
     const commands = parseScript('w@100 pause(store 50)@500 r@700 pause(store 900)@1000 r@1100')
-    let session = Session.create(quietLab, { seed: 1, commands, untilUs: 1_150_000 })
+    let session = LabSession.create(quietLab, { seed: 1, commands, untilUs: 1_150_000 })
     const condition = parseCondition(text)
     const answers = [0, 600, 900, 1050, 1140, 1150, 1140, 900, 0].map(ms => {
       session = session.seek({ us: ms * 1000 })
@@ -34,7 +34,8 @@ it.each(['bob.read ok after pause', 'bob.read unknown', 'measure ok of bob >= 1'
 it.each(['leader reaches n1', 'n1 reaches leader', 'leader,n2 reaches n1'])(
   '"%s" holds only once there is a leader',
   text => {
-    const holdsAt = (us: number): boolean => conditionHolds(parseCondition(text), Session.create(raftLab).seek({ us }))
+    const holdsAt = (us: number): boolean =>
+      conditionHolds(parseCondition(text), LabSession.create(raftLab).seek({ us }))
     expect([holdsAt(1000), holdsAt(1_000_000)]).toEqual([false, true])
   },
 )

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import { buildSimSpec } from '../../../src/lab/definition/lab-spec.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { yearlyDowntimeMs } from '../../../src/lab/run/downtime.ts'
+import { expectedYearlyDowntimeMs } from '../../../src/lab/run/downtime.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 
 /** The share of the time for which a client gets answers from `parts` servers behind a balancer. */
@@ -29,7 +29,7 @@ const upShare = (parts: number, partIsUp: number, fanOut: string, balancerIsUp =
     },
     protocolsByName,
   )
-  return 1 - yearlyDowntimeMs(buildSimSpec(lab, {}, 1), nodeId('alice')) / (365.25 * 24 * 3600 * 1000)
+  return 1 - expectedYearlyDowntimeMs(buildSimSpec(lab, {}, 1), nodeId('alice')) / (365.25 * 24 * 3600 * 1000)
 }
 
 test('parts that are all needed: a to the power of n', () => {

@@ -6,7 +6,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import type { RunInputs } from '../../../src/lab/run/run-state.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { shrinkCommands } from '../../../src/lab/session/shrink-commands.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 
@@ -92,7 +92,7 @@ test('a request that a live server leaves unanswered is reported once, when its 
 
 describe('a finding at the end of a run', () => {
   const inputs = inputsOf(server, LOST_OK)
-  const start = Session.create(server, inputs)
+  const start = LabSession.create(server, inputs)
 
   test('ends the story and reaches a goal', () => {
     const { story, goals, findings } = start.advanceTo(10_000_000)

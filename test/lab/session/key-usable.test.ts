@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { isLabKeyUsable } from '../../../src/lab/session/key-usable.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { raftDefinition, registry } from '../mini-labs.ts'
 
 const lab = resolveLab(
@@ -24,7 +24,7 @@ const lab = resolveLab(
   registry,
 )
 const acting = (settings: Readonly<Record<string, string>>): string => {
-  const session = Session.create(lab, { seed: 1, settings })
+  const session = LabSession.create(lab, { seed: 1, settings })
   const present = [...session.servers, ...session.clients]
   return lab.keys.flatMap(key => (isLabKeyUsable(key, lab, present) ? [key.letter] : [])).join('')
 }
@@ -40,7 +40,7 @@ describe('which keys of a lab can do something', () => {
 
   it('leaves out none that would have done something', () => {
     for (const letter of ['k', 'p', 'd']) {
-      const session = Session.create(lab, { seed: 1, settings: { store: 'register' } })
+      const session = LabSession.create(lab, { seed: 1, settings: { store: 'register' } })
       expect(
         session
           .press(letter)

@@ -2,22 +2,22 @@ import { describe, expect, it } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import { formatScheduledCommand, parseScript } from '../../../src/lab/language/script-text.ts'
 import { commandMenuItemsFor, type SelectableMapItem } from '../../../src/lab/session/command-menu.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { raftLab } from '../mini-labs.ts'
 
 const n1 = nodeId('n1')
 const n2 = nodeId('n2')
-const running = Session.create(raftLab, { seed: 1 }).advanceTo(700_000)
-const flight = (session: Session) => {
+const running = LabSession.create(raftLab, { seed: 1 }).advanceTo(700_000)
+const flight = (session: LabSession) => {
   let at = session
   while (at.messagesInFlight.length === 0) at = at.stepForward()
   const [first] = at.messagesInFlight
   if (first === undefined) throw new Error('no message is under way')
   return { session: at, message: first.message.id }
 }
-const labels = (session: Session, selection: SelectableMapItem) =>
+const labels = (session: LabSession, selection: SelectableMapItem) =>
   commandMenuItemsFor(session, selection).map(choice => choice.label)
-const choose = (session: Session, selection: SelectableMapItem, label: string): Session => {
+const choose = (session: LabSession, selection: SelectableMapItem, label: string): LabSession => {
   const choice = commandMenuItemsFor(session, selection).find(one => one.label === label)
   if (choice === undefined) throw new Error(`there is no choice "${label}"`)
   return session.issueCommand(choice.command)
@@ -25,7 +25,7 @@ const choose = (session: Session, selection: SelectableMapItem, label: string): 
 
 describe('what can be done to a selection', () => {
   const { session: busy, message } = flight(running)
-  const selections: readonly (readonly [string, Session, SelectableMapItem])[] = [
+  const selections: readonly (readonly [string, LabSession, SelectableMapItem])[] = [
     ['a server', busy, { type: 'node', node: n1 }],
     ['a client', busy, { type: 'node', node: nodeId('alice') }],
     ['a link', busy, { type: 'link', from: n1, to: n2 }],

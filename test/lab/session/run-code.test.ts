@@ -10,7 +10,7 @@ import {
   parseRunCode,
   validateRunCodeForLab,
 } from '../../../src/lab/session/run-code.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { fnv1a64 } from '../../../src/sim/fnv.ts'
 import { traceHash } from '../../support/trace-hash.ts'
 import { raftDefinition, raftLab, registerLab, registry } from '../mini-labs.ts'
@@ -58,7 +58,7 @@ describe('a run code', () => {
   })
 
   it('makes the same run again, from its text alone', () => {
-    const session = Session.create(raftLab, { seed: 9 })
+    const session = LabSession.create(raftLab, { seed: 9 })
       .advanceTo(431_000)
       .press('w')
       .stepForward()

@@ -4,14 +4,14 @@ import type { Lab } from '../../../src/lab/definition/lab.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
-import { runWithoutCommand } from '../../../src/lab/session/counterfactual.ts'
+import { counterfactualWithoutCommand } from '../../../src/lab/session/counterfactual.ts'
 import { parseRunCode } from '../../../src/lab/session/run-code.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { traceHash } from '../../support/trace-hash.ts'
 import { quietLab, raftDefinition, raftLab, registerLab, registry, watchingLab } from '../mini-labs.ts'
 
 /** All that can be seen of a session at its cursor. */
-const seen = (session: Session) => ({
+const seen = (session: LabSession) => ({
   nowUs: session.nowUs,
   eventCount: session.eventCount,
   history: session.history,
@@ -26,21 +26,21 @@ const seen = (session: Session) => ({
  * Makes the run of the session's code in one go, and compares the events that the session has at hand with those of
  * that run.
  */
-const expectSameInOneGo = (session: Session): void => {
+const expectSameInOneGo = (session: LabSession): void => {
   const run = runLab(session.lab, { ...parseRunCode(session.runCode()), untilUs: session.nowUs }, { trace: true })
   expect(run.eventCount).toBe(session.eventCount)
   expect(traceHash(session.trace)).toBe(traceHash(run.trace.slice(session.trace[0]?.index ?? 0)))
 }
 
 /** What somebody may do with a session, by name so that a failure can be read. */
-const moves = (lab: Lab): fc.Arbitrary<{ readonly name: string; readonly run: (session: Session) => Session }> =>
+const moves = (lab: Lab): fc.Arbitrary<{ readonly name: string; readonly run: (session: LabSession) => LabSession }> =>
   fc.oneof(
     fc
       .constantFrom(...lab.keys.map(key => key.letter))
-      .map(key => ({ name: `press ${key}`, run: (s: Session) => s.press(key) })),
+      .map(key => ({ name: `press ${key}`, run: (s: LabSession) => s.press(key) })),
     fc.integer({ min: 1, max: 60 }).map(n => ({
       name: `step ${n}`,
-      run: (s: Session) => {
+      run: (s: LabSession) => {
         let at = s
         for (let k = 0; k < n; k++) at = at.stepForward()
         return at
@@ -48,16 +48,16 @@ const moves = (lab: Lab): fc.Arbitrary<{ readonly name: string; readonly run: (s
     })),
     fc
       .integer({ min: 1, max: 700_000 })
-      .map(us => ({ name: `advance ${us}`, run: (s: Session) => s.advanceTo(s.nowUs + us) })),
-    fc.constant({ name: 'back', run: (s: Session) => s.stepBack() }),
+      .map(us => ({ name: `advance ${us}`, run: (s: LabSession) => s.advanceTo(s.nowUs + us) })),
+    fc.constant({ name: 'back', run: (s: LabSession) => s.stepBack() }),
     fc
       .integer({ min: 1, max: 400_000 })
-      .map(us => ({ name: `rewind ${us}`, run: (s: Session) => s.seek({ us: s.nowUs - us }) })),
+      .map(us => ({ name: `rewind ${us}`, run: (s: LabSession) => s.seek({ us: s.nowUs - us }) })),
     fc
       .integer({ min: 0, max: 400 })
-      .map(index => ({ name: `go to ${index}`, run: (s: Session) => s.seek({ eventCount: index }) })),
-    fc.constant({ name: 'undo', run: (s: Session) => s.undo() }),
-    fc.constant({ name: 'redo', run: (s: Session) => s.redo() }),
+      .map(index => ({ name: `go to ${index}`, run: (s: LabSession) => s.seek({ eventCount: index }) })),
+    fc.constant({ name: 'undo', run: (s: LabSession) => s.undo() }),
+    fc.constant({ name: 'redo', run: (s: LabSession) => s.redo() }),
   )
 
 /** All messages take the same time, so that much happens at the same microsecond. */
@@ -75,7 +75,7 @@ describe.each([
         fc.array(moves(lab), { minLength: 1, maxLength: 12 }),
         fc.integer({ min: 1, max: 5 }),
         (journey, seed) => {
-          let session = Session.create(lab, { seed })
+          let session = LabSession.create(lab, { seed })
           for (const { run } of journey) session = run(session)
           // Everything due by now, so that the cursor stands at a time and not amid an instant.
           session = session.advanceTo(session.nowUs + 1000)
@@ -99,7 +99,7 @@ describe.each([
         fc.constantFrom(...lab.keys.map(key => key.letter)),
         fc.integer({ min: 0, max: 300_000 }),
         (journey, key, laterUs) => {
-          let before = Session.create(lab, { seed: 4 })
+          let before = LabSession.create(lab, { seed: 4 })
           for (const { run } of journey) before = run(before)
           const never = seen(before.advanceTo(before.nowUs + laterUs))
           const pressed = before.press(key).advanceTo(before.nowUs + laterUs)
@@ -116,7 +116,7 @@ describe.each([
   })
 
   it('comes back to the same moment after going back and forward', () => {
-    let session = Session.create(lab, { seed: 2 }).advanceTo(800_000).press('w').advanceTo(1_300_000).stepForward()
+    let session = LabSession.create(lab, { seed: 2 }).advanceTo(800_000).press('w').advanceTo(1_300_000).stepForward()
     const there = seen(session)
     for (let k = 0; k < 40; k++) session = session.stepBack()
     expect(session.eventCount).toBe(there.eventCount - 40)
@@ -126,7 +126,7 @@ describe.each([
   })
 
   it('leaves older sessions as they were', () => {
-    const early = Session.create(lab, { seed: 3 }).advanceTo(600_000).press('w')
+    const early = LabSession.create(lab, { seed: 3 }).advanceTo(600_000).press('w')
     const image = seen(early)
     const trace = early.trace
     const later = early.advanceTo(900_000).press('r').advanceTo(2_000_000).undo()
@@ -138,7 +138,7 @@ describe.each([
 })
 
 describe('a key pressed at the very moment', () => {
-  const crashed = Session.create(raftLab).advanceTo(900_000).press('k')
+  const crashed = LabSession.create(raftLab).advanceTo(900_000).press('k')
   const restarting = crashed.advanceTo(1_699_999)
 
   it.each([
@@ -150,7 +150,7 @@ describe('a key pressed at the very moment', () => {
     ],
     ['of another key', () => crashed.press('p')],
     ['of a key that was taken back', () => crashed.press('p').undo()],
-    ['at which the run started', () => Session.create(raftLab)],
+    ['at which the run started', () => LabSession.create(raftLab)],
   ])('%s takes its turn as it does in one go', (_when, reach) => {
     const session = reach().press('h').press('w')
     expectSameInOneGo(session.advanceTo(session.nowUs + 500_000))
@@ -159,14 +159,14 @@ describe('a key pressed at the very moment', () => {
 
 describe('commands of a session', () => {
   it('take the place of those that came later, when one is given after going back', () => {
-    const first = Session.create(raftLab).advanceTo(500_000).press('p').advanceTo(1_000_000).press('w')
+    const first = LabSession.create(raftLab).advanceTo(500_000).press('p').advanceTo(1_000_000).press('w')
     const second = first.seek({ us: 700_000 }).press('b')
     expect(second.commandLog.map(({ text }) => text)).toEqual(['p@500', 'b@700'])
     expect(second.commands).toHaveLength(2)
   })
 
   it('say that a message is no longer there', () => {
-    const session = Session.create(quietLab).press('w').advanceTo(500_000).press('d')
+    const session = LabSession.create(quietLab).press('w').advanceTo(500_000).press('d')
     expect(session.commandLog.at(-1)).toMatchObject({
       state: 'skipped',
       why: 'no message "reply alice.write#1" is in flight',
@@ -174,14 +174,14 @@ describe('commands of a session', () => {
   })
 
   it('wait for a leader to turn up', () => {
-    const session = Session.create(raftLab, { commands: parseScript('crash(leader)') }).advanceTo(1_000_000)
+    const session = LabSession.create(raftLab, { commands: parseScript('crash(leader)') }).advanceTo(1_000_000)
     const [entry] = session.commandLog
     expect(entry).toMatchObject({ state: 'done' })
     expect(session.trace.find(event => event.index === entry?.events[0])?.cause).toMatchObject({ kind: 'crash' })
   })
 
   it('carry a key out at its times after the press', () => {
-    const session = Session.create(raftLab).advanceTo(900_000).press('k').advanceTo(2_000_000)
+    const session = LabSession.create(raftLab).advanceTo(900_000).press('k').advanceTo(2_000_000)
     const [press, crashLater] = session.commandLog
     expect(press).toMatchObject({ text: 'k@900', state: 'done' })
     expect(crashLater?.text).toBe('restart(n1,n2,n3,n4,n5)@1700')
@@ -189,20 +189,20 @@ describe('commands of a session', () => {
   })
 
   it('drop the reply to the first write as soon as it is sent', () => {
-    const session = Session.create(quietLab, { commands: parseScript('d w@100') }).advanceTo(300_000)
+    const session = LabSession.create(quietLab, { commands: parseScript('d w@100') }).advanceTo(300_000)
     const drop = session.trace.find(event => event.cause.type === 'act')
     expect(drop?.cause).toMatchObject({ kind: 'message-drop' })
     expect(drop?.effects).toMatchObject([{ type: 'lost', reason: 'dropped' }])
   })
 
   it('watch for what the next key press sends, though nothing happened in between', () => {
-    const session = Session.create(watchingLab).advanceTo(200_000).press('x').advanceTo(250_000).press('w')
+    const session = LabSession.create(watchingLab).advanceTo(200_000).press('x').advanceTo(250_000).press('w')
     const dropped = session.advanceTo(1_000_000).trace.filter(event => event.cause.type === 'act')
     expect(dropped.map(event => event.atUs)).toEqual([250_000])
   })
 
   it('turn a knob while the cluster runs, and only before a run when it changes a protocol', () => {
-    const session = Session.create(raftLab).advanceTo(600_000).press('m')
+    const session = LabSession.create(raftLab).advanceTo(600_000).press('m')
     expect(session.settings.reads).toBe('local')
     const refused = session.issueCommand({
       do: { verb: 'set', knob: 'store', value: 'register' },
@@ -222,7 +222,7 @@ describe('commands of a session', () => {
   })
 
   it('take clients along with the node that they stand at', () => {
-    const session = Session.create(raftLab).press('p')
+    const session = LabSession.create(raftLab).press('p')
     expect(session.isCut('alice' as never, 'n4' as never)).toBe(true)
     expect(session.isCut('alice' as never, 'n2' as never)).toBe(false)
     expect(session.isCut('bob' as never, 'n5' as never)).toBe(false)
@@ -232,11 +232,11 @@ describe('commands of a session', () => {
 describe('the same run without a fault', () => {
   it('is the same until the fault shows, and draws the same for links that it does not touch', () => {
     const script = parseScript('w@700 crash(n5)@1000 w@1500')
-    const session = Session.create(raftLab, { seed: 5, commands: script }).advanceTo(2_000_000)
-    const { without, divergence } = runWithoutCommand(session, 1)
+    const session = LabSession.create(raftLab, { seed: 5, commands: script }).advanceTo(2_000_000)
+    const { without, divergence } = counterfactualWithoutCommand(session, 1)
     expect(divergence?.atUs).toBeGreaterThanOrEqual(1_000_000)
     expect(without.history.map(op => op.outcome)).toEqual(['ok', 'ok'])
-    const arrivals = (one: Session) =>
+    const arrivals = (one: LabSession) =>
       new Map(
         one.trace.flatMap(({ cause, atUs }) =>
           cause.type === 'deliver' && cause.message.to === 'n3' && cause.message.from === 'n2'
@@ -251,19 +251,21 @@ describe('the same run without a fault', () => {
   })
 
   it('does not part when the command did nothing', () => {
-    const session = Session.create(quietLab, { commands: parseScript('w@100 restart(store)@200') }).advanceTo(1_000_000)
-    expect(runWithoutCommand(session, 1).divergence).toBeNull()
+    const session = LabSession.create(quietLab, { commands: parseScript('w@100 restart(store)@200') }).advanceTo(
+      1_000_000,
+    )
+    expect(counterfactualWithoutCommand(session, 1).divergence).toBeNull()
   })
 })
 
 it('finds the way back in a long run', () => {
-  const session = Session.create(raftLab).advanceTo(40_000_000)
+  const session = LabSession.create(raftLab).advanceTo(40_000_000)
   expect(session.eventCount).toBeGreaterThan(6000)
   expect(session.trace.length).toBeLessThanOrEqual(4096)
   const middle = session.seek({ us: 20_000_000 })
   expect(middle.nowUs).toBe(20_000_000)
   expect(middle.world.nowUs).toBeLessThanOrEqual(20_000_000)
   expect(middle.trace.length).toBeGreaterThanOrEqual(256)
-  expect(seen(middle)).toEqual(seen(Session.create(raftLab).advanceTo(20_000_000)))
+  expect(seen(middle)).toEqual(seen(LabSession.create(raftLab).advanceTo(20_000_000)))
   expect(seen(middle.advanceTo(40_000_000))).toEqual(seen(session))
 })

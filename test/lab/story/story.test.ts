@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator, toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobSettings } from '../../../src/lab/language/knob-text.ts'
@@ -16,7 +16,7 @@ const storyOf = (lesson: string, script: string, knobs = ''): readonly StoryLine
   const definition = loadLabDefinition(
     { file, text: readFileSync(file, 'utf8') },
     { id: lesson, title: lesson },
-    createLabValidator(),
+    createLabEvaluator(),
   )
   const lab = toRunnableLab(definition)
   const choice = { settings: parseKnobSettings(knobs, lab.names), commands: parseScript(script, lab.names) }

@@ -5,7 +5,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import type { ClaimDefinition } from '../../../src/lab/definition/task-schema.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { wilsonInterval } from '../../../src/lab/run/wilson-interval.ts'
-import { Session } from '../../../src/lab/session/session.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { checkClaim, valueOfClaimStatistic } from '../../../src/lab/tasks/claim.ts'
 import { explainUnreachedGoal, goalErrors } from '../../../src/lab/tasks/goal.ts'
 import { predictionDefinitionErrors, trueOptionIndex } from '../../../src/lab/tasks/prediction.ts'
@@ -97,8 +97,8 @@ describe('a goal', () => {
       registry,
     )
     expect(goalErrors(lab, first(lab.goals))).toEqual([])
-    expect(Session.create(lab).advanceTo(1_000_000).press('r').advanceTo(2_000_000).goals).toEqual({})
-    expect(Session.create(lab).advanceTo(900_000).press('m').press('r').advanceTo(2_000_000).goals.g).toMatchObject({
+    expect(LabSession.create(lab).advanceTo(1_000_000).press('r').advanceTo(2_000_000).goals).toEqual({})
+    expect(LabSession.create(lab).advanceTo(900_000).press('m').press('r').advanceTo(2_000_000).goals.g).toMatchObject({
       atUs: expect.any(Number),
     })
   })

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator, toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { puzzleErrors } from '../../../src/lab/tasks/check-puzzle.ts'
-import { canNeverHoldAgain } from '../../../src/lab/tasks/unreachable-goal.ts'
+import { isPermanentlyFalse } from '../../../src/lab/tasks/unreachable-goal.ts'
 
 const read = file =>
-  loadLabDefinition({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLabValidator())
+  loadLabDefinition({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLabEvaluator())
 const shop = read('lessons/start/one-click/puzzle.yaml')
 const days = read('test/trial-course/trial/again/puzzle.yaml')
 const troubles = (lab, change, letters = lab === shop ? 'w p k d' : 'r o') =>
@@ -59,5 +59,5 @@ it.each([
 ])('after two charges, "%s" is out of reach: %s', (text, expected) => {
   const lab = toRunnableLab(shop)
   const run = runLab(lab, { commands: parseScript('d@1 w@2 p@1000') })
-  expect(canNeverHoldAgain(parseCondition(text, lab.names), run)).toBe(expected)
+  expect(isPermanentlyFalse(parseCondition(text, lab.names), run)).toBe(expected)
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { CONVERSATION_NODE_IDS, pairsOfWritesIn } from '../../../src/course/generated/conversation.ts'
 import { runQuestionScript } from '../../../src/course/generated/run-question-script.ts'
 import { SeededRandom } from '../../../src/course/generated/seeded-random.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../../src/lab/story/space-time-events.ts'
 
 const phones = (clock: string, network = {}) =>

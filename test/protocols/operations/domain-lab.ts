@@ -1,5 +1,5 @@
 import { adminDomain } from '../../../src/protocols/operations/admin-domain.ts'
-import { onCallTeam } from '../../../src/protocols/operations/on-call.ts'
+import { onCallTeamProtocol } from '../../../src/protocols/operations/on-call.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
 /** Owners of a path, the first at the door. An hour takes a second. */
@@ -23,7 +23,7 @@ export const path = ({ config = {}, special = {}, duty, more = {} }: PathSetup =
     config,
     special: {
       ...Object.fromEntries(OWNERS.map(name => [name, { config: { next: behind[name], ...special[name] } }])),
-      ...(duty === undefined ? {} : { duty: { protocol: onCallTeam, config: duty } }),
+      ...(duty === undefined ? {} : { duty: { protocol: onCallTeamProtocol, config: duty } }),
     },
     clientConfig: { servers: ['cdn'], timeoutMs: 600 },
     deadlineMs: 900,

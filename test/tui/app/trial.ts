@@ -1,8 +1,8 @@
 import { galleryDemoInputs } from '../../../src/course/catalogue/gallery.ts'
-import { findLab } from '../../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { NewProgressEvent, ProgressEvent } from '../../../src/course/learner/progress-event.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import type { Route, RoutePageRef } from '../../../src/course/route/route.ts'
@@ -106,7 +106,7 @@ export class Trial {
     const { lab, seed, settings, commands, atUs } = parseRunCode(code)
     return this.send({
       type: 'lab-opened',
-      lab: findLab(this.course, lab),
+      lab: loadLabByName(this.course, lab),
       run: { seed, settings, commands },
       atUs,
     })
@@ -176,7 +176,7 @@ export class Trial {
         this.send({ type: 'gallery-run-opened', demo: effect.demo, ...galleryDemoInputs(this.course, effect.demo) })
         return
       case 'open-lab': {
-        const lab = findLab(this.course, effect.name)
+        const lab = loadLabByName(this.course, effect.name)
         this.send({ type: 'lab-opened', lab, run: { seed: lab.seed } })
         return
       }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findLab } from '../../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { openCompiledCourse } from '../../../src/course/loading/load.ts'
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
 import { backgroundWork } from '../../../src/tui/app/model.ts'
@@ -74,7 +74,7 @@ it('progress keeps the rule that stopped somebody, and only a pass over all runs
 })
 
 it('a covered exercise does not hold up a sweep', () => {
-  const trial = judged(new Trial(course)).send({ type: 'lab-opened', lab: findLab(course, 'raft'), run: {} })
+  const trial = judged(new Trial(course)).send({ type: 'lab-opened', lab: loadLabByName(course, 'raft'), run: {} })
   expect(backgroundWork(trial.press('w %').model).kind).toBe('sweep')
   expect(backgroundWork(trial.press('%').model).kind).toBe('judge')
 })

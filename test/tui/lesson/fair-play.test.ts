@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { createLabEvaluator, toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { readLessonFiles } from '../../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/course/loading/load-lesson.ts'
 import { goalErrors } from '../../../src/lab/tasks/goal.ts'
@@ -40,7 +40,7 @@ predictions:
 
 const lessonWith = (pages, more = {}) => {
   const lesson = { ...files.lesson, text: files.lesson.text.replace(/^## .*/ms, pages) }
-  return loadLesson({ ...files, lesson, lab: { ...files.lab, text: LAB }, ...more }, createLabValidator())
+  return loadLesson({ ...files, lesson, lab: { ...files.lab, text: LAB }, ...more }, createLabEvaluator())
 }
 const open = pages => new Trial({ ...course, lesson: () => lessonWith(pages) }).openLesson(ID)
 const goal = (start = '') => open(`## Goal\ngoal: once\nkeys: w k r i\nstart: ${start}\n`)

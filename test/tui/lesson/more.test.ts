@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { maxProseRows } from '../../../src/tui/prose/prose.tsx'
 import { layoutOf, MIN_TERMINAL_SIZE } from '../../../src/tui/screen/layout.ts'
 import { parseTiny, tinyLesson } from '../../course/tiny-lesson.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findLab } from '../../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { mainPath } from '../../../src/course/lesson/main-path.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { isSolvableByHand } from '../../../src/tui/lesson/play-solution.ts'
@@ -30,7 +30,7 @@ describe('break it', () => {
   it('saves a run code that replays the solution', () => {
     const { code } = solvePuzzle(shop()).events.at(-1)
     const { session } = new Trial(bundledCourse).openRun(code).sandbox.run
-    expect(session.lab.hash()).toBe(findLab(bundledCourse, `${SHOP}/puzzle`).hash())
+    expect(session.lab.hash()).toBe(loadLabByName(bundledCourse, `${SHOP}/puzzle`).hash())
     expect(session.findingsOf('duplicate-applied')).toHaveLength(1)
   })
 

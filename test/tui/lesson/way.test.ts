@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, it } from 'vitest'
 import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
-import { openPage, predictionCommandsAfterSetup } from '../../../src/tui/lesson/lesson-state.ts'
+import { initialLessonStateAt, predictionCommandsAfterSetup } from '../../../src/tui/lesson/lesson-state.ts'
 import { currentQuizQuestion } from '../../../src/tui/quiz/quiz-state.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -57,7 +57,7 @@ it('before a prediction the stage shows what has happened already, and the story
   const { lesson, lab, page, task } = atPage(3).lesson
   if (task.kind !== 'predict') throw new Error(`the page is ${task.kind}`)
   const opensLater = { ...lab, openAtMs: 500 }
-  const { session } = openPage(lesson, opensLater, page, foldProgress([]), null).run
+  const { session } = initialLessonStateAt(lesson, opensLater, page, foldProgress([]), null).run
   expect(session.history.map(({ kind }) => kind)).toEqual(['write'])
   expect(predictionCommandsAfterSetup(lab, task.prediction)).toHaveLength(2)
   expect(predictionCommandsAfterSetup(opensLater, task.prediction).map(({ do: what }) => what.verb)).toEqual([

@@ -4,11 +4,11 @@ import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { ProgressEvent } from '../../../src/course/learner/progress-event.ts'
 import type { Certainty } from '../../../src/course/quiz/grade.ts'
-import { dayNumberOf, pickReviewQuestions } from '../../../src/course/review/due.ts'
+import { pickReviewQuestions, reviewDayOf } from '../../../src/course/review/due.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import { menuViewOf } from '../../../src/tui/home/menus.ts'
 import { isOnLastMainOrOptionalPage } from '../../../src/tui/lesson/lesson-state.ts'
-import { lessonIdToSaveAnswerUnder } from '../../../src/tui/quiz/topic-quiz.ts'
+import { ownerIdOfQuestion } from '../../../src/tui/quiz/topic-quiz.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -34,7 +34,7 @@ const answer = (
   at: new Date(noonOf(day) + events).toISOString(),
 })
 const dueDays = (...journal: ProgressEvent[]): number[] =>
-  reviewScheduleOf(course.index, foldProgress(journal)).map(({ dueDay }) => dueDay - dayNumberOf(noonOf(0)))
+  reviewScheduleOf(course.index, foldProgress(journal)).map(({ dueDay }) => dueDay - reviewDayOf(noonOf(0)))
 const textOf = (trial: Trial): string => stripVTControlCharacters(trial.rows.join('\n'))
 
 test('a mistake and a lucky guess come back the next day, and a known answer does not', () => {
@@ -52,7 +52,7 @@ test('a question that has left the course does not come back', () => {
 })
 
 test('a new day does not begin at midnight', () => {
-  expect(dayNumberOf(new Date(2027, 0, 2, 0, 5).getTime())).toBe(dayNumberOf(noonOf(0)))
+  expect(reviewDayOf(new Date(2027, 0, 2, 0, 5).getTime())).toBe(reviewDayOf(noonOf(0)))
 })
 
 test('a right answer stays away longer if it was sure, or if it came after a missed week', () => {
@@ -68,7 +68,7 @@ test('after a month away a review still has five questions, from five tracks, an
     questionIds.map(item => answer(0, false, id === 'cap/cp-or-ap' ? 3 : 2, id, item)),
   )
   const lessons = pickReviewQuestions(reviewScheduleOf(course.index, foldProgress(journal)), noonOf(30)).map(
-    lessonIdToSaveAnswerUnder,
+    ownerIdOfQuestion,
   )
   expect(lessons).toHaveLength(5)
   expect(lessons[0]).toBe('cap/cp-or-ap')

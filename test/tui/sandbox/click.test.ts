@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { findLab } from '../../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { layoutOf, type Size } from '../../../src/tui/screen/layout.ts'
 import { createTheme, type Theme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
-const lab = findLab(bundledCourse, 'cap/cp-or-ap')
+const lab = loadLabByName(bundledCourse, 'cap/cp-or-ap')
 
 const openLab = (size: Size, theme?: Theme): Trial => {
   const trial = new Trial(bundledCourse, size, theme).send({ type: 'lab-opened', lab, run: { seed: lab.seed } })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findLab } from '../../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { runSeedBatch } from '../../../src/lab/sweep/lab-runs.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -12,7 +12,7 @@ const textOf = (trial: Trial) => trial.rows.join('\n')
 test.each([SMALL, USUAL])('every key of every lab is on the screen at $columns x $rows', size => {
   for (const { name } of course.labs) {
     const text = textOf(open(name, size))
-    for (const { letter, label } of findLab(course, name).keys)
+    for (const { letter, label } of loadLabByName(course, name).keys)
       expect(text).toContain(`${letter} ${label.slice(0, 12)}`)
   }
 })

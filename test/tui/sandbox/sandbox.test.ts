@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runSeedBatch } from '../../../src/lab/sweep/lab-runs.ts'
 import { backgroundWork } from '../../../src/tui/app/model.ts'

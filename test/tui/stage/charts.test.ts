@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { plainText } from '../../../src/tui/line.ts'
-import { describeCharts, drawCharts } from '../../../src/tui/stage/charts.ts'
+import { describeChartsForScreenReader, drawCharts } from '../../../src/tui/stage/charts.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
 describe('a chart that is a table', () => {
@@ -27,6 +27,9 @@ describe('a chart that is a table', () => {
   })
 
   it('is read out row by row', () => {
-    expect(describeCharts(views)).toEqual(['see the likes: slowest 109 ms, old 0', 'pay: slowest 1 ms, old 12'])
+    expect(describeChartsForScreenReader(views)).toEqual([
+      'see the likes: slowest 109 ms, old 0',
+      'pay: slowest 1 ms, old 12',
+    ])
   })
 })

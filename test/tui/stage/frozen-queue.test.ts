@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { createStageRun, withSession } from '../../../src/tui/stage/stage-run.ts'

@@ -9,7 +9,7 @@ import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { mapPanel } from '../../../src/tui/stage/map-panel.ts'
 import type { MapView } from '../../../src/tui/stage/map-view.ts'
 import { createStageRun, withSession } from '../../../src/tui/stage/stage-run.ts'
-import { createTheme, tonesOf } from '../../../src/tui/theme.ts'
+import { createTheme, tonesOfStyle } from '../../../src/tui/theme.ts'
 import { registry } from '../../lab/mini-labs.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { mapFaults } from './map-faults.ts'
@@ -39,7 +39,7 @@ const textOf = (view: MapView, width = SIZE.width, look = theme): string =>
     .join('\n')
 
 const tonesAt = (view: MapView, text: string) =>
-  tonesOf(
+  tonesOfStyle(
     drawMap(view, SIZE.width, SIZE.height, theme)
       .flat()
       .find(span => span.text.includes(text))?.style ?? [],
@@ -106,7 +106,7 @@ test.each([2, 5])('among %i machines, the selected link keeps its colour while l
     const spans = mapPanel({ ...view, selectableLinks }, 11)
       .draw(46, 15, theme)
       .flat()
-    return plainText(spans.filter(({ style = 'plain' }) => tonesOf(style).includes('accent')))
+    return plainText(spans.filter(({ style = 'plain' }) => tonesOfStyle(style).includes('accent')))
   }
   expect(accentedText(-1)).not.toMatch(/[─│]/)
   expect(accentedText(0)).toMatch(/[─│]/)

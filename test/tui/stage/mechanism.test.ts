@@ -5,7 +5,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { formatRepeatedSentence } from '../../../src/lab/story/sentence.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
-import { chartsOfRun, describeCharts } from '../../../src/tui/stage/charts.ts'
+import { chartsOfRun, describeChartsForScreenReader } from '../../../src/tui/stage/charts.ts'
 import { drawMap } from '../../../src/tui/stage/map.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { drawStage, hitTestStage } from '../../../src/tui/stage/stage.ts'
@@ -139,7 +139,7 @@ describe('rates', () => {
     const running = outage('ok of alice')
     expect(picture(running, 'bars chart=load')).toMatch(/peak 4 a second, \d+ in all\n.*█{15} {16}█{15}\n0 s ─+ 6 s/s)
     expect(picture(running, 'bars')).not.toContain('load')
-    expect(describeCharts(chartsOfRun(running.session, ['load']))[0]).toContain('4, 0, 0, 4')
+    expect(describeChartsForScreenReader(chartsOfRun(running.session, ['load']))[0]).toContain('4, 0, 0, 4')
   })
 
   test.each([74, 300])('stay in view at %i s, long after the last request', seconds => {

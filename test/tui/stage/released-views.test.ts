@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parsePages, type ShowEntry } from '../../../src/course/lesson/page.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { layOutStage } from '../../../src/tui/stage/stage.ts'
 import { createStageRun } from '../../../src/tui/stage/stage-run.ts'

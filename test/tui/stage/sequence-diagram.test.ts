@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findLab } from '../../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { sequenceDiagramOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
@@ -9,7 +9,7 @@ import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 it('a lane shows for how long its machine is down or frozen', () => {
-  const lab = findLab(bundledCourse, 'quorum')
+  const lab = loadLabByName(bundledCourse, 'quorum')
   const commands = parseScript('crash(n1)@3000 pause(n2)@3010 restart(n1)@3020 resume(n2)@3030', lab.names)
   const running = createStageRun(lab, { commands })
   const acts = running.session.advanceTo(3_040_000).story.filter(({ kind }) => kind === 'action')

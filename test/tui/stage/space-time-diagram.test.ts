@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { spaceTimeViewOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'

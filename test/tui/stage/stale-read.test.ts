@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { findLab } from '../../../src/course/labs/labs.ts'
+import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 it('somebody who has read a stale value is not drawn as a success', () => {
-  const lab = findLab(bundledCourse, 'cap/consistency')
+  const lab = loadLabByName(bundledCourse, 'cap/consistency')
   const { solution } = lab.goals.find(({ id }) => id === 'stale')
   const { clients } = buildMapViewOfRun(createStageRun(lab, solution, false, solution.untilUs))
   expect(clients.filter(({ style }) => style === 'bad').map(({ id }) => id)).toEqual(['carol'])

@@ -1,6 +1,6 @@
 import type { ProgressEvent } from '../../../course/learner/progress-event.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
 import { type GradableQuestion, toGradableQuestion, toGradableQuestions } from '../../../tui/quiz/gradable-question.ts'
@@ -9,7 +9,7 @@ import { type GradableQuestion, toGradableQuestion, toGradableQuestions } from '
 export type QuestionsByLessonAndId = ReadonlyMap<string, GradableQuestion>
 
 /** A prediction becomes a single-choice question, and its run is simulated to find the right option. */
-export const indexQuestions = (lessons: readonly Lesson[]): QuestionsByLessonAndId =>
+export const buildGradableQuestionMap = (lessons: readonly Lesson[]): QuestionsByLessonAndId =>
   new Map(
     lessons.flatMap(lesson => {
       const lab = toRunnableLab(lesson.lab)

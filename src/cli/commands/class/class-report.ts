@@ -12,7 +12,12 @@ import { selfStudyMinutes } from '../../../course/workshop/page-times.ts'
 import { median, minutesOnPages } from '../../../course/workshop/times.ts'
 import { sum } from '../../../kernel/sum.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
-import { indexQuestions, misconceptionStatusById, type ParticipantAnswer, participantAnswersOf } from './answers.ts'
+import {
+  buildGradableQuestionMap,
+  misconceptionStatusById,
+  type ParticipantAnswer,
+  participantAnswersOf,
+} from './answers.ts'
 import type { PeopleCounter } from './headcount.ts'
 import { classResultsForExercises, classResultsForIncidents, classResultsForPuzzles } from './task-reports.ts'
 
@@ -151,7 +156,7 @@ export const buildClassReport = (course: Course, people: readonly WorkshopPartic
   const lessons = allLessons(course.index).flatMap(({ id }) =>
     people.some(({ progress }) => progress.lessons.has(id)) ? course.lesson(id) : [],
   )
-  const questions = indexQuestions(lessons)
+  const questions = buildGradableQuestionMap(lessons)
   const group = people.map(person => {
     const answers = participantAnswersOf(person.events, questions)
     return { ...person, answers, statuses: misconceptionStatusById(answers) }

@@ -13,9 +13,9 @@ import type { CommandContext } from '../../context.ts'
 import { idsOfTracksAndLessons, requireKnownName, requireLearnTarget } from '../../names.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { quoted, quotedPath, UsageError } from '../../usage-error.ts'
-import { formatProgressBar } from '../sweep/format-sweep.ts'
+import { formatProgressStatusLine } from '../sweep/format-sweep.ts'
 import { formatGradesCsv, formatGradesJson, formatGradesText } from './format-grades.ts'
-import { type ExerciseGrade, gradeFromVerdict, prepareForGrading, type SolutionToGrade } from './grades.ts'
+import { type ExerciseGrade, type GradingEntry, gradeFromVerdict, prepareForGrading } from './grades.ts'
 import { exerciseNamesOf } from './solution-file-name.ts'
 import { findSubmissions } from './submissions.ts'
 
@@ -69,12 +69,12 @@ const judgeCount = (): number =>
  * `unjudged`.
  */
 const judgeAll = async (
-  entries: readonly SolutionToGrade[],
+  entries: readonly GradingEntry[],
   seed: number,
   runs: number | undefined,
   context: CommandContext,
 ): Promise<readonly ExerciseGrade[]> => {
-  const grades = new Map<SolutionToGrade, ExerciseGrade>()
+  const grades = new Map<GradingEntry, ExerciseGrade>()
   const queue = entries.flatMap(entry => (entry.codeToJudge === undefined ? [] : { entry, source: entry.codeToJudge }))
   const total = queue.length
   if (total === 0) return entries.map(({ grade }) => grade)
@@ -91,11 +91,11 @@ const judgeAll = async (
       const { exercise } = entry
       const job = { kind: 'judge', exercise, source, seed, runs: runs ?? exercise.runs, cores: 1 } as const
       grades.set(entry, gradeFromVerdict(entry, await runJudgeJob(job, { signal })))
-      if (!signal.aborted) show(formatProgressBar(grades.size, total, context.unicode))
+      if (!signal.aborted) show(formatProgressStatusLine(grades.size, total, context.unicode))
     }
   }
   try {
-    show(formatProgressBar(0, total, context.unicode))
+    show(formatProgressStatusLine(0, total, context.unicode))
     await Promise.all(controllers.map(work))
   } finally {
     show('')

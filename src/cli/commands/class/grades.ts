@@ -1,10 +1,10 @@
 import { extname, sep } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import type { TextFile } from '../../../course/loading/read-content-file.ts'
-import { type CodeError, UnusableCodeError } from '../../../exercise/code/code-error.ts'
+import { type CodeErrorInfo, UnusableCodeError } from '../../../exercise/code/code-error.ts'
 import type { ExerciseVerdict } from '../../../exercise/judge/verdict.ts'
 import { isUntouchedStarter } from '../../../exercise/task-comment.ts'
-import { readSolution, tryReadSolutionText } from '../../../exercise/workspace.ts'
+import { readLearnerSolution, tryReadSolutionText } from '../../../exercise/workspace.ts'
 import { UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
 import type { StudentSubmission, SubmittedFile } from './submissions.ts'
 
@@ -34,11 +34,11 @@ export interface ExerciseGrade {
    * or `failed`, because code that did not run cannot be said to keep any rule.
    */
   readonly rules: readonly { readonly id: string; readonly text: string; readonly broken: number }[] | null
-  readonly error: CodeError | null
+  readonly error: CodeErrorInfo | null
 }
 
 /** One student and one exercise, whether or not a file was handed in. With `codeToJudge`, `grade` is a placeholder. */
-export interface SolutionToGrade {
+export interface GradingEntry {
   readonly exercise: Exercise
   readonly grade: ExerciseGrade
   readonly codeToJudge?: TextFile
@@ -73,11 +73,11 @@ const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): re
 export const prepareForGrading = (
   { name, files, folders, misnamed }: StudentSubmission,
   exercise: Exercise,
-): SolutionToGrade => {
+): GradingEntry => {
   const isForExercise = ({ exercises }: SubmittedFile): boolean => exercises.includes(exercise)
   const [file = null, ...others] = rankCandidates(exercise, files.filter(isForExercise))
   const otherFiles = file === null ? misnamed.filter(isForExercise).map(submitted => submitted.file) : others
-  const entry = (status: ExerciseGrade['status'], error: CodeError | null = null): SolutionToGrade => ({
+  const entry = (status: ExerciseGrade['status'], error: CodeErrorInfo | null = null): GradingEntry => ({
     exercise,
     grade: {
       student: name,
@@ -97,7 +97,7 @@ export const prepareForGrading = (
     return entry('unusable', { file: unreadable, line: null, text: `this folder ${UNREADABLE_FOLDER_MESSAGE}` })
   }
   try {
-    const codeToJudge = readSolution(file)
+    const codeToJudge = readLearnerSolution(file)
     return isStarter(exercise, codeToJudge.text) ? entry('untouched') : { ...entry('unjudged'), codeToJudge }
   } catch (error) {
     if (error instanceof UnusableCodeError) return entry('unusable', error.codeError)
@@ -107,7 +107,7 @@ export const prepareForGrading = (
 
 /** The solution's grade, given the judge's verdict. It stays `unjudged` if the judge was interrupted. */
 export const gradeFromVerdict = (
-  { exercise, grade }: SolutionToGrade,
+  { exercise, grade }: GradingEntry,
   { status, runs, broken, codeError }: ExerciseVerdict,
 ): ExerciseGrade => {
   if (status === 'judging') return grade

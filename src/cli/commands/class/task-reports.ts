@@ -2,7 +2,7 @@ import { CODE_ERROR_PSEUDO_RULE, type ExerciseSummary } from '../../../course/ex
 import { incidentOf, isIncidentDate, isIncidentNumber } from '../../../course/incidents/incident.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
 

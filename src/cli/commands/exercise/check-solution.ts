@@ -5,7 +5,7 @@ import type { JudgingSetup } from '../../../exercise/judging-setup.ts'
 import { runJudgeJob } from '../../../exercise/process/run-job.ts'
 import { summaryRowsOf } from '../../../exercise/replay/summary-rows.ts'
 import { type ExerciseRecording, formatReplayStep, type ReplayStep } from '../../../exercise/run/recording.ts'
-import { readSolution } from '../../../exercise/workspace.ts'
+import { readLearnerSolution } from '../../../exercise/workspace.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
@@ -24,7 +24,7 @@ const judgeFile = async ({ file, ...job }: JudgingSetup, context: CommandContext
   const show = createStatusLine(context.stderr)
   try {
     const onChange = ({ runs }: ExerciseVerdict): void => show(`Judging: ${runs} of ${formatCount(job.runs, 'run')}`)
-    return await runJudgeJob({ kind: 'judge', ...job, source: readSolution(file) }, { onChange })
+    return await runJudgeJob({ kind: 'judge', ...job, source: readLearnerSolution(file) }, { onChange })
   } catch (error) {
     if (error instanceof UnusableCodeError)
       return { ...PENDING_VERDICT, status: 'unusable', codeError: error.codeError }

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { canonicalFolderPath } from '../../../exercise/find-edited-solution.ts'
-import { hasOutdatedTask } from '../../../exercise/task-comment.ts'
+import { hasOutdatedInstructions } from '../../../exercise/task-comment.ts'
 import { ignoredJsFileNotice, prepareWorkspace, tryReadSolutionText } from '../../../exercise/workspace.ts'
 import { configDirectory } from '../../../progress/config-directory.ts'
 import { recordRecentExerciseFolders } from '../../../progress/exercise-folders.ts'
@@ -45,7 +45,7 @@ export const writeExerciseFiles = async (
     context.warn(
       `you last worked on this in ${newerFileElsewhere}; to continue there, add --dir ${shellQuote(dirname(newerFileElsewhere))}`,
     )
-  if (hasOutdatedTask(exercise, tryReadSolutionText(file) ?? ''))
+  if (hasOutdatedInstructions(exercise, tryReadSolutionText(file) ?? ''))
     context.warn(`the task has changed since ${file} was written; to read it, get a new starter with --dir FOLDER`)
   const twin = ignoredJsFileNotice(file)
   if (twin !== null) context.warn(twin)

@@ -11,13 +11,13 @@ import { wrapPlainText } from '../../plain-text.ts'
 import { quoted, UsageError } from '../../usage-error.ts'
 import {
   type CourseToSearch,
-  explanationOfFinding,
   explanationOfTerm,
-  type FindingExplanation,
+  type FindingDefinition,
+  findingDefinitionBesideEntry,
   type TermExplanation,
 } from './explanation.ts'
 import { findGlossaryEntries, isLooseTextMatch, suggestTerms } from './find-entries.ts'
-import { allPagesOf, findReferencedPage } from './teaching-page.ts'
+import { allPagesOf, findPageNamedByGlossaryEntry } from './teaching-page.ts'
 
 /** The text width in a pipe, and the maximum width on a terminal. */
 const MAX_COLUMNS = 79
@@ -42,7 +42,7 @@ const coursesToSearch = (course: Course, folder: string | null): readonly Course
 ]
 
 interface LookupResult extends TermExplanation {
-  readonly finding: FindingExplanation | null
+  readonly finding: FindingDefinition | null
   readonly others: readonly string[]
 }
 
@@ -96,11 +96,11 @@ export const explainTerm = async (query: string, json: boolean, context: Command
   const [best, ...others] = findGlossaryEntries(query, glossary)
   if (best === undefined) throw unknownTermError(query, course)
   const courses = coursesToSearch(course, context.courseFolder)
-  if (best.page !== undefined && !courses.some(({ pages }) => findReferencedPage(best, pages)))
+  if (best.page !== undefined && !courses.some(({ pages }) => findPageNamedByGlossaryEntry(best, pages)))
     context.warn(`there is no page ${quoted(best.page)}; correct the entry ${best.id} of glossary.yaml`)
   const result: LookupResult = {
     ...explanationOfTerm(best, glossary, courses),
-    finding: explanationOfFinding(query, best),
+    finding: findingDefinitionBesideEntry(query, best),
     others: others.map(({ term }) => term),
   }
   context.stdout.write(json ? formatJson(result) : formatLookupResult(result, context))

@@ -73,7 +73,7 @@ export const explanationOfTerm = (
   }
 }
 
-export interface FindingExplanation {
+export interface FindingDefinition {
   readonly name: string
   readonly definition: string
 }
@@ -83,7 +83,7 @@ export interface FindingExplanation {
  * entry. People look findings up because `netsplit run` reports them by name, but the glossary may have only a broader
  * term. Null if the query names no finding, or if the entry itself defines the finding.
  */
-export const explanationOfFinding = (query: string, { id }: GlossaryEntry): FindingExplanation | null => {
+export const findingDefinitionBesideEntry = (query: string, { id }: GlossaryEntry): FindingDefinition | null => {
   const detector = allDetectors.find(({ name }) => name !== id && isLooseTextMatch(name, query))
   return detector === undefined ? null : { name: detector.name, definition: detector.definition }
 }

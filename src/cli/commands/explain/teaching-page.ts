@@ -18,7 +18,7 @@ export const allPagesOf = (course: Course): readonly PageWithLesson[] =>
   })
 
 /** The entry's `page` has the form LESSON#PAGE. Undefined if it has none, or that page is not among `pages`. */
-export const findReferencedPage = (
+export const findPageNamedByGlossaryEntry = (
   { page: name }: GlossaryEntry,
   pages: readonly PageWithLesson[],
 ): PageWithLesson | undefined => pages.find(({ lesson, page }) => `${lesson.id}#${page.id}` === name)
@@ -40,7 +40,7 @@ export const findTeachingPage = (
   const hasTermAsTitle = ({ page }: PageWithLesson): boolean =>
     isLooseTextMatch(page.title, entry.term.replace(/ \(.*\)/, ''))
   return (
-    findReferencedPage(entry, pages) ??
+    findPageNamedByGlossaryEntry(entry, pages) ??
     linking.find(hasTermAsTitle) ??
     linkingInProse.find(({ page }) => !page.optional && page.task.kind !== 'puzzle') ??
     linkingInProse[0] ??

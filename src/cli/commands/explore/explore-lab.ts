@@ -5,7 +5,7 @@ import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import type { InterleavingCounts } from '../../../lab/explore/count-interleavings.ts'
-import { countLabInterleavings, explore, shrinkCounterexample } from '../../../lab/explore/explore.ts'
+import { countLabInterleavings, explore, shrinkCommandsAsExploration } from '../../../lab/explore/explore.ts'
 import { describeRequestShortage } from '../../../lab/explore/request-shortage.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../lab/explore/requests.ts'
 import { MODEL_CHECKER_FAULT_KINDS, type ModelCheckerFaultKind } from '../../../lab/explore/transitions.ts'
@@ -14,9 +14,9 @@ import { runLab } from '../../../lab/run/run-lab.ts'
 import type { RunInputs } from '../../../lab/run/run-state.ts'
 import { startRun } from '../../../lab/run/start-run.ts'
 import { formatRunCode } from '../../../lab/session/run-code.ts'
-import { isConfirmedAtEndOfRun } from '../../../lab/session/shrink-commands.ts'
+import { isConclusiveFinding } from '../../../lab/session/shrink-commands.ts'
 import type { StoryLine } from '../../../lab/story/story.ts'
-import type { ResolvedRun } from '../../resolve-run.ts'
+import type { LabWithRunInputs } from '../../resolve-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 export interface ExploreCommandOptions {
@@ -48,13 +48,13 @@ interface Counterexample {
 }
 
 /** The result of `netsplit explore`, which looks for a finding, such as a stale read. */
-export type ExploreReport = ExploreSearchReport | ShrinkReport | ImpossibleReport
+export type ExploreReport = InterleavingSearchReport | ShrinkReport | ImpossibleReport
 
 /** The numbers of interleavings that `--count` prints, or 'too-many' if counting gave up. */
 type OrderCounts = InterleavingCounts | 'too-many'
 
 /** The result of searching the interleavings of the clients' requests for a finding. */
-export interface ExploreSearchReport {
+export interface InterleavingSearchReport {
   readonly kind: 'searched'
   readonly found: Counterexample | null
   readonly exploredStates: number
@@ -102,7 +102,7 @@ const MAX_STATES = 8_000_000
  * `requests` is null if the user described one particular run, which can only be shrunk. That is the case for a run
  * code, a timed command, or a command that is not a request.
  */
-const explorationInputOf = ({ lab, seed, settings, commands, endUs }: ResolvedRun, shrinkOnly: boolean) => {
+const explorationInputOf = ({ lab, seed, settings, commands, endUs }: LabWithRunInputs, shrinkOnly: boolean) => {
   const requests = shrinkOnly ? null : requestsToInterleave(lab, commands)
   if (requests !== null && startRun(lab, { settings }).workloadStates.length > 0)
     throw new UsageError(
@@ -124,7 +124,7 @@ const replayCounterexample = (lab: Lab, inputs: RunInputs, finding: FindingName)
     collectsDisplayData: true,
     tracksGoalsAndLinearizability: false,
   })
-  const occurrence = run.findings.find(isConfirmedAtEndOfRun)
+  const occurrence = run.findings.find(isConclusiveFinding)
   return {
     code: formatRunCode(lab, { seed, settings, commands, endUs: untilUs === lab.untilUs ? null : untilUs }),
     commands: formatScript(commands),
@@ -139,7 +139,7 @@ const replayCounterexample = (lab: Lab, inputs: RunInputs, finding: FindingName)
  * user described one particular run, shrinks that run. Throws UsageError for invalid options before any work starts.
  */
 export const prepareExploration = (
-  resolvedRun: ResolvedRun,
+  resolvedRun: LabWithRunInputs,
   options: ExploreCommandOptions,
 ): InterruptibleWork<ExploreReport> => {
   const findings = allDetectors.map(({ name }) => name)
@@ -149,7 +149,7 @@ export const prepareExploration = (
     requireOneOf<ModelCheckerFaultKind>(fault, MODEL_CHECKER_FAULT_KINDS, 'kind of fault'),
   )
   if (requests === null)
-    return mapInterruptibleWork(shrinkCounterexample(lab, inputs, finding), ({ found, complete }) => ({
+    return mapInterruptibleWork(shrinkCommandsAsExploration(lab, inputs, finding), ({ found, complete }) => ({
       kind: 'shrunk',
       found: found && replayCounterexample(lab, found, finding),
       hasFinished: complete,

@@ -26,7 +26,7 @@ const preface = ({ now, note }: Glyphs): string =>
  * Yields one complete lesson at a time, for `netsplit notes --full`. `scope` is the id of a track or a lesson, or null
  * for the whole course.
  */
-export async function* renderFullNotes(
+export async function* renderLessonsAsMarkdown(
   course: Course,
   scope: string | null,
   options: LessonPrintOptions,

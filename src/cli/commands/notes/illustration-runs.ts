@@ -4,7 +4,7 @@ import { joinWithAnd } from '../../../kernel/join-words.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { Goal, Lab } from '../../../lab/definition/lab.ts'
 import { restartsRunWhenPressed } from '../../../lab/definition/restarts-run.ts'
-import type { Session } from '../../../lab/session/session.ts'
+import type { LabSession } from '../../../lab/session/session.ts'
 import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { onLabKey } from '../../../tui/stage/lab-keys.ts'
@@ -51,7 +51,7 @@ interface KeyPress {
  * share one timestamp.
  */
 const describeActions = (
-  { lab, settings }: Session,
+  { lab, settings }: LabSession,
   knobLetters: readonly string[],
   presses: readonly KeyPress[],
 ): string[] => {

@@ -4,19 +4,19 @@ import type { Page, ShowEntry } from '../../../course/lesson/page.ts'
 import { type InlineText, type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
 import { namesInShowList } from '../../../course/lesson/show-list.ts'
 import { takesWholeWidth } from '../../../course/lesson/to-remember-page.ts'
-import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import {
   currentPageOf,
   inheritsRun,
+  initialLessonStateAt,
   type LessonState,
-  openPage,
+  type PageTaskState,
   pageAt,
   predictionCommandsAfterSetup,
-  type TaskState,
 } from '../../../tui/lesson/lesson-state.ts'
-import { dependsOnRun } from '../../../tui/stage/requested-sections.ts'
+import { hasLiveContent } from '../../../tui/stage/requested-sections.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
 import { commandLineForPage } from '../../command-lines.ts'
@@ -81,7 +81,7 @@ const initialPictureBlocks = (context: PageContext, showList?: readonly ShowEntr
  * point, the picture has only the static diagrams.
  */
 const predictionBlocks = (
-  task: Extract<TaskState, { kind: 'predict' }>,
+  task: Extract<PageTaskState, { kind: 'predict' }>,
   context: PageContext,
 ): readonly ProseBlock[] => {
   const { showList } = currentPageOf(context.state)
@@ -91,7 +91,7 @@ const predictionBlocks = (
   const hasRunSomeCommands =
     predictionCommandsAfterSetup(context.state.lab, prediction).length < prediction.run.commands.length
   const staticDiagrams = showList.filter(
-    entry => entry.startsWith('panel=') && !dependsOnRun([entry], context.state.lab),
+    entry => entry.startsWith('panel=') && !hasLiveContent([entry], context.state.lab),
   )
   return [
     ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
@@ -174,7 +174,7 @@ const pageParts = (lesson: Lesson, options: LessonPrintOptions): readonly string
   const theme = createTheme({ colour: false, unicode: options.unicode })
   let previousRun: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {
-    const state = openPage(lesson, trimLabForPage(lesson, index, lab), index, progress, previousRun)
+    const state = initialLessonStateAt(lesson, trimLabForPage(lesson, index, lab), index, progress, previousRun)
     const runs = runsToShow(state)
     previousRun = runs.at(-1)?.run ?? state.run
     return [

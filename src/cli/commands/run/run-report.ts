@@ -1,6 +1,6 @@
 import { runLab } from '../../../lab/run/run-lab.ts'
 import { formatRunCode } from '../../../lab/session/run-code.ts'
-import type { ResolvedRun } from '../../resolve-run.ts'
+import type { LabWithRunInputs } from '../../resolve-run.ts'
 
 /**
  * How many search steps a consistency checker may take before it answers "unknown". The budget is larger than in the
@@ -9,7 +9,7 @@ import type { ResolvedRun } from '../../resolve-run.ts'
 const CHECKER_STEP_BUDGET = 500_000
 
 /** Simulates the run and checks its history, to collect the data that `netsplit run` prints. */
-export const buildRunReport = ({ lab, seed, settings, commands, endUs }: ResolvedRun) => {
+export const buildRunReport = ({ lab, seed, settings, commands, endUs }: LabWithRunInputs) => {
   const run = runLab(lab, { seed, settings, commands, untilUs: endUs }, { trace: true, collectsDisplayData: true })
   const goals = lab.goals.map(({ id, description }) => {
     const reached = run.goals[id] ?? null

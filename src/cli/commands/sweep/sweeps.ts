@@ -11,7 +11,7 @@ import { UsageError } from '../../usage-error.ts'
 import {
   formatLabSweep,
   formatLabSweepCsv,
-  formatProgressBar,
+  formatProgressStatusLine,
   formatStalenessCsv,
   formatStalenessReport,
   type LabSweepReport,
@@ -33,10 +33,10 @@ const runWithProgress = async <Result extends { readonly count: number }>(
   const show = createStatusLine(io.stderr)
   try {
     let last: Result | undefined
-    show(formatProgressBar(0, trials, io.unicode))
+    show(formatProgressStatusLine(0, trials, io.unicode))
     for await (const result of sweep(controller.signal)) {
       last = result
-      show(formatProgressBar(result.count, trials, io.unicode))
+      show(formatProgressStatusLine(result.count, trials, io.unicode))
       if (controller.signal.aborted) break
     }
     return last

@@ -1,6 +1,10 @@
 import { corePageCandidates } from '../../../course/lesson/core-pages.ts'
-import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
-import { incidentsIn, type LessonOrPuzzleActivity, type WorkshopActivity } from '../../../course/workshop/activities.ts'
+import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
+import {
+  incidentNumbersOnPagesOf,
+  type LessonOrPuzzleActivity,
+  type WorkshopActivity,
+} from '../../../course/workshop/activities.ts'
 import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../../exercise/judging-setup.ts'
 import { formatTable } from '../../format-table.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
@@ -8,9 +12,9 @@ import { version } from '../../version.ts'
 import { plainParagraphsOf } from './page-notes.ts'
 import {
   activityTitle,
-  destinationToTypeFor,
-  exampleDestinationToType,
+  exampleGoToInput,
   formatFileNames,
+  goToInputFor,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -82,7 +86,7 @@ const tasksOf = (
       return [
         ...aboutLesson(activity),
         ...lessonTasks(activity),
-        ...incidentsIn(activity).map(number => checkbox(`Incident ${number}: ${INCIDENT_TASK}`)),
+        ...incidentNumbersOnPagesOf(activity).map(number => checkbox(`Incident ${number}: ${INCIDENT_TASK}`)),
       ]
     case 'puzzle':
       return puzzleTasks(activity)
@@ -110,7 +114,7 @@ const tasksOf = (
 /** The participants' handout as paragraphs of plain text. It has the tasks, but no tips or answers. */
 export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
   const { title, launchCommand, learnArgument, plan, handedOutFiles } = workshop
-  const example = exampleDestinationToType(plan)
+  const example = exampleGoToInput(plan)
   return [
     underlinedHeading(`Handout: ${title}`, '='),
     wrapParagraph(
@@ -126,7 +130,7 @@ export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
       `If you are late or lost, press @ and type where the group is: ${example.destination} and enter takes you to ${example.meaning}. If you have quit, paste the line again first. Your votes are saved.`,
     ),
     ...plan.schedule.flatMap(activity => {
-      const destination = destinationToTypeFor(activity)
+      const destination = goToInputFor(activity)
       return activity.kind === 'break'
         ? []
         : [

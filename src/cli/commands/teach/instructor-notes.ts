@@ -1,4 +1,4 @@
-import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
 import { type LessonOrPuzzleActivity, totalMinutes } from '../../../course/workshop/activities.ts'
 import type { ScheduledActivity } from '../../../course/workshop/plan.ts'
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
@@ -7,10 +7,10 @@ import { instructorNotesForPage } from './page-notes.ts'
 import { instructorNotesForExercise, instructorNotesForIncident } from './task-notes.ts'
 import {
   activityTitle,
-  destinationToTypeFor,
-  exampleDestinationToType,
+  exampleGoToInput,
   formatFileNames,
   formatWorkshopTime,
+  goToInputFor,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -29,10 +29,7 @@ const GUIDANCE_BY_ACTIVITY = {
     'Everybody answers alone and shows DONE. Ask which question was hardest, and go through it. On the projector, enter skips a question. Once you have answered one, the number of any option explains it.',
 } as const
 
-const contingencyAdvice = ({
-  destination,
-  meaning,
-}: ReturnType<typeof exampleDestinationToType>): Record<string, string> => ({
+const contingencyAdvice = ({ destination, meaning }: ReturnType<typeof exampleGoToInput>): Record<string, string> => ({
   'All agree':
     'If the first vote is unanimous, skip the discussion. Ask one person for their reason, and the room for the best case for another answer. Do not say whether they are right. Then everybody votes again and runs it. If everybody was wrong, step through the run together.',
   'Catch up': `Every page in these notes has a number such as ${destination}, for ${meaning}. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.`,
@@ -87,7 +84,7 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
       return notesOnPages(activity, workshop)
     case 'exercise':
       return [
-        `Everybody presses @, types ${destinationToTypeFor(activity)} and presses enter. [${activity.exercise.id}]`,
+        `Everybody presses @, types ${goToInputFor(activity)} and presses enter. [${activity.exercise.id}]`,
         instructorNotesForExercise(activity.exercise).map(formatNote).join('\n'),
         activity.exercise.files.solution.text.trim().replace(/^(?=.)/gm, '  '),
       ]
@@ -133,7 +130,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       .filter(([kind]) => kinds.includes(kind))
       .map(formatNote),
     underlinedHeading('When something comes up'),
-    ...Object.entries(contingencyAdvice(exampleDestinationToType(plan))).map(formatNote),
+    ...Object.entries(contingencyAdvice(exampleGoToInput(plan))).map(formatNote),
     pasteableCommand({ ...workshop, lessonsArgument: null }, 'atlas'),
     underlinedHeading('0:00  Welcome'),
     formatNote([

@@ -5,7 +5,7 @@ import type { Goal, Lab } from '../../../lab/definition/lab.ts'
 import { adviceForGoal } from '../../../lab/tasks/advice.ts'
 import { inheritedRunWithGoalsSolved } from '../../../tui/lesson/expected-run.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
-import { openPage } from '../../../tui/lesson/lesson-state.ts'
+import { initialLessonStateAt } from '../../../tui/lesson/lesson-state.ts'
 import { applyRunControlAction, onLabKey } from '../../../tui/stage/lab-keys.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
 
@@ -27,7 +27,13 @@ const stepUntil = (from: StageRun, storyText: string): StageRun => {
  */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
   const pageIndex = lesson.pages.indexOf(page)
-  let { run } = openPage(lesson, lab, pageIndex, foldProgress([]), inheritedRunWithGoalsSolved(lesson, lab, pageIndex))
+  let { run } = initialLessonStateAt(
+    lesson,
+    lab,
+    pageIndex,
+    foldProgress([]),
+    inheritedRunWithGoalsSolved(lesson, lab, pageIndex),
+  )
   const steps: string[] = []
   for (let step = 0; step < MAX_STEPS; step++) {
     const advice = adviceForGoal(goal, run.session, page.offeredKeys)

@@ -5,8 +5,8 @@ import { formatCount } from '../../../kernel/plural.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import {
   activityTitle,
-  destinationToTypeFor,
   formatWorkshopTime,
+  goToInputFor,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -99,7 +99,7 @@ export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[]
         activity.at,
         activity.minutes,
         activityTitle(activity) + (remarks && ` (${remarks})`),
-        destinationToTypeFor(activity),
+        goToInputFor(activity),
       )
     }),
     ...(spareMinutes > 0 ? [row(closing - spareMinutes, spareMinutes, 'Spare time, open questions')] : []),

@@ -1,4 +1,4 @@
-import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import type { LessonOrPuzzleActivity, WorkshopActivity } from '../../../course/workshop/activities.ts'
 import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
@@ -37,7 +37,7 @@ export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): str
  * What to type on the "go to" screen (the @ key) to open an activity, such as "2.5" (lesson 2, page 5) or "e1"
  * (exercise 1). Empty for an incident or a break, which that screen cannot open.
  */
-export const destinationToTypeFor = (activity: WorkshopActivity): string =>
+export const goToInputFor = (activity: WorkshopActivity): string =>
   'pages' in activity
     ? `${activity.number}.${activity.pages[0]?.displayedNumber}`
     : activity.kind === 'exercise'
@@ -45,7 +45,7 @@ export const destinationToTypeFor = (activity: WorkshopActivity): string =>
       : ''
 
 /** An example for the "go to" screen (the @ key), such as "2.5", whose `meaning` is "lesson 2, page 5". */
-export const exampleDestinationToType = ({
+export const exampleGoToInput = ({
   schedule,
 }: WorkshopPlan): { readonly destination: string; readonly meaning: string } => {
   const lesson = schedule.find(

@@ -78,4 +78,4 @@ export type LegacyLabDefinition = z.infer<typeof legacyLabSchema>
 /** The overrides that a legacy lab applies while a knob has a certain value. */
 export type LegacyKnobOverrides = z.infer<typeof knobOverrides>
 /** How a legacy lab file describes a run, such as a goal's solution: knob settings and a script (`do`). */
-export type LegacyRun = z.infer<typeof run>
+export type LegacyRunDefinition = z.infer<typeof run>

@@ -14,7 +14,7 @@ export const migrateScript = (text: string): string =>
  * Parses a legacy script. An invalid script yields no commands and no error. The error is reported later, with its
  * position, when the migrated file is validated.
  */
-export const parseLegacyScript = (text: string): readonly ScheduledCommand[] => {
+export const parseLegacyScriptOrEmpty = (text: string): readonly ScheduledCommand[] => {
   try {
     return parseScript(migrateScript(text))
   } catch (error) {

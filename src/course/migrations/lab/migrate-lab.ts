@@ -1,15 +1,15 @@
-import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
+import { parseYamlWithSchema, type YamlFile } from '../../loading/yaml-file.ts'
 import { mapValues } from '../map-values.ts'
 import { MigrationLog, type MigrationNotice } from '../migration-log.ts'
 import { type LegacyLabDefinition, legacyLabSchema } from './lab-schema.ts'
-import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
+import { migrateCondition, migrateScript, parseLegacyScriptOrEmpty } from './language.ts'
 import {
   expandNodePatterns,
   legacyNodesOf,
   migratedRoleName,
   migrateNodesKnobsAndKeys,
 } from './nodes-knobs-and-keys.ts'
-import { type DroppedTaskReasons, migrateTasks } from './tasks.ts'
+import { type DropReasons, migratePredictionsGoalsAndClaims } from './predictions-goals-and-claims.ts'
 import type { DroppedKnobValuesAndKeys } from './unsupported-inputs.ts'
 
 /**
@@ -39,7 +39,7 @@ export interface MigratedLab extends UnvalidatedLab {
   readonly migration: LabMigrationReport
   readonly legacyLab: LegacyLabDefinition
   /** The goals, predictions and claims that were dropped because they need a removed feature. */
-  readonly dropReasons: DroppedTaskReasons
+  readonly dropReasons: DropReasons
 }
 
 /**
@@ -85,7 +85,9 @@ const migrateCards = (lab: LegacyLabDefinition): object => {
     ...Object.values(lab.keys ?? {}).map(key => (typeof key === 'string' ? key : key.do)),
   ]
   const keys = new Set([
-    ...scripts.flatMap(parseLegacyScript).flatMap(({ do: command }) => (command.verb === 'request' ? command.key : [])),
+    ...scripts
+      .flatMap(parseLegacyScriptOrEmpty)
+      .flatMap(({ do: command }) => (command.verb === 'request' ? command.key : [])),
     ...Object.values(lab.workloads ?? {}).flatMap(load => load.keys),
   ])
   const values = [...keys].map(key => `${key} = {${key}}`)
@@ -130,7 +132,7 @@ const migratePrices = ({ prices }: LegacyLabDefinition, log: MigrationLog): obje
 
 /** Migrates a lab file from the legacy format. Throws ContentError if it is not a valid legacy file. */
 export const migrateLab = (original: YamlFile): MigratedLab => {
-  const lab = validateYaml(original, legacyLabSchema)
+  const lab = parseYamlWithSchema(original, legacyLabSchema)
   const log = new MigrationLog(original)
   const { id: _id, views: _views, factsFirst: _factsFirst, show: _show, lamps, ...rest } = lab
   for (const [at, { say, out }] of lamps.entries())
@@ -142,7 +144,7 @@ export const migrateLab = (original: YamlFile): MigratedLab => {
   if (lab.cards.length > 0)
     log.addNotice('display-changed', ['cards'], `clients (${lab.cards.join(', ')}) are drawn without cards`)
   const { fields, unsupportedInputs } = migrateNodesKnobsAndKeys(lab, log)
-  const tasks = migrateTasks(lab, log, unsupportedInputs)
+  const tasks = migratePredictionsGoalsAndClaims(lab, log, unsupportedInputs)
   const yaml = log.toMigratedFile({
     ...rest,
     ...fields,

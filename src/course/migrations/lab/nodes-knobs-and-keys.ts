@@ -4,8 +4,8 @@ import { expandNodeRange } from '../../../lab/language/node-set.ts'
 import { mapValues } from '../map-values.ts'
 import type { MigrationLog, YamlKeyPath } from '../migration-log.ts'
 import type { LegacyKnobOverrides, LegacyLabDefinition } from './lab-schema.ts'
-import { migrateScript, parseLegacyScript } from './language.ts'
-import { migrateOption, REMOVED_PROTOCOLS, withJoinedApiFields } from './options.ts'
+import { migrateScript, parseLegacyScriptOrEmpty } from './language.ts'
+import { migrateApiProtocolFieldLists, migrateOption, REMOVED_PROTOCOLS } from './options.ts'
 import { type DroppedKnobValuesAndKeys, removedFeatureMessage } from './unsupported-inputs.ts'
 
 /**
@@ -60,7 +60,7 @@ const migrateConfig = (
   const directory = legacyNodesOf(lab).find(({ id }) => id === (config.directory ?? base.directory))
   if ((config.finds ?? base.finds) === 'asks' && lab.roles[directory?.role ?? '']?.protocol === 'resolver')
     onRemovedFeature(path, 'the protocol resolver')
-  const options = Object.entries(names.includes('api') ? withJoinedApiFields(config, base) : config)
+  const options = Object.entries(names.includes('api') ? migrateApiProtocolFieldLists(config, base) : config)
   return Object.fromEntries(
     options.flatMap(([option, value]) => {
       const { entry, missingFeature, behaviourChange } = migrateOption(names, option, value)
@@ -151,7 +151,7 @@ const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, st
 const migrateKeyBindings = ({ lab, log }: Context, removedFeatureByInput: Record<string, string>): object =>
   mapValues(lab.keys ?? {}, (key, letter) => {
     const text = migrateScript(typeof key === 'string' ? key : key.do)
-    const [feature] = parseLegacyScript(text).flatMap(({ do: command }) =>
+    const [feature] = parseLegacyScriptOrEmpty(text).flatMap(({ do: command }) =>
       command.verb === 'set' ? (removedFeatureByInput[`${command.knob}=${command.value}`] ?? []) : [],
     )
     if (feature === undefined) return typeof key === 'string' ? text : { ...key, do: text }

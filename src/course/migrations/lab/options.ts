@@ -143,7 +143,7 @@ export const migrateOption = (protocolNames: readonly string[], option: string, 
  * into one `fields` list, with entries such as `name json 100`. A list that `config` lacks is taken from `base`, the
  * config that it overrides.
  */
-export const withJoinedApiFields = (config: ProtocolConfig, base: ProtocolConfig): ProtocolConfig => {
+export const migrateApiProtocolFieldLists = (config: ProtocolConfig, base: ProtocolConfig): ProtocolConfig => {
   const { fields: _, fieldBytes: _bytes, fieldContents: _contents, ...rest } = config
   if (Object.keys(rest).length === Object.keys(config).length) return config
   const { fields = ['all'], fieldBytes = [100], fieldContents } = { ...base, ...config }

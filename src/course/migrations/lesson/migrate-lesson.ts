@@ -5,10 +5,10 @@ import { type FrontMatter, frontMatterSchema } from '../../lesson/front-matter.t
 import type { Lesson } from '../../lesson/lesson.ts'
 import type { Page } from '../../lesson/page.ts'
 import { paragraphBlock } from '../../lesson/prose.ts'
-import type { LabValidator } from '../../loading/lab-validator.ts'
-import { toRunnableLab } from '../../loading/lab-validator.ts'
+import type { LabEvaluator } from '../../loading/lab-evaluator.ts'
+import { toRunnableLab } from '../../loading/lab-evaluator.ts'
 import type { LessonAdapter } from '../../loading/lesson-adapter.ts'
-import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
+import { parseYamlWithSchema, type YamlFile } from '../../loading/yaml-file.ts'
 import { type MigratedLab, migrateLab } from '../lab/migrate-lab.ts'
 import { MigrationLog, type MigrationNotice } from '../migration-log.ts'
 import { migrateMisconceptions } from './misconceptions.ts'
@@ -78,7 +78,7 @@ const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuesti
  * false. For such a claim, the wrapper returns "(not measured)" and adds an explanation for the learner to `remarks`.
  */
 const statisticOrPlaceholder =
-  (labEvaluator: LabValidator, { legacyLab }: MigratedLab, remarks: Set<string>) =>
+  (labEvaluator: LabEvaluator, { legacyLab }: MigratedLab, remarks: Set<string>) =>
   (lab: LabDefinition, claimId: string, statistic: string): number | string => {
     try {
       return labEvaluator.statisticOfClaim(lab, claimId, statistic)
@@ -108,16 +108,16 @@ const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
  * Migrates a legacy lesson's lab and quiz at once, and its pages when `loadLesson` calls the adapter. Whatever cannot
  * be migrated is listed in the first page's "More" section.
  */
-export const migrateLesson = (
+export const createLegacyLessonAdapter = (
   frontMatterYaml: YamlFile,
   labFile: YamlFile,
   quiz: YamlFile,
-  labEvaluator: LabValidator,
+  labEvaluator: LabEvaluator,
 ): LessonAdapter => {
-  const { covers, ...written } = validateYaml(frontMatterYaml, legacyFrontMatterSchema)
+  const { covers, ...written } = parseYamlWithSchema(frontMatterYaml, legacyFrontMatterSchema)
   const frontMatter: FrontMatter = { ...written, teaches: [] }
   const lab = migrateLab(labFile)
-  const { items: questions } = validateYaml(quiz, z.strictObject({ items: z.array(legacyQuestionSchema) }))
+  const { items: questions } = parseYamlWithSchema(quiz, z.strictObject({ items: z.array(legacyQuestionSchema) }))
   const log = new MigrationLog(quiz)
   const migrated = log.toMigratedFile({ items: migrateQuestions(questions, log, lab) })
   const remarks = new Set([

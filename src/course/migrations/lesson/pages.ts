@@ -4,7 +4,7 @@ import type { Page, PageTask, ShowEntry } from '../../lesson/page.ts'
 import { type ProseBlock, paragraphBlock } from '../../lesson/prose.ts'
 import { ContentError } from '../../loading/content-error.ts'
 import type { LegacyLabDefinition } from '../lab/lab-schema.ts'
-import { migrateScript, parseLegacyScript } from '../lab/language.ts'
+import { migrateScript, parseLegacyScriptOrEmpty } from '../lab/language.ts'
 import type { MigratedLab } from '../lab/migrate-lab.ts'
 import { whyLegacyRunIsUnsupported } from '../lab/unsupported-inputs.ts'
 import { PROSE_PANE_COLUMNS, PROSE_PANE_ROWS, paginateBlocks, wrappedRowCount } from './paginate.ts'
@@ -131,7 +131,7 @@ const keyboardKeyCandidatesOf = (
 ): readonly string[] => {
   const run = typeof solution === 'string' ? { do: solution } : solution
   return [
-    ...parseLegacyScript(run.do ?? '').flatMap(({ do: command }) =>
+    ...parseLegacyScriptOrEmpty(run.do ?? '').flatMap(({ do: command }) =>
       command.verb === 'key' ? command.key : command.verb === 'set' ? (knobs[command.knob]?.key ?? []) : [],
     ),
     ...Object.keys(run.knobs ?? {}).flatMap(name => knobs[name]?.key ?? []),
@@ -196,7 +196,7 @@ const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'n
   const why = whyLegacyRunIsUnsupported(
     lab.migration.unsupportedInputs,
     {},
-    parseLegacyScript(setup?.replace(SETTING, 'set($1=$2)') ?? ''),
+    parseLegacyScriptOrEmpty(setup?.replace(SETTING, 'set($1=$2)') ?? ''),
   )
   const setupWarning = why === undefined ? [] : [paragraphBlock(`The lab cannot be set up for this page: ${why}.`)]
   const offeredKeys = keyboardKeysToOffer(page, migrated, lab)

@@ -15,7 +15,7 @@ import {
   installStaticMethodPolyfills,
   removeUnsupportedBuiltIns,
 } from './language.ts'
-import { findModuleFactory, toImportableModule } from './node-modules.ts'
+import { findNodeModuleStandInFactory, toImportableModule } from './node-modules.ts'
 import type { RealmHost } from './realm-host.ts'
 import { installTextEncoding } from './text.ts'
 
@@ -40,14 +40,14 @@ const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
  * Recreates functions inside a realm (the `node:vm` context of an exercise's code) by evaluating their source text. The
  * copies cannot see imports or enclosing variables.
  */
-export const copyIntoRealm = <Functions extends readonly unknown[]>(
+export const recreateFunctionsInRealm = <Functions extends readonly unknown[]>(
   context: Context,
   ...functions: Functions
 ): Functions => runInContext(`'use strict'; [${functions.map(source => `(${source})`)}]`, context)
 
 /** Gives a realm the globals that `lessons/exercises/netsplit-globals.d.ts` declares. */
 export const installGlobals = (context: Context, host: RealmHost): void => {
-  for (const install of copyIntoRealm(context, ...INSTALLERS)) install(host)
+  for (const install of recreateFunctionsInRealm(context, ...INSTALLERS)) install(host)
 }
 
 /**
@@ -55,8 +55,8 @@ export const installGlobals = (context: Context, host: RealmHost): void => {
  * undefined if simulated machines do not have that module.
  */
 export const createNodeModuleStandIn = (context: Context, host: RealmHost, name: string): object | undefined => {
-  const source = findModuleFactory(name)
+  const source = findNodeModuleStandInFactory(name)
   if (source === undefined) return undefined
-  const [createExports, wrap] = copyIntoRealm(context, source, toImportableModule)
+  const [createExports, wrap] = recreateFunctionsInRealm(context, source, toImportableModule)
   return wrap(createExports(host, name), name)
 }

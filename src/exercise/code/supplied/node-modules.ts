@@ -119,7 +119,7 @@ const MODULES: Readonly<Record<string, (host: RealmHost, name: string) => object
 export const IMPORTABLE_MODULE_NAMES: readonly string[] = Object.keys(MODULES).map(name => `node:${name}`)
 
 /** The `node:` prefix of the name is optional. Undefined if simulated machines lack the module. */
-export const findModuleFactory = (name: string): (typeof MODULES)[string] | undefined =>
+export const findNodeModuleStandInFactory = (name: string): (typeof MODULES)[string] | undefined =>
   lookup(MODULES, name.replace(/^node:/, ''))
 
 /**

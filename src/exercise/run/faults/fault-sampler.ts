@@ -1,7 +1,7 @@
 import type { Aimed, MachineFault, MessageFault } from '../../../../lessons/exercises/netsplit-judge.d.ts'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import type { Word64 } from '../../../sim/fnv.ts'
-import { RANDOM_STREAMS, randomSubstreamOf, sampleUniform } from '../../../sim/random.ts'
+import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from '../../../sim/random.ts'
 import type { ExercisePacket, PacketFate } from '../packet.ts'
 import { type ExerciseScenario, isMessageFault, type ScenarioFault, strikesAfterMachineAction } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
@@ -79,7 +79,7 @@ export class FaultSampler {
     const exercise = this.#exercise
     const { from, to, kind, type } = packet
     const injectionPointId = this.#nextInjectionPointId(`${from}>${to} ${kind} ${type}`)
-    const injectionPointHash = randomSubstreamOf(injectionPointId)
+    const injectionPointHash = randomSubstreamIdOf(injectionPointId)
     const sampleBetween = ([min, max]: readonly [number, number], drawIndex: number): number =>
       min + (max - min) * sampleUniform(this.#seed, RANDOM_STREAMS.latency, injectionPointHash, drawIndex)
     const link = exercise.links.find(({ between }) => between.includes(from) && between.includes(to))
@@ -119,7 +119,7 @@ export class FaultSampler {
       injectionPointId ??= this.#nextInjectionPointId(`${machine} ${action} ${typeOrKey}`)
       if (
         !this.#isDue(fault, injectionPointId, typeOrKey) ||
-        !this.#tryStrike(fault, 1, randomSubstreamOf(injectionPointId), drawIndex)
+        !this.#tryStrike(fault, 1, randomSubstreamIdOf(injectionPointId), drawIndex)
       )
         continue
       this.#log.deterministicFaults.push({ ...fault, injectionPointId })

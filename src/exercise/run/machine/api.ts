@@ -114,7 +114,7 @@ const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: Exercis
 }
 
 /** The handlers, by type, that a machine written by the exercise's author registers with `world.on`. */
-export type WorldHandlers = Map<string, (body: unknown) => unknown>
+export type RequestAndCustomFaultHandlers = Map<string, (body: unknown) => unknown>
 
 /** The parts of a run that the solution cannot reach, but the machines written by the exercise's author can. */
 interface WorldAccess {
@@ -133,7 +133,7 @@ interface WorldAccess {
 export const createExerciseWorldApi = (
   machineProcess: MachineProcess,
   messaging: MachineMessaging,
-  handlers: WorldHandlers,
+  handlers: RequestAndCustomFaultHandlers,
   access: WorldAccess,
 ): World => {
   const { id, realm } = machineProcess

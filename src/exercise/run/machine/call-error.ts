@@ -1,13 +1,13 @@
 import { types } from 'node:util'
 import type { CallError } from '../../../../lessons/exercises/netsplit.d.ts'
-import { type CodeError, sanitizeAndTruncate } from '../../code/code-error.ts'
+import { type CodeErrorInfo, sanitizeAndTruncate } from '../../code/code-error.ts'
 import { describeThrown, type Realm } from '../../code/realm.ts'
 
 /**
  * The error text, source line and time of a call's timeout or refusal. The error's stack trace would be useless,
  * because the error is created inside netsplit, away from the code that made the call.
  */
-interface CallErrorReport extends CodeError {
+interface CallErrorReport extends CodeErrorInfo {
   readonly atMs: number
 }
 
@@ -46,7 +46,7 @@ export const callErrorReportOf = (error: unknown): CallErrorReport | undefined =
  * message. In its place, this reports the first wrapped error that may be a bug, as opposed to a call's timeout or
  * error reply.
  */
-const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeError => {
+const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeErrorInfo => {
   const location = realm.locationOf(error, file)
   const causes = causesOf(error).filter(cause => callErrorReportOf(cause) === undefined)
   if (location.line !== null || causes.length === 0) return { ...location, text: describeThrown(error) }
@@ -55,7 +55,7 @@ const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeError =>
 }
 
 /** Describes an uncaught exception or unhandled rejection. `file` holds the code that was running. */
-export const uncaughtErrorOf = (error: unknown, realm: Realm, file: string): CodeError => {
+export const uncaughtErrorOf = (error: unknown, realm: Realm, file: string): CodeErrorInfo => {
   const report = callErrorReportOf(error)
   if (report === undefined) return thrownErrorOf(error, realm, file)
   const text = `${sanitizeAndTruncate(report.text)}, and nothing handles the rejection; is an "await" or a "catch" missing?`

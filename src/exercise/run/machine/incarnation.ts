@@ -12,11 +12,16 @@ import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseScenario } from '../scenario.ts'
 import type { MachineEventHandler } from '../sim-spec.ts'
 import type { ExerciseSimulation, RequestOrCustomFault } from '../simulation.ts'
-import { createExerciseWorldApi, createMachineApi, createMachineRuntime, type WorldHandlers } from './api.ts'
+import {
+  createExerciseWorldApi,
+  createMachineApi,
+  createMachineRuntime,
+  type RequestAndCustomFaultHandlers,
+} from './api.ts'
 import { MachineDisk } from './disk.ts'
 import { MachineProcess } from './machine-process.ts'
 import { MachineMessaging } from './messaging.ts'
-import type { Quota } from './quota.ts'
+import type { SolutionResourceQuota } from './quota.ts'
 import { MachineTimers } from './timers.ts'
 
 /** The parts of a run that all its machines share. */
@@ -27,7 +32,7 @@ interface RunEnvironment {
   readonly injector: FaultInjector
   readonly network: ExerciseNetwork
   readonly notes: NoteLog
-  readonly quota: Quota
+  readonly quota: SolutionResourceQuota
   readonly invariantMonitor: InvariantMonitor | null
   readonly recorder: ExerciseRecorder | null
   readonly lineFinder: CallerLineFinder | null
@@ -45,7 +50,7 @@ export class MachineIncarnation implements MachineEventHandler {
   readonly #disk: MachineDisk
   readonly #messaging: MachineMessaging
   readonly #runtime: MachineRuntime
-  readonly #worldHandlers: WorldHandlers = new Map()
+  readonly #worldHandlers: RequestAndCustomFaultHandlers = new Map()
 
   constructor(environment: RunEnvironment, id: string, peers: readonly string[], disk: DiskContents, restarts: number) {
     const { compiled, scenario, simulation, injector, network, quota, recorder, lineFinder } = environment

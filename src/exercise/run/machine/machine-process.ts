@@ -1,4 +1,4 @@
-import { LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
+import { RUNS_LEARNER_CODE } from '../../../course/exercises/exercise.ts'
 import type { Outbox } from '../../../kernel/protocol.ts'
 import { type CodeLocation, sanitizeAndTruncate } from '../../code/code-error.ts'
 import { findJsonProblem } from '../../code/json-problem.ts'
@@ -7,7 +7,7 @@ import type { CallerLineFinder } from '../../replay/caller-line-finder.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import { uncaughtErrorOf } from './call-error.ts'
-import type { Quota, QuotaResource } from './quota.ts'
+import type { QuotaResource, SolutionResourceQuota } from './quota.ts'
 
 /**
  * The program that runs on one simulated machine, from a start to the next crash. This class finds the source line that
@@ -30,7 +30,7 @@ export class MachineProcess {
   /** The latest callback given to `machine.inspect`. */
   inspectCallback: (() => unknown) | null = null
   readonly #simulation: ExerciseSimulation
-  readonly #quota: Quota
+  readonly #quota: SolutionResourceQuota
   readonly #lineFinder: CallerLineFinder | null
   readonly #startedMs: number
 
@@ -38,12 +38,12 @@ export class MachineProcess {
     id: string,
     compiled: CompiledExercise,
     simulation: ExerciseSimulation,
-    quota: Quota,
+    quota: SolutionResourceQuota,
     lineFinder: CallerLineFinder | null,
   ) {
     this.id = id
     this.realm = compiled.realm
-    this.isSolution = compiled.exercise.machines[id]?.runs === LEARNER_CODE_KEYWORD
+    this.isSolution = compiled.exercise.machines[id]?.runs === RUNS_LEARNER_CODE
     this.module = this.isSolution ? compiled.solution : compiled.machines
     this.#simulation = simulation
     this.#quota = quota

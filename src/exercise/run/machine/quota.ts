@@ -27,7 +27,7 @@ const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
 }
 
 /** Limits the combined resource usage of all machines that run the solution. */
-export class Quota {
+export class SolutionResourceQuota {
   readonly used: Record<QuotaResource, number> = { messages: 0, logs: 0, timers: 0, syncs: 0, characters: 0 }
   readonly #monitor: ExecutionMonitor
   readonly #simulation: ExerciseSimulation

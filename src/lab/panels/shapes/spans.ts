@@ -111,7 +111,7 @@ export const niceAxisStep = (min: number): number => {
  * An axis from `fromUs` to at least `toUs`, and at least 1 ms long. The length is rounded up to a coarse step, so that
  * the picture does not shift with every frame while `toUs` grows.
  */
-export const growingAxis = (fromUs: number, toUs: number): TimeAxis => {
+export const roundedUpTimeAxis = (fromUs: number, toUs: number): TimeAxis => {
   const lengthUs = Math.max(1000, toUs - fromUs)
   const stepUs = niceAxisStep(lengthUs / 8)
   return { kind: 'time', fromUs, toUs: fromUs + Math.ceil(lengthUs / stepUs) * stepUs }

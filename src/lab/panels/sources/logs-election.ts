@@ -7,7 +7,7 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { Gauge } from '../shapes/gauges.ts'
-import { nodeLogsOf } from './logs.ts'
+import { raftLogViewsOf } from './logs.ts'
 import type { RaftLogView } from './logs-grid.ts'
 
 /** A node's current election timer: when it was last reset, and when it will fire. */
@@ -71,7 +71,7 @@ export const createElectionDataSource: PanelDataSourceFactory<PanelDefinitionOf<
   return {
     observe,
     picture: (run, pageContext, countdowns = new Map()) => {
-      const logs = nodeLogsOf(run, pageContext)
+      const logs = raftLogViewsOf(run, pageContext)
       return {
         title,
         aside: `term ${Math.max(0, ...logs.map(({ term }) => term))}`,

@@ -32,7 +32,7 @@ interface TermColour {
 }
 
 /** What the logs panel draws. `commits`, `termColours` and `refusedVote` are remembered from earlier events. */
-export interface ClusterLogs {
+export interface RaftLogsPanelData {
   readonly logs: readonly RaftLogView[]
   /**
    * The latest entries that any node has committed. They cannot be derived from `logs`, because a crash resets a node's
@@ -101,7 +101,7 @@ export const withNewTermColour = (
  * A caption for a committed entry that is missing from a log that must contain it. A leader of a later term must have
  * the entry (Leader Completeness), and so must any node whose commit index has reached it (State Machine Safety).
  */
-const lostCommitCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption | undefined => {
+const lostCommitCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   for (const log of logs) {
     const lost = commits.find(
       ({ index, entry, inTerm }) =>
@@ -113,7 +113,7 @@ const lostCommitCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaptio
   return undefined
 }
 
-const refusedVoteCaption = ({ logs, refusedVote, entryText }: ClusterLogs): LogCaption | undefined => {
+const refusedVoteCaption = ({ logs, refusedVote, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   const [voter, candidate] = [refusedVote?.voter, refusedVote?.candidate].map(name =>
     logs.find(({ node }) => node === name),
   )
@@ -128,7 +128,7 @@ const refusedVoteCaption = ({ logs, refusedVote, entryText }: ClusterLogs): LogC
   }
 }
 
-const conflictCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption | undefined => {
+const conflictCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   for (const { index, entry } of commits)
     for (const log of logs) {
       const localEntry = entryAt(log, index)
@@ -142,7 +142,7 @@ const conflictCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption 
  * A caption that counts the copies of the first uncommitted entry. If all entries are committed, it counts the copies
  * of the last entry instead. A committed no-op gets no caption.
  */
-const replicationCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption | undefined => {
+const replicationCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   const holders = (index: number, entry: LogEntryDetails): number =>
     logs.filter(log => !lacksEntry(log, index, entry)).length
   const describeSpread = (index: number, entry: LogEntryDetails): string =>
@@ -166,7 +166,7 @@ const replicationCaption = ({ logs, commits, entryText }: ClusterLogs): LogCapti
 }
 
 const cellOf = (
-  { commits, termColours, entryText }: ClusterLogs,
+  { commits, termColours, entryText }: RaftLogsPanelData,
   log: RaftLogView,
   index: number,
 ): GridCell | undefined => {
@@ -184,7 +184,7 @@ const cellOf = (
   }
 }
 
-const headOf = ({ logs }: ClusterLogs, { node, role, term, isCutOff, tint }: RaftLogView): GridCell => ({
+const headOf = ({ logs }: RaftLogsPanelData, { node, role, term, isCutOff, tint }: RaftLogView): GridCell => ({
   text: `${node} ${role === 'leader' && logs.some(peer => peer.role === 'leader' && peer.term > term) ? 'old leader' : role}`,
   tint: role === 'down' ? 'bad' : (tint ?? (role === 'leader' ? 'strong' : 'plain')),
   detail: isCutOff ? { text: `term ${term}, cut off`, tint: 'bad' } : { text: `term ${term}`, tint: 'dim' },
@@ -194,7 +194,7 @@ const headOf = ({ logs }: ClusterLogs, { node, role, term, isCutOff, tint }: Raf
  * Builds a grid of Raft logs aligned by index, with a colour for each term. Its caption explains the first of these
  * that applies: an overwritten committed entry, a refused vote, a conflicting entry, or the progress of replication.
  */
-export const createLogsGrid = (cluster: ClusterLogs): GridShape => {
+export const createLogsGrid = (cluster: RaftLogsPanelData): GridShape => {
   const { logs, commits } = cluster
   const caption =
     lostCommitCaption(cluster) ?? refusedVoteCaption(cluster) ?? conflictCaption(cluster) ?? replicationCaption(cluster)

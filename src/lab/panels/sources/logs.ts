@@ -8,14 +8,14 @@ import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts
 import { requireProtocolInLab } from '../require-protocol.ts'
 import { formatStoredValue } from '../value-text.ts'
 import {
-  type ClusterLogs,
   createLogsGrid,
+  type RaftLogsPanelData,
   type RaftLogView,
   withNewlyCommittedEntries,
   withNewTermColour,
 } from './logs-grid.ts'
 
-type Observed = Pick<ClusterLogs, 'commits' | 'termColours' | 'refusedVote'>
+type Observed = Pick<RaftLogsPanelData, 'commits' | 'termColours' | 'refusedVote'>
 
 const NOTHING_YET: Observed = { commits: [], termColours: [] }
 
@@ -39,7 +39,7 @@ const observe = (before: Observed | undefined, { cause, effects }: TraceEvent, r
 }
 
 /** The Raft log of every server that has one. For a server that is down, the log is read from its disk. */
-export const nodeLogsOf = (run: RunView, { colourOf }: PanelPageContext): readonly RaftLogView[] => {
+export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): readonly RaftLogView[] => {
   const logs = run.servers.flatMap(node => {
     const { log } = run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)
     return log === undefined ? [] : [{ ...log, node }]
@@ -78,9 +78,9 @@ export const createLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'log
   return {
     observe,
     picture: (run, pageContext, observed = NOTHING_YET) => {
-      const cluster: ClusterLogs = {
+      const cluster: RaftLogsPanelData = {
         ...observed,
-        logs: nodeLogsOf(run, pageContext),
+        logs: raftLogViewsOf(run, pageContext),
         entryText: entry => formatLogEntry(entry, run, entries),
       }
       if (cluster.logs.length > 0) return { title, shapes: [createLogsGrid(cluster)] }

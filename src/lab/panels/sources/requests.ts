@@ -15,7 +15,7 @@ import { toPlaceholderValues } from '../../story/story.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label, Tint } from '../label.ts'
 import type { Shape } from '../picture.ts'
-import { growingAxis, type SpanBar, type SpanRow } from '../shapes/spans.ts'
+import { roundedUpTimeAxis, type SpanBar, type SpanRow } from '../shapes/spans.ts'
 import { findingsForRequestsPanel, REQUEST_FINDING_LABELS } from './request-findings.ts'
 
 type Definition = PanelDefinitionOf<'requests'>
@@ -126,7 +126,7 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
     kind: 'spans',
     axis:
       scale === 'time'
-        ? growingAxis(fromUs, Math.max(fromUs, ...ops.map(op => endUs(op, run))))
+        ? roundedUpTimeAxis(fromUs, Math.max(fromUs, ...ops.map(op => endUs(op, run))))
         : { kind: 'order', text: 'time' },
     rows: rowsOf(ops, context, op => bars.get(op)!),
     gap:

@@ -6,13 +6,13 @@ import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { type DiagramStateChange, markLatestArrow, stateChangeAfter } from '../state-change.ts'
+import { type DiagramStateChange, markLatestArrow, updateLatestStateChange } from '../state-change.ts'
 
 /**
  * For a panel of `kind: states`, the diagram of a state machine from the lab file. The current state is the last one in
  * the file whose condition holds. If no condition holds, it is the first one that has no condition.
  */
-export const createStatesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'states'>, DiagramStateChange> = (
+export const createStateDiagramDataSource: PanelDataSourceFactory<PanelDefinitionOf<'states'>, DiagramStateChange> = (
   { title, rows, transitions },
   lab,
   path,
@@ -49,9 +49,9 @@ export const createStatesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
   const currentOf = (run: RunView): string | undefined =>
     (boxes.findLast(({ when }) => when && conditionHolds(when, run)) ?? boxes.find(({ when }) => !when))?.name
   return {
-    observe: (change, _, run) => stateChangeAfter(change, currentOf(run)),
+    observe: (change, _, run) => updateLatestStateChange(change, currentOf(run)),
     picture: (run, pageContext, before) => {
-      const change = stateChangeAfter(before, currentOf(run))
+      const change = updateLatestStateChange(before, currentOf(run))
       const states = boxes.map(({ name, row, column, notes }) => ({
         name,
         row,

@@ -12,7 +12,7 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
-import { growingAxis, type PointMark, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
+import { type PointMark, roundedUpTimeAxis, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
 import { replaceWildcardWithNode } from '../wildcard.ts'
 
 type Definition = PanelDefinitionOf<'timeline'>
@@ -172,7 +172,7 @@ const axisOf = (definition: Definition, histories: SeriesHistories, startUs: num
   const { axisMs = 1000, windowMs = Infinity } = definition
   const endUs = Math.min(nowUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs(definition, histories) - startUs))
   if (endUs - startUs > windowMs * 1000) return { kind: 'time', fromUs: nowUs - windowMs * 1000, toUs: nowUs }
-  const axis = growingAxis(startUs, Math.max(endUs, startUs + axisMs * 1000))
+  const axis = roundedUpTimeAxis(startUs, Math.max(endUs, startUs + axisMs * 1000))
   return { ...axis, toUs: Math.min(axis.toUs, startUs + windowMs * 1000) }
 }
 

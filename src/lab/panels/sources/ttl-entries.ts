@@ -1,4 +1,4 @@
-import type { ExpiringEntry } from '../../../kernel/details.ts'
+import type { TtlEntry } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -7,7 +7,7 @@ import type { RunView } from '../../run/run-view.ts'
  * An entry that is, or used to be, in a node's cache or name registry. The TTL panel remembers entries that are gone,
  * so that it can show what became of them.
  */
-export interface RememberedTtlEntry extends ExpiringEntry {
+export interface RememberedTtlEntry extends TtlEntry {
   /**
    * Whether the node still has the entry. It is `removed` if the node dropped it while running, and `lost` if it did
    * not survive a crash.

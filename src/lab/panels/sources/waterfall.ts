@@ -11,7 +11,7 @@ import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts
 import { formatQuantity } from '../format-quantity.ts'
 import type { Label } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { growingAxis, type SpanBar, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
+import { roundedUpTimeAxis, type SpanBar, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
 import {
   type DistributedTrace,
   distributedTraceAfterEvent,
@@ -204,7 +204,7 @@ const axisOf = (requests: readonly TracedRequest[], limitUs: number, minAxisUs: 
   const unitUs = requests.map(repeatedCallDurationUs).find(Boolean)
   if (totalUs > Math.max(minAxisUs, AXIS_BREAK_RATIO * unbrokenUs))
     return { kind: 'time', fromUs: 0, toUs: unbrokenUs, unitUs, endAfterBreakUs: totalUs }
-  return { ...growingAxis(0, Math.max(minAxisUs, AXIS_MARGIN * Math.max(unbrokenUs, totalUs))), unitUs }
+  return { ...roundedUpTimeAxis(0, Math.max(minAxisUs, AXIS_MARGIN * Math.max(unbrokenUs, totalUs))), unitUs }
 }
 
 /**

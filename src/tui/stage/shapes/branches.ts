@@ -7,7 +7,7 @@ import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
 import { type Connector, drawConnectors } from './connectors.ts'
-import { chipOfLabel, spanOfLabel } from './label.ts'
+import { chipOfLabel, textSpanOfLabel } from './label.ts'
 
 /** Each branch takes four rows: the labels above its tree nodes, the nodes, the labels below them, and its caption. */
 const BRANCH_ROWS = 4
@@ -53,7 +53,7 @@ const fullColumns = (branches: readonly BranchRow[]): TreeColumn[] => {
       branches.some(
         branch => tipDepthOf(branch) === depth || (branch.parent !== undefined && branch.startDepth === depth + 1),
       )
-    const width = Math.max(0, ...nodes.map(({ label }) => stringWidth(spanOfLabel(label).text)))
+    const width = Math.max(0, ...nodes.map(({ label }) => stringWidth(textSpanOfLabel(label).text)))
     return depth === 0
       ? { depth, mustStayVisible, form: 'root', text: '', width: width + 1 }
       : { depth, mustStayVisible, form: 'full', text: '', width: width + 3 }
@@ -106,10 +106,11 @@ const nodeSpan = (
   { form, text, width }: TreeColumn,
   theme: Theme,
 ): TextSpan => {
-  if (form === 'root') return spanOfLabel(label)
+  if (form === 'root') return textSpanOfLabel(label)
   if (form === 'count') return { text, style: 'dim' }
-  if (!isAbandoned) return form === 'full' ? chipOfLabel(label, theme, width - 1) : spanOfLabel({ ...label, text: '■' })
-  const hollow = form === 'full' ? `(${spanOfLabel(label).text.padEnd(width - 3)})` : theme.unicode ? '□' : 'o'
+  if (!isAbandoned)
+    return form === 'full' ? chipOfLabel(label, theme, width - 1) : textSpanOfLabel({ ...label, text: '■' })
+  const hollow = form === 'full' ? `(${textSpanOfLabel(label).text.padEnd(width - 3)})` : theme.unicode ? '□' : 'o'
   return { text: hollow, style: [label.tint ?? 'plain', 'dim'] }
 }
 
@@ -123,9 +124,9 @@ const drawBranches = (branches: readonly BranchRow[], canvas: Canvas, theme: The
     canvas.text(Math.max(0, Math.min(x, canvas.width - stringWidth(text))), y, text, span.style)
   }
   const drawPointer = (x: number, y: number, arrow: string, label: Label): void => {
-    const width = stringWidth(spanOfLabel(label).text)
-    if (x + 2 + width <= canvas.width) put(x, y, spanOfLabel({ ...label, text: `${arrow} ${label.text}` }))
-    else put(x - width - 1, y, spanOfLabel({ ...label, text: `${label.text} ${arrow}` }))
+    const width = stringWidth(textSpanOfLabel(label).text)
+    if (x + 2 + width <= canvas.width) put(x, y, textSpanOfLabel({ ...label, text: `${arrow} ${label.text}` }))
+    else put(x - width - 1, y, textSpanOfLabel({ ...label, text: `${label.text} ${arrow}` }))
   }
   drawConnectors(
     canvas,
@@ -156,7 +157,7 @@ const drawBranches = (branches: readonly BranchRow[], canvas: Canvas, theme: The
       if (node.labelAbove) drawPointer(middle, y - 1, '▼', node.labelAbove)
       if (node.labelBelow) drawPointer(middle, y + 1, '▲', node.labelBelow)
     }
-    put(lastFork, y + (elements.some(({ labelBelow }) => labelBelow) ? 2 : 1), spanOfLabel(caption))
+    put(lastFork, y + (elements.some(({ labelBelow }) => labelBelow) ? 2 : 1), textSpanOfLabel(caption))
   }
 }
 
@@ -166,7 +167,7 @@ const describeBranch = ({ elements, caption, parent }: BranchRow): readonly Line
     ...elements.flatMap(({ label, labelAbove, labelBelow }) =>
       [labelAbove, labelBelow].flatMap(annotation => (annotation ? `At ${label.text}: ${annotation.text}.` : [])),
     ),
-  ].map(text => [spanOfLabel({ text })])
+  ].map(text => [textSpanOfLabel({ text })])
 
 /**
  * Draws a tree with long branches, such as a blockchain, from left to right. Nodes that do not fit are replaced by a

@@ -1,6 +1,6 @@
 import type { Canvas } from '../../canvas.ts'
 import { prominenceOf, type Style } from '../../theme.ts'
-import { directionOf, maskOf, SOLID_LINE_GLYPHS } from '../directions.ts'
+import { directionBit, directionOf, SOLID_LINE_GLYPHS } from '../directions.ts'
 import type { Point } from '../free-space.ts'
 
 /** A `Point` on the canvas, written as a pair. */
@@ -23,7 +23,7 @@ export const drawConnectors = (canvas: Canvas, connectors: readonly Connector[])
   const directionMaskByCell = new Map<string, number>()
   const drawTowards = (cell: Point, neighbour: Point, style: Style): void => {
     const key = `${cell.x} ${cell.y}`
-    const mask = (directionMaskByCell.get(key) ?? 0) | maskOf(directionOf(cell, neighbour))
+    const mask = (directionMaskByCell.get(key) ?? 0) | directionBit(directionOf(cell, neighbour))
     directionMaskByCell.set(key, mask)
     canvas.text(cell.x, cell.y, SOLID_LINE_GLYPHS.charAt(mask), style)
   }

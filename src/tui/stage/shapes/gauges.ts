@@ -13,7 +13,7 @@ import {
 import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'
 import { gaugeBar, gaugeFillOf, gaugeLimitColumn, gaugePartStartColumns } from './gauge-bar.ts'
-import { spanOfLabel } from './label.ts'
+import { textSpanOfLabel } from './label.ts'
 
 const MAX_PANEL_COLUMNS = 84
 const MIN_BAR_COLUMNS = 18
@@ -34,7 +34,7 @@ interface Layout {
 
 type NamedPart = GaugePart & { readonly name: string }
 
-const widthOf = (label: Label): number => lineWidth([spanOfLabel(label)])
+const widthOf = (label: Label): number => lineWidth([textSpanOfLabel(label)])
 const blanks = (count: number): TextSpan => ({ text: ' '.repeat(Math.max(0, count)) })
 const partText = ({ name, amountText }: GaugePart): string =>
   amountText === undefined ? `${name}` : `${name}: ${amountText}`
@@ -69,7 +69,7 @@ const legendLines = (legend: readonly NamedPart[], width: number, unicode: boole
   for (const [index, part] of legend.entries()) {
     const entry = [
       ...line(gaugeFillOf(index, unicode), part.tint),
-      spanOfLabel({
+      textSpanOfLabel({
         text: ` ${partText(part)}`,
         tint: part.amountText !== undefined && part.amount === 0 ? 'dim' : part.tint,
       }),
@@ -98,20 +98,24 @@ const partCallouts = (
   const pointers = visibleParts.map((part, index): Line => {
     const cells = Array.from({ length: part.column ?? 0 }, (_, x): TextSpan => {
       const crossing = visibleParts.slice(0, index).find(({ column }) => column === x)
-      return crossing ? spanOfLabel({ text: glyph.vertical, tint: crossing.tint }) : blanks(1)
+      return crossing ? textSpanOfLabel({ text: glyph.vertical, tint: crossing.tint }) : blanks(1)
     })
-    return [blanks(barLeft), ...cells, spanOfLabel({ text: `${glyph.bottomLeft} ${partText(part)}`, tint: part.tint })]
+    return [
+      blanks(barLeft),
+      ...cells,
+      textSpanOfLabel({ text: `${glyph.bottomLeft} ${partText(part)}`, tint: part.tint }),
+    ]
   })
   const empty = parts
     .filter(({ column }) => column === undefined)
-    .map((part): Line => [blanks(barLeft), spanOfLabel({ text: partText(part), tint: 'dim' })])
+    .map((part): Line => [blanks(barLeft), textSpanOfLabel({ text: partText(part), tint: 'dim' })])
   const lines = [...pointers.toReversed(), ...empty]
   return lines.every(row => lineWidth(row) <= width) ? lines : undefined
 }
 
 const limitLine = (gauge: Gauge, { width, barLeft, barWidth }: Layout, { glyph }: Theme): Line => {
   const column = barLeft + (gaugeLimitColumn(gauge, barWidth) ?? 0)
-  const label = spanOfLabel({ text: gauge.limit?.label ?? '' })
+  const label = textSpanOfLabel({ text: gauge.limit?.label ?? '' })
   const length = lineWidth([label]) + 1
   return column + length < width || column < length
     ? [blanks(column), { text: `${glyph.bottomLeft} ` }, label]
@@ -151,7 +155,7 @@ const selectGauges = (gauges: readonly Gauge[], layout: Layout, rows: number): r
 }
 
 const barLines = (gauge: Gauge, names: readonly string[], layout: Layout, theme: Theme): readonly Line[] => {
-  const [label, value] = [spanOfLabel(gauge.label), spanOfLabel(gauge.value)]
+  const [label, value] = [textSpanOfLabel(gauge.label), textSpanOfLabel(gauge.value)]
   const bar = gaugeBar(gauge, names, layout.barWidth, theme)
   return layout.isStacked
     ? [alignLeftAndRight([label], [blanks(1), value], layout.width, theme), bar]
@@ -177,7 +181,7 @@ const drawGauges = (gauges: readonly Gauge[], layout: Layout, height: number, th
     lines.push(...barLines(gauge, names, layout, theme))
     if (gauge === lastNamed && pointers) lines.push(...pointers)
     if (showsLimitLabel(gauge, shown[index + 1])) lines.push(limitLine(gauge, layout, theme))
-    if (note) lines.push([blanks(Math.min(layout.barLeft, layout.width - widthOf(note))), spanOfLabel(note)])
+    if (note) lines.push([blanks(Math.min(layout.barLeft, layout.width - widthOf(note))), textSpanOfLabel(note)])
     if (gauge === lastNamed) lines.push(...(hasGaps ? [blankLine] : []), ...(pointers ? [] : legendRows))
   }
   return hidden > 0 ? [...lines, line(`and ${hidden} more`, 'dim')] : lines
@@ -205,5 +209,5 @@ export const gaugesPanel = ({ gauges }: GaugesShape): Panel => ({
     drawGauges(gauges, layoutOf(gauges, width), height, theme)
       .slice(0, Math.max(0, height))
       .map(row => truncateLine(row, width, theme)),
-  describe: () => gauges.map(gauge => [spanOfLabel({ text: describeGauge(gauge) })]),
+  describe: () => gauges.map(gauge => [textSpanOfLabel({ text: describeGauge(gauge) })]),
 })

@@ -7,7 +7,7 @@ import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
 import { type GridLayout, layOutGrid, type PlacedRow, wrapLabel } from './grid-layout.ts'
-import { chipOfLabel, spanOfLabel } from './label.ts'
+import { chipOfLabel, textSpanOfLabel } from './label.ts'
 
 /**
  * The most lines that a grid demands as its minimum height, so that it pushes no other panel off the stage. A taller
@@ -68,7 +68,7 @@ const drawRowFrames = (
 
 const dashedChip = (label: Label, { glyph }: Theme, width: number): TextSpan => {
   const padding = ' '.repeat(Math.max(0, width - 2 - stringWidth(label.text)))
-  return spanOfLabel({ ...label, text: glyph.dashedVertical + label.text + padding + glyph.dashedVertical })
+  return textSpanOfLabel({ ...label, text: glyph.dashedVertical + label.text + padding + glyph.dashedVertical })
 }
 
 const drawRow = (canvas: Canvas, { texts }: PlacedRow, top: number, theme: Theme): void => {
@@ -76,7 +76,9 @@ const drawRow = (canvas: Canvas, { texts }: PlacedRow, top: number, theme: Theme
     for (const [index, label] of lines.entries()) {
       const indent = ' '.repeat(Math.max(0, (width - 2 - stringWidth(label.text)) >> 1))
       const block = tentative ? dashedChip : chipOfLabel
-      const { text, style } = filled ? block({ ...label, text: indent + label.text }, theme, width) : spanOfLabel(label)
+      const { text, style } = filled
+        ? block({ ...label, text: indent + label.text }, theme, width)
+        : textSpanOfLabel(label)
       canvas.text(centred ? x + ((width - stringWidth(text)) >> 1) : x, top + topOffset + index, text, style)
     }
 }
@@ -120,7 +122,7 @@ const drawDivider = (
   const column = layout.columns.findLast(({ index }) => index <= (divider?.after ?? -1))
   if (divider === undefined || column === undefined) return
   const x = column.x + column.width + (layout.gap >> 1)
-  const { text, style } = spanOfLabel(divider.label)
+  const { text, style } = textSpanOfLabel(divider.label)
   if (column.index === divider.after)
     for (let y = 0; y <= bottom; y++) canvas.text(x, y, theme.glyph.heavyVertical, style)
   canvas.text(Math.max(0, x - stringWidth(text)), bottom, text, style)
@@ -220,6 +222,7 @@ export const gridPanel = (shape: GridShape): Panel => {
       }
     },
     draw: (width, height, theme) => drawGrid(shape, layoutFor(width, height), width, height, theme),
-    describe: () => describeGrid(shape).map(text => [spanOfLabel({ text: text.endsWith('?') ? text : `${text}.` })]),
+    describe: () =>
+      describeGrid(shape).map(text => [textSpanOfLabel({ text: text.endsWith('?') ? text : `${text}.` })]),
   }
 }

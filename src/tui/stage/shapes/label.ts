@@ -5,7 +5,10 @@ import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 
 /** Turns a label into a styled span. The text is sanitised, because it can come from a user's files. */
-export const spanOfLabel = ({ text, tint = 'plain' }: Label): TextSpan => ({ text: sanitizeLine(text), style: tint })
+export const textSpanOfLabel = ({ text, tint = 'plain' }: Label): TextSpan => ({
+  text: sanitizeLine(text),
+  style: tint,
+})
 
 /**
  * A label on a filled background, at least `width` wide including a space at each end. If the label is dimmed or the

@@ -3,7 +3,7 @@ import type { PoolShape, PoolWorkerRow } from '../../../lab/panels/shapes/pool.t
 import { fitToWidth, type Line, line, lineWidth, type TextSpan, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'
-import { spanOfLabel } from './label.ts'
+import { textSpanOfLabel } from './label.ts'
 
 /** The panel is drawn no wider than this, however wide the stage is. */
 const MAX_WIDTH = 84
@@ -33,7 +33,7 @@ const workerLine = (shape: PoolShape, worker: PoolWorkerRow, index: number, barW
     { ...marker, text: `${marker.text} ${(theme.unicode ? '▆' : '#').repeat(filled)}` },
     { text: theme.glyph.dot.repeat(barWidth - filled), style: 'dim' },
     { text: `${theme.glyph.heavyVertical} `, style: 'strong' },
-    spanOfLabel(status),
+    textSpanOfLabel(status),
   ]
 }
 
@@ -64,7 +64,7 @@ const callerTexts = ({ callers, queuedCallerIndexes }: PoolShape): readonly stri
 const legendLine = (shape: PoolShape, width: number, theme: Theme): Line => {
   const legend = callerTexts(shape).flatMap((text, index) => [
     callerGlyph(shape, index, theme),
-    spanOfLabel({ ...shape.callers[index], text: ` ${text}${index < shape.callers.length - 1 ? '  ' : ''}` }),
+    textSpanOfLabel({ ...shape.callers[index], text: ` ${text}${index < shape.callers.length - 1 ? '  ' : ''}` }),
   ])
   return [{ text: ' '.repeat(Math.max(0, Math.min(LABEL_WIDTH, width - lineWidth(legend)))) }, ...legend]
 }
@@ -72,7 +72,9 @@ const legendLine = (shape: PoolShape, width: number, theme: Theme): Line => {
 const drawPool = (shape: PoolShape, width: number, height: number, theme: Theme): readonly Line[] => {
   const { workers, bulkhead, timeoutLabel } = shape
   const statusWidth = Math.max(
-    ...[{ text: timeoutLabel }, ...workers.map(({ status }) => status)].map(label => lineWidth([spanOfLabel(label)])),
+    ...[{ text: timeoutLabel }, ...workers.map(({ status }) => status)].map(label =>
+      lineWidth([textSpanOfLabel(label)]),
+    ),
   )
   const barWidth = Math.max(1, width - LABEL_WIDTH - statusWidth - 4)
   const room = height - FIXED_ROWS - (bulkhead ? 1 : 0)
@@ -82,11 +84,11 @@ const drawPool = (shape: PoolShape, width: number, height: number, theme: Theme)
       { text: ' '.repeat(LABEL_WIDTH + 2) },
       ...fitToWidth(line('time waited', 'dim'), barWidth, theme),
       { text: `${theme.glyph.heavyVertical} `, style: 'strong' },
-      spanOfLabel({ text: timeoutLabel, tint: 'strong' }),
+      textSpanOfLabel({ text: timeoutLabel, tint: 'strong' }),
     ],
     ...shown.flatMap((worker, index) => [
       workerLine(shape, worker, index, barWidth, theme),
-      ...(bulkhead?.limit === index + 1 ? [[spanOfLabel(bulkhead.label)]] : []),
+      ...(bulkhead?.limit === index + 1 ? [[textSpanOfLabel(bulkhead.label)]] : []),
     ]),
     ...(shown.length < workers.length ? [line(`and ${workers.length - shown.length} more`, 'dim')] : []),
     ...(workers.length < room ? [[]] : []),
@@ -118,5 +120,5 @@ export const poolPanel = (shape: PoolShape): Panel => ({
         ...(shape.bulkhead?.limit === index + 1 ? [shape.bulkhead.label.text] : []),
       ]),
       `queue: ${shape.queuedCallerIndexes.length === 0 ? 'empty' : callerTexts(shape).join('; ')}.`,
-    ].map(text => [spanOfLabel({ text })]),
+    ].map(text => [textSpanOfLabel({ text })]),
 })

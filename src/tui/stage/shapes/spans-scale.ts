@@ -45,7 +45,7 @@ const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, colum
  * Places the shape's bars on a scale that is linear in time, `width` columns wide. If the axis has a break, all times
  * within it share one column, and `endAfterBreakUs` is at the right edge.
  */
-export const linearScale = ({ rows }: SpansShape, axis: TimeAxis, width: number): TimeSpansScale => {
+export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: number): TimeSpansScale => {
   const { fromUs, endAfterBreakUs } = axis
   const toUs = endAfterBreakUs ?? axis.toUs
   const factor = columnsPerUs(axis, width - 2)
@@ -126,7 +126,7 @@ const ESTIMATED_MIN_BAR_COLUMNS = 5
  * its text, so some may not fit. Bars with `isPinned` are kept first, and then the latest ones. With `allowsTwoLines`,
  * texts are split over two lines if more bars fit that way.
  */
-export const ordinalScale = (shape: SpansShape, width: number, allowsTwoLines: boolean): TimeSpansScale => {
+export const layOutSpansByOrder = (shape: SpansShape, width: number, allowsTwoLines: boolean): TimeSpansScale => {
   const bars = shape.rows
     .flatMap(row => row.bars)
     .sort((a, b) => Number(b.isPinned ?? false) - Number(a.isPinned ?? false) || b.toUs - a.toUs)

@@ -13,12 +13,12 @@ import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
-import { spanOfLabel } from './label.ts'
+import { textSpanOfLabel } from './label.ts'
 import { type BarSubrow, drawBarSubrow, PlotCanvas } from './spans-plot.ts'
 import {
-  linearScale,
+  layOutSpansByOrder,
+  layOutSpansByTime,
   maxTextWidth,
-  ordinalScale,
   type PlacedSpanBar,
   type TimeSpansScale,
   tieBrokenEndUs,
@@ -69,7 +69,8 @@ interface Arrangement {
 
 const arrangeSubrows = (shape: SpansShape, width: number, height: number, allowsTwoLines = true): Arrangement => {
   const { axis, rows } = shape
-  const scale = axis.kind === 'time' ? linearScale(shape, axis, width) : ordinalScale(shape, width, allowsTwoLines)
+  const scale =
+    axis.kind === 'time' ? layOutSpansByTime(shape, axis, width) : layOutSpansByOrder(shape, width, allowsTwoLines)
   const spread = rows.flatMap(row => subrowsOf(row, scale, MAX_SUBROWS_PER_ROW))
   const subrows = spread.length <= height ? spread : rows.flatMap(row => subrowsOf(row, scale, 1))
   const subrowHeight = Math.min(maxSubrowHeight(shape), Math.floor(height / Math.max(1, subrows.length)))
@@ -194,7 +195,7 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   const labels: Line[] = []
   for (const [index, subrow] of subrows.entries()) {
     const top = headerRows(shape) + index * subrowHeight
-    labels[top] = [spanOfLabel(subrow.label)]
+    labels[top] = [textSpanOfLabel(subrow.label)]
     drawBarSubrow(plot, subrow, scale, top, subrowHeight, theme)
   }
   const y = headerRows(shape) + bodyHeight

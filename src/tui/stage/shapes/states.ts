@@ -5,7 +5,7 @@ import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
 import { drawConnectors, type PointTuple } from './connectors.ts'
-import { spanOfLabel } from './label.ts'
+import { textSpanOfLabel } from './label.ts'
 import { drawTextFallback } from './text-fallback.ts'
 
 const ROW_GAP = 2
@@ -128,7 +128,7 @@ const drawBox = (canvas: Canvas, { left, right, top, bottom, name, notes, isCurr
     ` ${isCurrent ? CURRENT_PREFIX : ''}${sanitizeLine(name)} `,
     isCurrent ? 'highlight' : 'plain',
   )
-  for (const [row, note] of notes.map(spanOfLabel).entries())
+  for (const [row, note] of notes.map(textSpanOfLabel).entries())
     canvas.text(left + 2, top + 1 + row, note.text, isCurrent ? note.style : 'dim')
 }
 
@@ -151,7 +151,7 @@ const outline = ({ states, transitions }: StateMachineShape): readonly Line[] =>
     .toSorted((a, b) => Number(b.isCurrent) - Number(a.isCurrent))
     .flatMap(state => [
       [
-        spanOfLabel(
+        textSpanOfLabel(
           state.isCurrent
             ? { text: CURRENT_PREFIX + describeState(state), tint: 'highlight' }
             : { text: describeState(state) },
@@ -160,7 +160,7 @@ const outline = ({ states, transitions }: StateMachineShape): readonly Line[] =>
       ...transitions
         .filter(({ from }) => from === state.name)
         .map(({ label, to, isLatest }) => [
-          spanOfLabel({ text: `  ${label} → ${to}`, tint: isLatest ? 'highlight' : 'dim' }),
+          textSpanOfLabel({ text: `  ${label} → ${to}`, tint: isLatest ? 'highlight' : 'dim' }),
         ]),
     ])
 
@@ -185,5 +185,5 @@ export const stateDiagramPanel = (shape: StateMachineShape): Panel => ({
         ({ from, to, label, isLatest }) =>
           `It ${isLatest ? 'last went' : 'can go'} from ${from} to ${to}${label && `: ${label}`}.`,
       ),
-    ].map(text => [spanOfLabel({ text })]),
+    ].map(text => [textSpanOfLabel({ text })]),
 })

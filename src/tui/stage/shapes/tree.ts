@@ -7,7 +7,7 @@ import { stringWidth } from '../../width.ts'
 import { wrapText } from '../../wrap-text.ts'
 import type { Panel } from '../panel.ts'
 import { type Connector, drawConnectors } from './connectors.ts'
-import { chipOfLabel, spanOfLabel } from './label.ts'
+import { chipOfLabel, textSpanOfLabel } from './label.ts'
 import { drawTextFallback } from './text-fallback.ts'
 
 const MIN_NODE_WIDTH = 7
@@ -29,7 +29,7 @@ interface PlacedNode {
 }
 
 const wrapLabel = (label: Label | undefined, width: number): readonly Label[] =>
-  label ? wrapText([spanOfLabel(label)], Math.max(2, width)).map(row => ({ ...label, text: plainText(row) })) : []
+  label ? wrapText([textSpanOfLabel(label)], Math.max(2, width)).map(row => ({ ...label, text: plainText(row) })) : []
 
 /**
  * Divides the width among the nodes. Siblings share the width below their parents, in proportion to the number of
@@ -129,9 +129,9 @@ const drawTree = (placed: readonly PlacedNode[], levels: readonly Level[], canva
   for (const placedNode of placed) {
     const chipWidth = Math.max(...placedNode.label.map(({ text }) => stringWidth(text))) + 2
     const rows = [
-      ...placedNode.edge.map(spanOfLabel),
+      ...placedNode.edge.map(textSpanOfLabel),
       ...placedNode.label.map(row => chipOfLabel(row, theme, chipWidth)),
-      ...placedNode.notes.map(spanOfLabel),
+      ...placedNode.notes.map(textSpanOfLabel),
     ]
     const top = levels[placedNode.level]!.labelRow - placedNode.edge.length
     for (const [y, { text, style }] of rows.entries())
@@ -141,13 +141,13 @@ const drawTree = (placed: readonly PlacedNode[], levels: readonly Level[], canva
 }
 
 const describe = ({ edge, label, notes }: TreeNode): Line => [
-  ...(edge?.text ? [spanOfLabel({ ...edge, text: `${edge.text}: ` })] : []),
-  spanOfLabel(label),
-  ...notes.filter(({ text }) => text !== '').flatMap((note): TextSpan[] => [{ text: ', ' }, spanOfLabel(note)]),
+  ...(edge?.text ? [textSpanOfLabel({ ...edge, text: `${edge.text}: ` })] : []),
+  textSpanOfLabel(label),
+  ...notes.filter(({ text }) => text !== '').flatMap((note): TextSpan[] => [{ text: ', ' }, textSpanOfLabel(note)]),
 ]
 
 const sentenceOf = ({ node, parents }: PlacedNode): Line => [
-  spanOfLabel({
+  textSpanOfLabel({
     text:
       parents.length === 0
         ? 'It starts with '

@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
-  formatJournal,
   type Journal,
   parseJournal,
   parseProgressFile,
   retainedEvents,
+  serializeJournalRecords,
 } from '../../src/progress/journal.ts'
+import { loadJournal } from '../../src/progress/load-journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
-import { readProgress } from '../../src/progress/read-progress.ts'
 import { storedEvents } from '../course/stored-events.ts'
 import { savedForms } from '../files/saved-forms.ts'
 import { freshHome, happened, marksOnDisk, usedHome } from './home.ts'
@@ -18,7 +18,7 @@ import { freshHome, happened, marksOnDisk, usedHome } from './home.ts'
 const journalOf = (directory: string): string => join(directory, 'progress.jsonl')
 
 test('at the first start there is nothing to say', () => {
-  expect(readProgress(join(freshHome(), 'never'))).toMatchObject({ events: [], notice: null })
+  expect(loadJournal(join(freshHome(), 'never'))).toMatchObject({ events: [], notice: null })
 })
 
 describe('a damaged journal', () => {
@@ -36,18 +36,18 @@ describe('a damaged journal', () => {
     const directory = await usedHome('one', 'two', 'three')
     writeFileSync(journalOf(directory), damage(readFileSync(journalOf(directory), 'utf8')))
     expect(marksOnDisk(directory)).toEqual(expected)
-    expect(readProgress(directory).notice).toMatch(sentence)
+    expect(loadJournal(directory).notice).toMatch(sentence)
     await new ProgressStore({ directory }).append([happened('four')])
     expect(marksOnDisk(directory)).toEqual([...expected, 'four'])
-    expect(readProgress(directory).notice).toBeNull()
+    expect(loadJournal(directory).notice).toBeNull()
     appendFileSync(journalOf(directory), '{"id":')
-    expect(readProgress(directory).notice).toMatch(/one damaged line/)
+    expect(loadJournal(directory).notice).toMatch(/one damaged line/)
   })
 
   test('of another program holds nothing and is not replaced', async () => {
     const directory = freshHome()
     writeFileSync(journalOf(directory), '[1,2,3]\n{"theme":"dark"}\nnull\n')
-    expect(readProgress(directory)).toMatchObject({ events: [], notice: expect.stringContaining('3 damaged lines') })
+    expect(loadJournal(directory)).toMatchObject({ events: [], notice: expect.stringContaining('3 damaged lines') })
     await new ProgressStore({ directory }).append([happened('one')])
     expect(readFileSync(journalOf(directory), 'utf8')).toMatch(/^\[1,2,3\]\n/)
   })
@@ -67,7 +67,7 @@ describe.each(savedForms)('a journal saved as %s', (_, save) => {
     const store = new ProgressStore({ directory })
     for (const mark of ['é', 'last']) expect(await store.append([happened(mark)])).toEqual({ saved: true })
     expect(marksOnDisk(directory)).toEqual([...kept, 'é', 'last'])
-    expect(readProgress(directory)).toMatchObject({ events: store.events, notice: null })
+    expect(loadJournal(directory)).toMatchObject({ events: store.events, notice: null })
   })
 })
 
@@ -90,7 +90,7 @@ test('events of a later version are kept, with members that this one does not kn
   const directory = freshHome()
   const later = { id: 'x', epoch: 'far', v: 9, kind: 'reviewed', deep: { list: [1, { a: null }] } }
   writeFileSync(journalOf(directory), JSON.stringify(later))
-  expect(readProgress(directory)).toMatchObject({ events: [later], notice: null })
+  expect(loadJournal(directory)).toMatchObject({ events: [later], notice: null })
 })
 
 test('the same lines in any order, and more than once, say the same', () => {
@@ -104,7 +104,7 @@ test('the same lines in any order, and more than once, say the same', () => {
       fc.tuple(fc.constant(lines), fc.shuffledSubarray([...lines, ...lines], { minLength: 2 * lines.length })),
     )
   const saidBy = (lines: Parameters<typeof retainedEvents>[0]): readonly string[] =>
-    retainedEvents(parseJournal(formatJournal(lines)).records)
+    retainedEvents(parseJournal(serializeJournalRecords(lines)).records)
       .map(event => event.id)
       .sort()
   fc.assert(

@@ -40,7 +40,7 @@ interface TrackedWriteState extends TrackedWrite {
 }
 
 /** The state of a detector that follows writes to see whether the replicas keep them or lose them. */
-export interface WriteOutcomeDetectorState {
+export interface WriteFateDetectorState {
   readonly survival: WriteSurvivalState
   readonly tracked: readonly TrackedWriteState[]
   /** The earliest time at which a tracked write is due to be checked for loss (see `lossCheckDueUs`). */
@@ -58,7 +58,7 @@ export interface WriteOutcomeDetectorState {
  * Defines a detector that reports writes that were lost after being acknowledged or read, or that survived without
  * being acknowledged.
  */
-export interface WriteOutcomeDetectorOptions {
+export interface WriteFateDetectorOptions {
   readonly name: FindingName
   readonly definition: string
   /**
@@ -90,7 +90,7 @@ export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
 const MAX_TRACKED_WRITES = 256
 
 const createFinding = (
-  options: WriteOutcomeDetectorOptions,
+  options: WriteFateDetectorOptions,
   write: TrackedWrite,
   context: DetectorContext,
   atIndex: number,
@@ -125,11 +125,11 @@ const earliestCheckUs = (
 }
 
 const checkTrackedWrites = (
-  options: WriteOutcomeDetectorOptions,
-  state: WriteOutcomeDetectorState,
+  options: WriteFateDetectorOptions,
+  state: WriteFateDetectorState,
   context: DetectorContext,
   atIndex: number,
-): WriteOutcomeDetectorState => {
+): WriteFateDetectorState => {
   const survivorsByKey = new Map<string, ReadonlySet<RequestId>>()
   const survives = (write: TrackedWrite): boolean => {
     const known = survivorsByKey.get(write.key) ?? survivingWritesOf(state.survival, write.key, context)
@@ -176,8 +176,8 @@ const checkTrackedWrites = (
 }
 
 const newlyTrackedWrites = (
-  options: WriteOutcomeDetectorOptions,
-  state: WriteOutcomeDetectorState,
+  options: WriteFateDetectorOptions,
+  state: WriteFateDetectorState,
   event: TraceEvent,
   context: DetectorContext,
 ): readonly TrackedWriteState[] => {
@@ -202,9 +202,9 @@ const newlyTrackedWrites = (
  * operation ended and since the last fault ended, or when the run ends with nothing left to happen. Nothing is checked
  * during a fault.
  */
-export const createWriteOutcomeDetector = (
-  options: WriteOutcomeDetectorOptions,
-): EventSkippingDetector<WriteOutcomeDetectorState> => ({
+export const createWriteFateDetector = (
+  options: WriteFateDetectorOptions,
+): EventSkippingDetector<WriteFateDetectorState> => ({
   name: options.name,
   definition: options.definition,
   initial: {

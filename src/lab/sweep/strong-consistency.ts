@@ -27,4 +27,4 @@ const IS_RULED_OUT: { readonly [name in FindingName]: boolean } = {
  * Whether a correct, strongly consistent database never shows this kind of finding. A run that shows one, such as
  * `split-brain`, may still have a linearizable history.
  */
-export const violatesLinearizability = (finding: FindingName): boolean => IS_RULED_OUT[finding]
+export const isRuledOutByStrongConsistency = (finding: FindingName): boolean => IS_RULED_OUT[finding]

@@ -1,4 +1,4 @@
-import { pageToResume, routeToContinue } from '../../course/route/route-progress.ts'
+import { routePageToContinue, routeToContinue } from '../../course/route/route-progress.ts'
 import { lessonToContinue } from '../home/next-lesson.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import type { AppModel } from './model.ts'
@@ -8,11 +8,11 @@ import { effectToOpenRoutePage } from './route-transitions.ts'
  * Requests the page that "Continue" leads to, for the home screen to preview. A first-time user who is not on a route
  * is taken straight to that page.
  */
-export const loadPageToResume = (model: AppModel): AppUpdateResult => {
+export const requestContinuePageAtStartup = (model: AppModel): AppUpdateResult => {
   const { course, progress } = model
   const route = routeToContinue(course, progress)
   if (route !== undefined) {
-    const page = pageToResume(route, progress)
+    const page = routePageToContinue(route, progress)
     return [model, page === null ? [] : [{ ...effectToOpenRoutePage(route, page), shouldShow: false }]]
   }
   const next = lessonToContinue(course, progress)

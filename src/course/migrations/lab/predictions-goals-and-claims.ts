@@ -2,14 +2,14 @@ import type { Json } from '../../../kernel/json.ts'
 import { migrateMisconceptions } from '../lesson/misconceptions.ts'
 import { mapValues } from '../map-values.ts'
 import type { MigrationLog, YamlKeyPath } from '../migration-log.ts'
-import type { LegacyLabDefinition, LegacyRun } from './lab-schema.ts'
-import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
+import type { LegacyLabDefinition, LegacyRunDefinition } from './lab-schema.ts'
+import { migrateCondition, migrateScript, parseLegacyScriptOrEmpty } from './language.ts'
 import { type DroppedKnobValuesAndKeys, whyLegacyRunIsUnsupported } from './unsupported-inputs.ts'
 
 /** Why the migration dropped each goal, prediction or claim, keyed by kind and id, as in `prediction who-wins`. */
-export type DroppedTaskReasons = Map<string, string>
+export type DropReasons = Map<string, string>
 
-const migrateRun = (run: LegacyRun): LegacyRun => ({ ...run, do: run.do && migrateScript(run.do) })
+const migrateRun = (run: LegacyRunDefinition): LegacyRunDefinition => ({ ...run, do: run.do && migrateScript(run.do) })
 
 const optionalCondition = (condition: Json | undefined): string | undefined =>
   condition === undefined ? undefined : migrateCondition(condition)
@@ -18,30 +18,30 @@ const optionalCondition = (condition: Json | undefined): string | undefined =>
  * Returns the `fields` of the new lab file. A prediction, goal or claim that uses an unsupported knob value or key
  * binding is dropped, and listed in `dropReasons`.
  */
-export const migrateTasks = (
+export const migratePredictionsGoalsAndClaims = (
   lab: LegacyLabDefinition,
   log: MigrationLog,
   unsupportedInputs: DroppedKnobValuesAndKeys,
-): { fields: object; dropReasons: DroppedTaskReasons } => {
-  const dropReasons: DroppedTaskReasons = new Map()
+): { fields: object; dropReasons: DropReasons } => {
+  const dropReasons: DropReasons = new Map()
   const dropIfUnsupported = (
     what: string,
     path: YamlKeyPath,
-    run: LegacyRun,
+    run: LegacyRunDefinition,
     ...conditions: (string | undefined)[]
   ): boolean => {
     const impliedCommands = [...conditions.join(' ').matchAll(/\bknob ([\w-]+=[\w-]+)/g)].map(
       ([, setting]) => `set(${setting})`,
     )
     const why =
-      whyLegacyRunIsUnsupported(unsupportedInputs, run.knobs ?? {}, parseLegacyScript(run.do ?? '')) ??
-      whyLegacyRunIsUnsupported(unsupportedInputs, {}, parseLegacyScript(impliedCommands.join(' ')))
+      whyLegacyRunIsUnsupported(unsupportedInputs, run.knobs ?? {}, parseLegacyScriptOrEmpty(run.do ?? '')) ??
+      whyLegacyRunIsUnsupported(unsupportedInputs, {}, parseLegacyScriptOrEmpty(impliedCommands.join(' ')))
     if (why === undefined) return false
     dropReasons.set(what, why)
     log.addNotice('dropped', path, `the ${what} cannot be run: ${why}`)
     return true
   }
-  const variant = (run: LegacyRun, name: string, value: string): LegacyRun =>
+  const variant = (run: LegacyRunDefinition, name: string, value: string): LegacyRunDefinition =>
     Object.hasOwn(lab.knobs, name)
       ? { knobs: { [name]: value } }
       : { ...run, do: run.do?.replaceAll(`$${name}`, value) }

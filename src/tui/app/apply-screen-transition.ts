@@ -8,7 +8,7 @@ import { pushScreen, replaceCurrentScreen } from './model.ts'
  * Applies the `ScreenTransition` that the current screen's key or tick handler has returned. `kind` must be that
  * screen's kind.
  */
-export const applyTransition = <Kind extends keyof StateByScreen>(
+export const applyScreenTransition = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,
   transition: ScreenTransition<StateByScreen[Kind], AppScreen>,

@@ -30,7 +30,7 @@ export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
  * Reads the journal and any legacy progress file, without writing anything. A file that is unreadable or damaged gives
  * a `notice` rather than an error. The home screen waits for this function, so this file imports few modules.
  */
-export const readProgress = (directory: string): LoadedJournal => {
+export const loadJournal = (directory: string): LoadedJournal => {
   const journal = readRecords(journalPath(directory), parseJournal)
   const old = readRecords(legacyProgressPath(directory), parseProgressFile)
   const records = [...old.records, ...journal.records]

@@ -15,7 +15,7 @@ const dominates = (a: PartialLinearization, b: PartialLinearization): boolean =>
   isAtMost(a.indeterminateCounts, b.indeterminateCounts)
 
 /** The partial linearizations that a search has reached at each response (the memoization of Lowe, 2017). */
-export class VisitedSet {
+export class VisitedLinearizations {
   /** The approximate memory use. */
   bytes = 0
   /** How many stored entries `add` has had to examine so far. */

@@ -4,13 +4,13 @@ import { resolveLab } from '../../lab/definition/resolve-lab.ts'
 import type { LabNames } from '../../lab/language/lab-names.ts'
 import { CLAIM_STATISTICS, type ClaimResult, checkClaim, valueOfClaimStatistic } from '../../lab/tasks/claim.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
-import { createInMemoryMemoize } from './memoize.ts'
+import { createInMemoryMemoizer } from './memoize.ts'
 
 /** `resolveLab` with all built-in protocols. It does the work anew on each call, and throws LabError. */
 export const toRunnableLab = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
 /** Answers the content parsers' questions about a lab: whether it can run, and what its claims measure (slow). */
-export interface LabValidator {
+export interface LabEvaluator {
   /**
    * Throws LabError if the lab cannot be run. Otherwise calls `checkWithNames` with the names of the lab's nodes, knobs
    * and so on, so that the caller can validate scripts and conditions against them.
@@ -25,13 +25,13 @@ export interface LabValidator {
 }
 
 /** The part of `createLabEvaluator`'s result that the parsers do not need. */
-export interface ClaimChecker {
+export interface CachedClaimChecker {
   /** Simulates the claim and says whether it holds. A claim that a lesson has quoted is not simulated again. */
   checkClaim(lab: Lab, claim: Claim): ClaimResult
 }
 
 /** Simulating a claim is slow, so its result is cached with `memoize`. */
-export const createLabValidator = (memoize = createInMemoryMemoize()): LabValidator & ClaimChecker => {
+export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvaluator & CachedClaimChecker => {
   const checkClaimWithCache = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts and panels are left out of the cache key, because they cannot affect a claim's result.
     const { charts: _, panels: __, ...definition } = lab.definition
