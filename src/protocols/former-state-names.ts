@@ -214,9 +214,9 @@ const wasCalled = (field: string, name: string | number): boolean =>
  * Replaces the former names of fields in a path into a node's state with their current names. An unknown field and the
  * rest of the path are left as they are, for the simulator to refuse.
  */
-export const migrateStatePath = (state: unknown, path: StatePath): StatePath => {
+export const translateFormerFieldNames = (state: unknown, path: StatePath): StatePath => {
   const [name, ...rest] = path
   if (name === undefined || typeof state !== 'object' || state === null) return path
   const field = Object.hasOwn(state, name) ? name : Object.keys(state).find(key => wasCalled(key, name))
-  return field === undefined ? path : [field, ...migrateStatePath(Reflect.get(state, field), rest)]
+  return field === undefined ? path : [field, ...translateFormerFieldNames(Reflect.get(state, field), rest)]
 }

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { resolveLab } from '../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
-import { FORMER_STATE_FIELD_NAMES, migrateStatePath } from '../../src/protocols/former-state-names.ts'
+import { FORMER_STATE_FIELD_NAMES, translateFormerFieldNames } from '../../src/protocols/former-state-names.ts'
 import { registry } from '../lab/mini-labs.ts'
 
 const stateAfter = (protocol: string, script: string) => {
@@ -24,9 +24,9 @@ test.each([
 })
 
 test('a field that has the name now comes first, and an unknown name stays', () => {
-  expect(migrateStatePath({ heartbeatRound: 1, round: 2 }, ['round'])).toEqual(['round'])
-  expect(migrateStatePath({ constructor: 1 }, ['missing', 'round'])).toEqual(['missing', 'round'])
-  expect(migrateStatePath(null, ['memory', 'round'])).toEqual(['memory', 'round'])
+  expect(translateFormerFieldNames({ heartbeatRound: 1, round: 2 }, ['round'])).toEqual(['round'])
+  expect(translateFormerFieldNames({ constructor: 1 }, ['missing', 'round'])).toEqual(['missing', 'round'])
+  expect(translateFormerFieldNames(null, ['memory', 'round'])).toEqual(['memory', 'round'])
 })
 
 test('every field that has former names is still declared by a protocol', () => {

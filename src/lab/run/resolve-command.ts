@@ -2,7 +2,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { MessageId, NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
-import { migrateStatePath } from '../../protocols/former-state-names.ts'
+import { translateFormerFieldNames } from '../../protocols/former-state-names.ts'
 import type { DirectedLink } from '../../sim/link-actions.ts'
 import type { ActionRefusal, LinkSpec, SimAction, SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
@@ -94,7 +94,7 @@ const resolvePerNode = (set: NodeSetExpression, run: RunView, toAction: (node: N
 
 const resolveCorruption = (command: CommandOf<'corrupt' | 'flip'>, run: RunView): Resolution =>
   resolvePerNode(command.nodes, run, node => {
-    const path = migrateStatePath(run.world.nodes[node]?.state, command.path)
+    const path = translateFormerFieldNames(run.world.nodes[node]?.state, command.path)
     return command.verb === 'flip'
       ? { act: 'flip', node, path, bit: command.bit }
       : { act: 'corrupt', node, path, value: command.value }
