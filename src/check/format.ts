@@ -44,7 +44,10 @@ export const formatHistoryValue = (value: Json | undefined): string => {
   return sanitizeAndElide(canonicalJson(value))
 }
 
-/** Makes a name from a node's id alone: `Alice`, `Process 3`, `n4`. `displayNameOf` also knows a lab's own names. */
+/**
+ * Spells a node's id as a proper name: `Alice`, `Process 3`, `n4`. A server `primary` becomes `Primary` too.
+ * `displayNameOf` tells clients from servers, and knows a lab's own names.
+ */
 export const formatNodeId = (id: string): string => {
   if (/^\d+$/.test(id)) return `Process ${id}`
   const safe = sanitizeAndElide(id)

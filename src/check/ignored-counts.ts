@@ -20,8 +20,8 @@ export interface ParserIgnoredCounts {
 }
 
 /**
- * What the parser or the checker ignored, because it tells the check nothing. The JSON report prints these fields under
- * `leftOut`.
+ * How many entries of a history the parser or the checker ignored, because they tell the check nothing. The JSON report
+ * prints these fields under `leftOut`.
  */
 export interface IgnoredCounts extends ParserIgnoredCounts {
   /** The number of failed operations that the checker ignored (see `isIgnoredFailure`). */

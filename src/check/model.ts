@@ -57,8 +57,9 @@ export interface ObjectModel {
    */
   transitionOf(op: Operation): ObjectTransition | undefined
   /**
-   * Whether `target` is unreachable from `state` by `append` or `add` operations alone. For example, "ab" cannot grow
-   * into "ac". Only `kv` and `set` have this test.
+   * Lets the linearizability search drop an order of operations early, when a later read's result (`target`) rules it
+   * out. True if no `append` or `add` operations can turn `state` into `target`, as with "ab" and "ac". Only `kv` and
+   * `set` have this test.
    */
   readonly cannotGrowInto?: (state: ObjectState, target: ObjectState) => boolean
 }

@@ -48,6 +48,9 @@ export const copyJson = <T>(value: T): T => {
   return copy
 }
 
-/** A value as the string that the store's `append` and the checker's `kv` model both use. Null becomes `''`. */
+/**
+ * Converts a value to a string that can be appended to; null becomes `''`. The key-value store and the checker both use
+ * this function, so that they agree on the result of an `append`.
+ */
 export const toKvModelValue = (value: Json): string =>
   typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)

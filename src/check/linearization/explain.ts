@@ -17,7 +17,7 @@ import type { Subhistory } from '../subhistory.ts'
 export const mayHaveSetValue = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 
-/** The value that a write or a cas leaves if it takes effect. `op` must be one of these (see `mayHaveSetValue`). */
+/** The value that a write or a cas leaves if it takes effect. `op` must be one of these (`mayHaveAssignedValue`). */
 export const intendedValueOf = (op: Operation): Json => (op.kind === 'cas' ? casInput(op).to : op.input)
 
 const formatInterval = (op: Operation, timeFormat: TimeFormat): string =>
