@@ -78,8 +78,8 @@ export const discardThrough = (disk: RaftDisk, index: number): void => {
 }
 
 /**
- * A follower reports this index in a rejection, so that the leader can skip back over the whole term (end of section
- * 5.3).
+ * Where the term of the entry at `index` begins, among the entries still in the log. A follower reports this in a
+ * rejection, so that the leader can skip back over the whole term (end of section 5.3).
  */
 export const firstIndexWithSameTermAs = (disk: RaftDisk, index: number): number => {
   const term = termAt(disk, index)

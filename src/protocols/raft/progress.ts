@@ -88,9 +88,9 @@ export const updateMatchIndex = (progress: FollowerProgress, index: number): boo
 }
 
 /**
- * Whether a follower's rejection is out of date and should be ignored. `index` is the prevLogIndex of the rejected
- * AppendEntries. The rejection is out of date if a snapshot is in flight, if the logs are already known to match that
- * far, or if a newer probe has been sent.
+ * Whether a follower's rejection is out of date and should be ignored. The network can reorder and duplicate messages,
+ * so a rejection may arrive after the leader has moved on: a snapshot is in flight, the logs are already known to match
+ * that far, or a newer probe has been sent. `index` is the prevLogIndex of the rejected AppendEntries.
  */
 export const isStaleRejection = ({ state, matchIndex, nextIndex }: FollowerProgress, index: number): boolean =>
   state === 'snapshot' || index <= matchIndex || (state === 'probe' && index !== nextIndex - 1)

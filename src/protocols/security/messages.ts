@@ -16,8 +16,8 @@ import type { IdentityProofPayload } from '../shared/service-identity.ts'
  * records. The numbering stops replays, but encryption alone does not, as with TLS early data (section 8). Without a
  * connection, the server has to check the request's `nonce`.
  *
- * Despite its name, `conn` is the operation's id, which ties a request to its handshake and reply, and is not secret. A
- * connection's id is `SecureRequestBody.session`.
+ * Despite its name, `conn` is the operation's id, which ties a request to its handshake and reply, and is not secret.
+ * The name stays because traces and scripts see it. A connection's id is `SecureRequestBody.session`.
  */
 export type SecurityMessage =
   | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }

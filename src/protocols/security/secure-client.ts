@@ -49,6 +49,7 @@ import {
   type SecurityMessage,
 } from './messages.ts'
 
+/** Declares a secure client's options. Lab files use these keys, so they cannot be renamed. */
 export const secureClientOptions = defineOptions({
   server: nodeOption({ default: '', doc: 'The address to which the client sends its requests.' }),
   name: textOption({

@@ -72,7 +72,10 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
   }))
 }
 
-/** The breakers' part of a service's `noteSentences`. `{extra}` is the dependency's name. */
+/**
+ * Templates that tell the learner when a dependency's circuit opens or closes, for a service's `noteSentences`. They
+ * are keyed by the note in the trace, whose field `extra` names the dependency, after the `extras` option.
+ */
 export const breakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',
   'circuit closed': '{node} asks {extra} as usual again',

@@ -29,8 +29,8 @@ export interface Call {
 }
 
 /**
- * The lab may address a `ClientRequest` directly to a server. This converts it to the `Call` that a client would have
- * sent: a first attempt, without an idempotency key.
+ * Converts a request to a `Call`: a first attempt, without an idempotency key. A server uses this when it gets a
+ * request straight from the lab, which a lab's commands allow only if the server's node is marked `kind: client`.
  */
 export const clientRequestToCall = ({ id, kind, key, input }: ClientRequest): Call => ({
   t: 'call',

@@ -134,7 +134,10 @@ const valueAfterAdd = (old: Json, input: Json): Json => {
   return set.some(element => canonicalJson(element) === text) ? copyJson(old) : copyJson([...set, input])
 }
 
-/** Returns the command's output. `position` is its place in the log, and is stored with each value that it writes. */
+/**
+ * Executes a read or write, even if it is a retry, and returns its output. `position` is the command's place in the
+ * log, and is stored with each value that it writes.
+ */
 export const executeKvCommandWithoutDedup = (
   machine: Pick<KvMachineState, 'values'>,
   command: Omit<KvCommand, 'session'>,

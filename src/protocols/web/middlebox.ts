@@ -20,6 +20,7 @@ import { afterUs } from '../shared/timer.ts'
 import { describeIpPacket, type IpPacket, type IpPayload, ipPacketSizeBytes } from './packet.ts'
 import { MIN_MTU_BYTES } from './tcp.ts'
 
+/** Declares a middlebox's options. Lab files use these keys, so they cannot be renamed. */
 export const middleboxOptions = defineOptions({
   servers: nodeListOption({
     doc: 'The servers behind the middlebox, which get new flows in turn. Empty if the middlebox only forwards packets.',

@@ -33,6 +33,7 @@ import {
 } from './tcp.ts'
 import { decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding } from './text-encoding.ts'
 
+/** Declares a web server's options. Lab files use these keys, so they cannot be renamed. */
 export const webServerOptions = defineOptions({
   version: numberOption({
     integer: true,
