@@ -10,7 +10,7 @@ import type { Theme } from '../theme.ts'
 
 const PHASE_TEXT_WIDTH = 7
 const REQUEST_TEXT_WIDTH = 18
-/** The width of `experimentRequestCell`. */
+/** The width, in characters, of the table cell that shows an experiment's phase and then its request. */
 export const REQUEST_CELL_WIDTH = PHASE_TEXT_WIDTH + REQUEST_TEXT_WIDTH
 
 /**

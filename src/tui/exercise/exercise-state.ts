@@ -21,7 +21,7 @@ export interface ExerciseState {
   readonly mode: 'task' | 'run' | 'timeline' | 'step' | 'solution'
   /** Which group of `statePanelGroupsOf` the `run` mode shows. */
   readonly panelGroupIndex: number
-  /** The first visible row of a full-width text (see `showsFullWidthText`). */
+  /** The first visible row of a full-width text (see `showsTextInsteadOfReplay`). */
   readonly scrolledRows: number
   /** The replay on the stage and the position in it. Null while the verdict has no replay. */
   readonly playback: Playback<ReplayCursor> | null
@@ -71,14 +71,14 @@ const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean =
 export const currentExerciseTips = (state: ExerciseState): readonly string[] =>
   exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : (state.playback?.replay.rule ?? null))
 
-/** Whether a page of text fills the screen in place of the replay. */
+/** Whether the instructions, a replay step's details or the reference solution fill the screen. */
 export const showsFullWidthText = ({ mode }: ExerciseState): boolean =>
   mode === 'task' || mode === 'step' || mode === 'solution'
 
 export const isExerciseReplayPlaying = (state: ExerciseState): boolean =>
   !showsFullWidthText(state) && state.playback?.playing === true
 
-/** Whether the judge tries enough runs for a pass to count. The `--runs` flag can make it try too few. */
+/** A pass counts only if the judge is set to try at least the exercise's own number of runs. `--runs` can set fewer. */
 export const triesAllRequiredRuns = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
 
 /**

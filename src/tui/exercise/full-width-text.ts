@@ -64,7 +64,7 @@ const adviceIfStuck = ({ id, continues }: Exercise, exercises: readonly Exercise
 
 /**
  * The instructions, a replay step's details, or the reference solution with its explanation, depending on `mode`. Call
- * it only if `showsFullWidthText` is true.
+ * it only if `showsTextInsteadOfReplay` is true.
  */
 export const fullWidthExerciseLines = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,

@@ -53,7 +53,7 @@ export interface UnderlyingScreen {
   readonly scopes: readonly KeyScope[]
 }
 
-/** What a menu screen shows, as `menuViewOf` computes it from the `MenuState`. */
+/** The data that a menu screen shows, as `menuViewOf` computes it from the `MenuState`. */
 export interface MenuView {
   readonly title: string
   readonly entries: DescribedMenuEntries

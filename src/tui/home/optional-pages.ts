@@ -6,6 +6,7 @@ import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { nextPlannedExercise, type WhatFollowsLabel } from '../workshop/plan-order.ts'
 import { lessonToOpenAfter } from './next-lesson.ts'
 
+/** The `value` of the menu entry that moves on from a lesson without opening any of its optional pages. */
 export const SKIP_OPTIONAL_PAGES_MENU_VALUE = 'move-on'
 
 /**

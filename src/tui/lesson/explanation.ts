@@ -12,7 +12,7 @@ export const correctionOfMissedPrediction = ({ task }: LessonState): string | nu
 }
 
 /**
- * The lesson author's feedback on the page's task: why the goal was reached, or why the learner's prediction was wrong.
+ * The text that tells the learner why the page's goal was reached, or why their prediction was wrong.
  * Null if there is none, or if the page's text already explains the wrong prediction in much the same words.
  */
 export const authorFeedbackOf = (state: LessonState): string | null => {

@@ -144,7 +144,7 @@ const predictionOf = (lab: Lab, id: string): Prediction => {
   return found
 }
 
-/** The learner's saved answer. Null if there is none, or if that option has since been removed. */
+/** The option that the learner last chose, on any visit. Null if they never answered, or the option was removed. */
 export const lastChosenOptionIndex = (prediction: Prediction, lesson: string, progress: Progress): number | null => {
   const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.option
   const index = indexOfStoredId(prediction.options, latest)

@@ -42,7 +42,7 @@ export interface QuestionSequenceState extends QuizSoFar {
   readonly feedback: { readonly grade: AnswerGrade; readonly certainty: Certainty } | null
 }
 
-/** How the learner did on one question. */
+/** A question, whether the learner got it right, and how sure they were. */
 export interface AnswerResult {
   readonly question: GradableQuestion
   readonly right: boolean

@@ -68,7 +68,10 @@ const roundLabel = (state: TopicQuizState): string => {
   return firstTryResults(state).length < QUESTIONS_PER_ROUND ? 'continue the round' : 'another round'
 }
 
-/** The screen of a stand-alone quiz or of the spaced-repetition review: the current question or the final result. */
+/**
+ * The screen of any quiz outside a lesson: its current question or its final result. The topic is where the questions
+ * come from, such as a track, a lesson, a route or the spaced-repetition review.
+ */
 export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQuizState>): ReactNode => {
   const { currentQuestion, currentRef, questionRefs, topic, predictionPage, questionIndex } = state
   const { size, theme } = context

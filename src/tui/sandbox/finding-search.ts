@@ -58,7 +58,7 @@ const findingsOnMenuPage = (page: number): readonly FindingName[] => {
   return FINDING_NAMES.slice(from, from + FINDINGS_PER_MENU_PAGE)
 }
 
-/** Pages count from 0 and wrap around. */
+/** One screenful of the menu of findings (anomalies) to search for. `page` counts from 0 and wraps around. */
 export const labelsOnFindingMenuPage = (page: number): readonly string[] =>
   findingsOnMenuPage(page).map(name => FINDING_PHRASES[name])
 
