@@ -78,7 +78,7 @@ export interface ResourcePrice {
   readonly nodes: readonly NodeId[]
 }
 
-/** One value of a knob, with everything that it overrides in the lab. */
+/** One of the choices that a knob offers, with all that it overrides in the lab. `KnobSettings` holds its `name`. */
 export interface KnobValue {
   /** What `KnobSettings` stores when this value is chosen. */
   readonly name: string
@@ -121,6 +121,7 @@ export interface Knob {
   readonly forcesRestartOnKeyPress: boolean
 }
 
+/** A keyboard key that a lab offers the learner, and the commands that pressing it issues. */
 export interface LabKeyBinding {
   readonly letter: string
   readonly label: string

@@ -119,7 +119,7 @@ export const pricesSchema = z
 
 /** An entry of a lab file's `charts`, as written. */
 export type ChartDefinition = DeepReadonly<z.infer<typeof chartSchema>>
-/** A lab file's top-level `tradeoff`, as written. A goal's `tradeoff` is unrelated. */
+/** The chart of latency against stale reads, as a lab file writes it under the top-level key `tradeoff`. */
 export type TradeoffChartDefinition = DeepReadonly<z.infer<typeof tradeoffChartSchema>>
 /** The unit in which a chart writes its numbers, such as `count` or `usd`. */
 export type ChartUnit = z.infer<typeof unit>

@@ -41,11 +41,12 @@ export type SearchTransition =
   | { readonly type: 'cut'; readonly cut: PartitionChoice }
   | { readonly type: 'heal' }
   /**
-   * The delay-bounded search delays a message until the end of the path, by removing it from the state. These
-   * transitions have no `message`, because the replay holds back every message without a `deliver` transition.
-   * - `withhold` removes the first message in the state vector.
-   * - `isolate` cuts off the server that sent that message.
-   * - `withhold-isolated` removes that message, because its sender or receiver is isolated.
+   * Only the delay-bounded search has these four. It takes the messages in flight in the order in which the state lists
+   * them, and may withhold the next one, which then stays undelivered until the end of the path. A replay skips these
+   * transitions, so they need no `message`: it holds back whatever the path does not deliver.
+   * - `withhold` withholds the next message, at a cost to the path.
+   * - `isolate` cuts off the server that sent the next message.
+   * - `withhold-isolated` withholds the next message at no cost, because it is to or from the isolated server.
    * - `end-isolation` reconnects the server once no message is in flight.
    */
   | { readonly type: 'withhold' | 'isolate' | 'withhold-isolated' | 'end-isolation' }

@@ -64,7 +64,7 @@ export const MEASURES = {
 
 type MeasureName = keyof typeof MEASURES
 
-/** A parsed measure expression, such as `calls of n1` or `latency of alice p99`. */
+/** A number to compute from a run, parsed from a text such as `calls of n1` or `latency of alice p99`. */
 export interface MeasureSelector {
   readonly name: MeasureName
   /**

@@ -8,7 +8,6 @@ export type CategoricalColour = (typeof CATEGORICAL_COLOURS)[number]
  */
 export type Tint = CategoricalColour | 'plain' | 'strong' | 'dim' | 'ok' | 'bad' | 'highlight'
 
-/** Any piece of text in a panel's shape, with its colour. */
 export interface Label {
   readonly text: string
   readonly tint?: Tint | undefined

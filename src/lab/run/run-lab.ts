@@ -35,9 +35,9 @@ export const runLab = (
 }
 
 /**
- * Like `attemptGoal`, but runs on after the goal has become unreachable. The goal was reached if the result has
- * `goals[goal.id]`. To save time, no other goal is checked, and only the findings in this goal's condition are
- * detected.
+ * Runs a lab until the goal is reached or the run ends. Unlike `attemptGoal`, it runs on after the goal has become
+ * unreachable. The goal was reached if the result has `goals[goal.id]`. To save time, no other goal is checked, and
+ * only the findings in this goal's condition are detected.
  */
 export const runToGoal = (lab: Lab, goal: Goal, inputs: RunInputs): RunView => {
   const untilUs = inputs.untilUs ?? lab.untilUs

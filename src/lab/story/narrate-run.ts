@@ -77,8 +77,9 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
  * Narrates a fault or recovery that happens some time after the command that caused it. Examples are a crash that a key
  * press scheduled for later, and a pause that ends by itself.
  *
- * The template for such a delayed crash is called `after crash` in the lab file's `story`, and likewise for other
- * faults. Without a template, the story stays unchanged.
+ * The sentence comes from the lab file's `story`, under `after` and the kind of action: `after crash`, `after resume`,
+ * `after heal` and so on. An action on a message goes by its verb alone, so `message-drop` uses `after drop`. Without
+ * such a template, the story stays unchanged.
  */
 const narrateDelayedFault = (
   { story, commandLog, constants: { lab } }: RunState,

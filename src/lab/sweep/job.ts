@@ -8,7 +8,7 @@ import { runSeedBatch, type SeedSweepResults } from './lab-runs.ts'
 
 /**
  * The work that a worker thread repeats, as plain data: Monte Carlo trials of a quorum store's staleness, or the runs
- * of a `SeedSweep`.
+ * of a `LabSweepRequest`.
  */
 export type SweepWorkerJob =
   | { readonly kind: 'staleness-trials'; readonly model: WarsModel; readonly seed: number }

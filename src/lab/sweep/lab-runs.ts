@@ -16,7 +16,7 @@ import {
 } from '../staleness/histogram.ts'
 import { isRuledOutByStrongConsistency } from './strong-consistency.ts'
 
-/** A run to repeat `count` times, with consecutive seeds. */
+/** A request for a sweep: the run of a lab to repeat `count` times, with consecutive seeds. */
 export interface SeedSweep {
   readonly lab: Lab
   readonly inputs: RunInputs & { readonly seed: number }

@@ -37,7 +37,7 @@ export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleM
  */
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
-/** The scenario's own knob settings override the learner's. */
+/** Defines the run that tests the learner's `settings` in a scenario. The scenario's own settings override them. */
 export const runDefinitionForScenario = ({ run }: PuzzleScenario, settings: KnobSettings): ResolvedRunDefinition => ({
   ...run,
   settings: { ...settings, ...run.settings },

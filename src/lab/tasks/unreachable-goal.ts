@@ -11,7 +11,7 @@ import { advanceClockAndEndIfDue, stepRun } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 import { goalPartStates } from './goal-parts.ts'
 
-/** Findings that depend on whether a write survives. Until they are `final`, later events can overturn them. */
+/** Findings that their detector may report and later retract, because they depend on whether a write survives. */
 const TENTATIVE_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
 /** Measures that count events, so their `sum` can only grow during a run. */
 const COUNT_MEASURES: readonly MeasureSelector['name'][] = [

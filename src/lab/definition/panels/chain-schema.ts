@@ -1,6 +1,5 @@
 import * as z from 'zod'
 
-/** The panel that draws a blockchain. */
 export const chainPanelSchema = z.strictObject({
   kind: z
     .literal('chain')

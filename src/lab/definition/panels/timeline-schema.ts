@@ -51,7 +51,7 @@ const verticalLine = z
   })
   .refine(({ atMs, when }) => (atMs === undefined) !== (when === undefined), 'a rule has either atMs or when')
 
-/** A Gantt chart (`SpansShape`), not the sequence diagram that the stage's footer calls "timeline". */
+/** A panel of `kind: timeline`: bars and marks on a time axis, drawn as a `SpansShape`. */
 export const timelinePanelSchema = z.strictObject({
   kind: z.literal('timeline').describe('Rows of bars and marks that record the run as it plays.'),
   title: text.describe('The heading.'),
