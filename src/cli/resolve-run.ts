@@ -22,7 +22,7 @@ export interface RunArguments {
   readonly do?: string | undefined
 }
 
-/** `endUs` is null for the lab's default end. */
+/** A lab and how the command line asks to run it. `endUs` is null for the lab's default end. */
 export type LabWithRunInputs = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & { readonly lab: Lab }
 
 /**

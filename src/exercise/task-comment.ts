@@ -90,7 +90,10 @@ export const withTaskComment = (exercise: Exercise, code: string): string => {
 export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
   versionOf(...splitTaskAndCode(text)) === starterVersionOf(exercise, text)
 
-/** Checks the header comment of the learner's file. False if they have deleted it, or are known to have edited it. */
+/**
+ * Whether the header comment of the learner's file differs from the exercise's current instructions. False if they have
+ * deleted the comment, or are known to have edited it.
+ */
 export const hasOutdatedInstructions = (exercise: Exercise, solutionText: string): boolean => {
   const [headerTask] = splitTaskAndCode(solutionText)
   const [headerWords, currentTaskLines] = [normalizeText(headerTask), taskLines(exercise)]

@@ -58,8 +58,8 @@ export const sharedTypings = (): TextFile[] =>
   }))
 
 /**
- * All exercises share the learner's folder, so an import of `./messages` becomes `./pay-once.messages` if
- * `exerciseStem` is `pay-once`.
+ * Rewrites one of an exercise's source files so that it compiles in the learner's folder. All exercises share that
+ * folder, so an import of `./messages` becomes `./pay-once.messages` if `exerciseStem` is `pay-once`.
  *
  * The folder may lie inside the learner's own TypeScript project, with a strict `nodenext` tsconfig. To compile there,
  * imports get a `.js` extension and caught errors get `: any`.

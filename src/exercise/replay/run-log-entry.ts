@@ -59,5 +59,5 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
   readonly clusterState: Omit<RecordedClusterState, 'atUs' | 'stepCount'>
 }
 
-/** The entry's sentence in the exercise's story, or '' if it has none. */
+/** The sentence that tells one recorded event of a run in the exercise's story, or '' if the event has none. */
 export const textOfRunLogEntry = ({ text }: RunLogEntry): string => (typeof text === 'function' ? text() : (text ?? ''))

@@ -51,7 +51,7 @@ interface StudentsInFolder extends Pick<Submissions, 'unrecognisedFiles'> {
  * - FOLDER/ada-pay-once.ts and FOLDER/ada/pay-once.ts both belong to "ada";
  * - FOLDER/pay-once.ts belongs to a student named after FOLDER.
  *
- * The subfolder that netsplit itself creates (`DEFAULT_SOLUTIONS_FOLDER_NAME`) is not a student's, so its files count
+ * The subfolder that netsplit itself creates (`DEFAULT_WORKSPACE_NAME`) is not a student's, so its files count
  * as top-level.
  */
 const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]): StudentsInFolder => {

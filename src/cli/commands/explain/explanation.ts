@@ -73,6 +73,7 @@ export const explanationOfTerm = (
   }
 }
 
+/** The name of a kind of finding, such as `stale-read`, and the sentence that says what it means. */
 export interface FindingDefinition {
   readonly name: string
   readonly definition: string

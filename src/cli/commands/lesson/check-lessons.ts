@@ -4,8 +4,8 @@ import { keysThatLabsCannotBind } from '../../../tui/keymap.ts'
 import { findPageProblems } from '../../../tui/lesson/page-problems.tsx'
 
 /**
- * Returns `coursePartsToCheck`, with two rules of the UI added to each part's `check`: a lab must not bind a reserved
- * key, and a page must fit the screen.
+ * Lists the lessons, routes and sandbox labs in `folder`, each with a `check` for the caller to run. Beyond the rules
+ * of the course, it checks two of the UI: a lab must not bind a reserved key, and a page must fit the screen.
  *
  * `bundled` is the course that ships with netsplit, whose glossary and misconceptions the lessons may use.
  */

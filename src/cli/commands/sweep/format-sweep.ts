@@ -1,4 +1,5 @@
 import { formatWithCommas } from '../../../kernel/format-number.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import type { LatencyProfileName } from '../../../lab/staleness/latency-profiles.ts'
 import type { StalenessReport } from '../../../lab/staleness/trials.ts'
 import { FINDING_PHRASES } from '../../../lab/story/default-sentences.ts'
@@ -109,16 +110,18 @@ const findingLines = ({ findings, notLinearizable, trials }: LabSweepReport, uni
   ]
 }
 
+const formatRunCount = (runs: number): string => formatCount(runs, 'run').replace(`${runs}`, formatWithCommas(runs))
+
 /** Formats how many runs showed each finding, and the clients' latencies. */
 export const formatLabSweep = (report: LabSweepReport, unicode: boolean): string => {
   const { lab, seed, trials, readMs, writeMs, skipped } = report
   const skippedRows = skipped.map(({ command, runs, why }) => [
-    `in ${formatWithCommas(runs)} ${runs === 1 ? 'run' : 'runs'}`,
+    `in ${formatRunCount(runs)}`,
     sanitizeLine(command),
     sanitizeLine(why),
   ])
   return [
-    `${sanitizeLine(lab)}: ${formatWithCommas(trials)} ${trials === 1 ? 'run' : 'runs'} with seeds from ${seed} to ${seed + trials - 1}`,
+    `${sanitizeLine(lab)}: ${formatRunCount(trials)} with seeds from ${seed} to ${seed + trials - 1}`,
     '',
     ...findingLines(report, unicode),
     '',
