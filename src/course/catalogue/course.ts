@@ -110,7 +110,7 @@ export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =
   ])
 
 /**
- * `ExerciseSummary.after` normally names a lesson. `workshop/chosen-course.ts` sets it to this for an exercise that
- * precedes all of a workshop's lessons.
+ * Marks an exercise that comes before all of a workshop's lessons. It takes the place of the lesson id in
+ * `ExerciseSummary.after`.
  */
 export const NO_PRECEDING_LESSON = ''

@@ -15,7 +15,8 @@ export const LAMPORT_CITATION =
   'Lamport. Time, clocks, and the ordering of events in a distributed system. CACM 21(7), 1978'
 
 /**
- * The lab of the questions on causal order: three phones with skewed clocks. `loss` is the fraction of messages lost.
+ * Creates the lab for the generated quiz questions on causal order: three phones with skewed clocks that message one
+ * another. `loss` is the fraction of messages lost.
  */
 export const createConversationLab = (random: SeededRandom, loss: number): Lab =>
   toRunnableLab({
@@ -30,8 +31,8 @@ export const createConversationLab = (random: SeededRandom, loss: number): Lab =
   })
 
 /**
- * Simulates three messages between the phones and four local writes, A to D, and returns the events for a
- * space-time diagram. Each event's `stamp` is the time on its phone's skewed clock.
+ * Simulates the run behind a quiz question on causal order: three messages between phones, and four local writes, A to
+ * D. Returns the events for a space-time diagram. Each event's `stamp` is the time on its phone's skewed clock.
  */
 export const simulateRandomConversation = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
   let lastInvolved = random.choose(CONVERSATION_NODE_IDS)

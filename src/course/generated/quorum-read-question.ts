@@ -76,7 +76,7 @@ export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
   }
 }
 
-/** x is 1 everywhere, Alice writes 2 at n1, and then Bob reads. */
+/** Simulates the run for a quiz question on quorums: x is 1 everywhere, Alice writes 2 at n1, and Bob then reads. */
 export const simulateQuorumRead = (setup: QuorumReadSetup, seed: number): RunView => {
   const lab = toRunnableLab({
     id: 'generated/what-reads',

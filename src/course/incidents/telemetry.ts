@@ -33,7 +33,10 @@ const timesOf = (world: World, node: NodeId, us: number): Pick<TelemetryEntry, '
   return { atMs: us / 1000, clockMs: (clock === undefined ? us : wallClockUs(clock, us)) / 1000 }
 }
 
-/** Collects what the machines log during consecutive events. */
+/**
+ * Turns trace events into the entries that the shop's machines would log. Call `record` with every event, in order,
+ * because it remembers which messages it has already logged on arrival.
+ */
 export class TelemetryCollector {
   readonly entries: TelemetryEntry[] = []
   /** The ids of the messages that wait in an inbox. They are logged on arrival, and not again when they are handled. */

@@ -26,7 +26,7 @@ export const listLabs = (course: Course): readonly LabListing[] => [
 
 /**
  * Finds a lab by name: one from `listLabs`, or a puzzle's lab. The lab of a lesson that has been removed from the
- * course (`RETIRED_LESSON`) is found too, because users' scripts may still run it. Throws ContentError, with a
+ * course (`RETIRED_LESSON_ID`) is found too, because users' scripts may still run it. Throws ContentError, with a
  * suggestion, if there is no such lab.
  */
 export const loadLabByName = (course: Course, name: string): Lab => {

@@ -21,9 +21,9 @@ const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 export type SubscribeToCourseChanges = (listener: (result: Course | Error) => void) => void
 
 /**
- * A `SubscribeToCourseChanges` for a course folder and its subfolders. It starts watching when it is given a listener,
- * and reloads the course with `read` after each change. `initial` says which subfolders to watch until the first
- * reload.
+ * Creates a function that subscribes to changes in a course folder and its subfolders. Watching starts when that
+ * function is given a listener, and each change reloads the course with `read`. `initial` says which subfolders to
+ * watch until the first reload.
  *
  * It watches folders rather than files, because many editors save by replacing the file. The watchers do not keep the
  * process alive.

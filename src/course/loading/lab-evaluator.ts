@@ -24,13 +24,16 @@ export interface LabEvaluator {
   statisticOfClaim(lab: LabDefinition, claimId: string, selector: string): number
 }
 
-/** The part of `createLabEvaluator`'s result that the parsers do not need. */
+/** Checks a lab's claims. It shares its cache of simulations with the `LabEvaluator` that it is created with. */
 export interface CachedClaimChecker {
   /** Simulates the claim and says whether it holds. A claim that a lesson has quoted is not simulated again. */
   checkClaim(lab: Lab, claim: Claim): ClaimResult
 }
 
-/** Simulating a claim is slow, so its result is cached with `memoize`. */
+/**
+ * Creates the object that validates labs, checks their claims and computes the numbers that lessons quote. Simulating
+ * a claim is slow, so its result is cached with `memoize`.
+ */
 export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvaluator & CachedClaimChecker => {
   const checkClaimWithCache = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts and panels are left out of the cache key, because they cannot affect a claim's result.

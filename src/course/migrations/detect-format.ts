@@ -13,8 +13,8 @@ import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'
 
 /**
  * Whether a lab file is in the legacy format. The file is validated against both the legacy and the current schema, and
- * the schema that finds fewer errors wins. A file that passes both counts as legacy only if `toRunnableLab` rejects it
- * unmigrated, for example because it sets a removed option.
+ * the schema that finds fewer errors wins. A file that passes both counts as legacy only if `resolveLabWithBuiltIns`
+ * rejects it unmigrated, for example because it sets a removed option.
  */
 export const isLegacyLab = ({ value }: YamlFile): boolean => {
   const current = labSchema.safeParse(value)

@@ -5,7 +5,7 @@
 export const RETIRED_LESSON = 'start/how-to-use-the-lab'
 
 /**
- * The id of the lesson that replaces the removed introduction, `RETIRED_LESSON`. If a learner started or finished the
- * removed lesson, its successor counts as started or finished too.
+ * The id of the lesson that replaces the removed introduction, `RETIRED_LESSON_ID`. If a learner started or finished
+ * the removed lesson, its successor counts as started or finished too.
  */
 export const RETIRED_LESSON_SUCCESSOR = 'start/one-click'

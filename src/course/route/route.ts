@@ -17,6 +17,7 @@ export interface RouteStop {
   readonly shownPages: readonly ExcerptPageRef[]
 }
 
+/** Something that a learner who has finished a route could do next. */
 export interface SuggestionAfterRoute {
   readonly kind: 'route' | 'track' | 'lesson' | 'exercise'
   readonly id: string

@@ -29,7 +29,7 @@ export type WorkshopActivity =
       readonly exercise: Exercise
       /** The exercise's position in the course's list of exercises, from 1. */
       readonly number: number
-      /** The lesson that the exercise follows in this workshop, or `NO_PRECEDING_LESSON`. */
+      /** The lesson that the exercise follows in this workshop, or `NO_PRECEDING_LESSON_ID`. */
       readonly afterLessonId: string
       readonly minutes: number
     }

@@ -55,7 +55,7 @@ export interface ChosenCourse extends Course {
   readonly hasFixedContent?: boolean
   /**
    * The exercises that a workshop may use (default: the course's exercises that belong to no project). Each one's
-   * `after` is the id of the lesson that it follows in the workshop, or `NO_PRECEDING_LESSON`.
+   * `after` is the id of the lesson that it follows in the workshop, or `NO_PRECEDING_LESSON_ID`.
    */
   readonly prescribedExercises?: readonly ExerciseSummary[]
   /**

@@ -90,7 +90,8 @@ class WorkshopSelectionBuilder {
    * Selects the longest prefix of a lesson that the budget allows, plus its core pages if `withCorePages`. The
    * prefix never includes the puzzle, and never ends between a prediction and its answer page.
    *
-   * Returns false, and changes nothing, if the lesson would grow by less than `ACTIVITY_MINUTES.minLessonPart` minutes.
+   * Returns false, and changes nothing, if the lesson would grow by less than
+   * `WORKSHOP_PLANNING_MINUTES.minLessonPart` minutes.
    */
   trySelectFirstPages(entry: NumberedLesson, { withCorePages }: { readonly withCorePages: boolean }): boolean {
     return corePageCandidates(entry.lesson.pages)

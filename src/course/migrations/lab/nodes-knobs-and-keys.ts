@@ -145,8 +145,10 @@ const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, st
   }))
 
 /**
- * Migrates the key bindings, and drops each binding whose script selects a dropped knob value. The feature that this
- * value needs is recorded in `removedFeatureByInput` under the key's letter.
+ * Migrates the key bindings, and drops each binding whose script selects a dropped knob value.
+ *
+ * `removedFeatureByInput` says which removed feature each dropped input needed. An input is something that a learner
+ * can choose: a knob value (`pool=kept`) or a key (`k`). This function reads the knob values and adds the keys.
  */
 const migrateKeyBindings = ({ lab, log }: Context, removedFeatureByInput: Record<string, string>): object =>
   mapValues(lab.keys ?? {}, (key, letter) => {

@@ -1,15 +1,12 @@
 import { sum } from '../../../kernel/sum.ts'
 import type { InlineText, ProseBlock } from '../../lesson/prose.ts'
 
-/**
- * The width of the prose pane in an 80x24 terminal. Legacy pages were written for the full width, so they must be split
- * to fit this pane.
- */
+/** Legacy pages were written for the terminal's full width, so they must be split to fit a prose pane this narrow. */
 export const PROSE_PANE_COLUMNS = 30
-/** The height of the prose pane in an 80x24 terminal, including the page's title. */
+/** Includes the page's title. */
 export const PROSE_PANE_ROWS = 19
 
-/** How many rows a text takes when it is wrapped to `PROSE_PANE_COLUMNS` minus `indent` columns. */
+/** How many rows a text takes when it is wrapped to `PROSE_COLUMNS_AT_80X24` minus `indent` columns. */
 export const wrappedRowCount = (text: string, indent = 0): number =>
   text.match(new RegExp(`\\S.{0,${PROSE_PANE_COLUMNS - indent - 1}}(?=\\s|$)|\\S{${PROSE_PANE_COLUMNS - indent}}`, 'g'))
     ?.length ?? 1
