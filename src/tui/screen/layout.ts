@@ -4,7 +4,7 @@ export interface Size {
   readonly rows: number
 }
 
-/** What the `Layout` of a whole screen depends on. */
+/** The room that a whole screen is laid out in: the terminal's size, and whether it is projected. */
 export interface ScreenSize extends Size {
   /** Whether the screen is on a workshop's projector, which shows one pane at a time however much room there is. */
   readonly isProjected?: boolean

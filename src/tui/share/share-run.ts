@@ -34,6 +34,8 @@ const summaryOf = (story: readonly StoryLine[]): readonly string[] => {
 const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id)
 
 /**
+ * Simulates the run that `code` describes, and returns the contents of a file that shares it in `format`.
+ *
  * Only the animated formats, `svg` and `cast`, use `showList`. If it is empty, `recordScreencast` chooses what to draw.
  */
 export const simulateAndFormatRun = (

@@ -15,7 +15,7 @@ import {
   withSession,
 } from './stage-run.ts'
 
-/** The result of pressing a key that the lab defines, or a run control such as undo. */
+/** The run after a key that the lab defines, or a run control such as undo, and any notice for the learner. */
 export interface LabKeyResult {
   readonly run: StageRun
   readonly notice?: string

@@ -22,6 +22,7 @@ export interface MapLink extends LinkEnds {
   readonly isCaptionOnly?: boolean
 }
 
+/** A key for a pair of nodes, which is the same in both directions. */
 export const undirectedLinkIdOf = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
 /**

@@ -63,7 +63,7 @@ export interface LinkEnds {
   readonly to: string
 }
 
-/** Says that a link is cut from `from` to `to`. A link that is cut both ways has two of these. */
+/** A link that is cut from `from` to `to`. A cut in both directions is two of these. */
 export interface CutLinkDirection extends LinkEnds {
   /**
    * Whether the two nodes neither usually talk to each other nor have recent traffic. The map omits such a cut, unless

@@ -10,13 +10,13 @@ import type { Lab } from '../../lab/definition/lab.ts'
  * - `tradeoff`: the plot of stale reads against latency.
  * - `bars`: the charts.
  */
-type DiagramOrChart = 'panel' | 'lanes' | 'tradeoff' | 'bars'
+type ExtraSection = 'panel' | 'lanes' | 'tradeoff' | 'bars'
 
 /** A part of the stage, filled by one or more `Panel`s. An entry of a page's `show:` asks for at most one section. */
-export type StageSection = 'map' | 'story' | DiagramOrChart
+export type StageSection = 'map' | 'story' | ExtraSection
 
 /** Whether the section is neither the map nor the story. */
-export const isDiagramOrChart = (section: StageSection): section is DiagramOrChart =>
+export const isDiagramOrChart = (section: StageSection): section is ExtraSection =>
   section !== 'map' && section !== 'story'
 
 const sectionOf = (entry: ShowEntry): StageSection | undefined => {
@@ -34,7 +34,7 @@ export const requestedSections = (showList: readonly ShowEntry[]): readonly Stag
 ]
 
 /** The one or two sections that netsplit's first release drew for a page whose `showList` asks for `main`. */
-const legacySections = (main: DiagramOrChart, showList: readonly ShowEntry[]): readonly StageSection[] => {
+const legacySections = (main: ExtraSection, showList: readonly ShowEntry[]): readonly StageSection[] => {
   const isChart = main !== 'lanes'
   if (isChart && showList.includes('map')) return ['map', main]
   // The first release drew `logs`, a form of the story, instead of the chart.

@@ -48,7 +48,7 @@ export interface PanelWithSection extends Panel {
 
 const asksFor = ({ showList }: StageContext, section: StageSection): boolean =>
   requestedSections(showList).includes(section)
-const hasDiagramOrChart = ({ showList }: StageContext): boolean => requestedSections(showList).some(isDiagramOrChart)
+const hasExtraSection = ({ showList }: StageContext): boolean => requestedSections(showList).some(isDiagramOrChart)
 
 /** The map's usual height, which it has in an 80x24 terminal. Lab authors write their cards' texts to fit it. */
 const DEFAULT_MAP_ROWS = 11
@@ -67,7 +67,7 @@ const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
 const maxMapRows = (context: StageContext, view: MapView): number => {
   const { rows } = context.layout
   if (asksFor(context, 'panel')) return Math.max(DEFAULT_MAP_ROWS, Math.round(rows / 3))
-  if (hasDiagramOrChart(context)) return Math.max(Math.round(rows / 3), heightForTwoLineCards(view))
+  if (hasExtraSection(context)) return Math.max(Math.round(rows / 3), heightForTwoLineCards(view))
   return Math.min(MAX_MAP_ROWS, asksFor(context, 'story') ? Math.max(DEFAULT_MAP_ROWS, Math.round(rows * 0.6)) : rows)
 }
 
@@ -76,7 +76,7 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
  * Undefined on any other screen, where the map has its usual minimum.
  */
 const singlePaneMinMapRows = (context: StageContext): number | undefined =>
-  context.layout.isSideBySide || hasDiagramOrChart(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
+  context.layout.isSideBySide || hasExtraSection(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
 
 const pageContextOf = ({ run: { setupEndUs, session }, highlightedNames }: StageContext): PanelPageContext => ({
   setupEndUs,
@@ -132,7 +132,7 @@ const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly
   if (!hasLiveContent(showList, run.session.lab)) return []
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
-  return hasDiagramOrChart(context) ? ['map', 'story'] : ['story']
+  return hasExtraSection(context) ? ['map', 'story'] : ['story']
 }
 
 /** A section's `Panel.allocationOrder`. Lower numbers get their rows first. */

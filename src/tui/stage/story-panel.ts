@@ -58,6 +58,7 @@ export const MIN_STORY_ROWS = 4
 /** Room for a heading, a row of node names and four rows of text. */
 const MIN_ROWS_WITH_SEQUENCE_DIAGRAM = 6
 
+/** The story as a panel, with the sequence diagram beside its lines unless `diagram` is null. */
 export const storyPanel = (
   story: StoryView,
   diagram: SequenceDiagramView | null,

@@ -1,10 +1,9 @@
 import { sum } from '../../../kernel/sum.ts'
 import type { Label } from '../../../lab/panels/label.ts'
 import type { GridCell, GridRow, GridShape } from '../../../lab/panels/shapes/grid.ts'
-import { plainText } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
-import { wrapText } from '../../wrap-text.ts'
+import { wrapLabel } from './label.ts'
 
 /** The wrapped text of one cell, annotation or arrow in a grid's row. `x` and `width` are in terminal columns. */
 export interface PlacedText {
@@ -83,10 +82,6 @@ const widthOf = (cells: Cells, split = (text: string): string[] => [text]): numb
         .map(piece => stringWidth(piece) + (cell?.filled ? PADDING : 0)),
     ),
   )
-
-/** Sanitises a label and wraps it into one label per line. An empty label still takes a line. */
-export const wrapLabel = ({ text, tint }: Label, width: number): readonly Label[] =>
-  text === '' ? [{ text, tint }] : wrapText(sanitizeLine(text), width).map(row => ({ text: plainText(row), tint }))
 
 const placeText = (cell: GridCell | undefined, x: number, width: number): PlacedText => ({
   x,

@@ -6,8 +6,8 @@ import type { Line, TextSpan } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
-import { type GridLayout, layOutGrid, type PlacedRow, wrapLabel } from './grid-layout.ts'
-import { chipOfLabel, textSpanOfLabel } from './label.ts'
+import { type GridLayout, layOutGrid, type PlacedRow } from './grid-layout.ts'
+import { chipOfLabel, textSpanOfLabel, wrapLabel } from './label.ts'
 
 /**
  * The most lines that a grid demands as its minimum height, so that it pushes no other panel off the stage. A taller

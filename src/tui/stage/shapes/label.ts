@@ -1,14 +1,19 @@
 import type { Label } from '../../../lab/panels/label.ts'
-import type { TextSpan } from '../../line.ts'
+import { plainText, type TextSpan } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
+import { wrapText } from '../../wrap-text.ts'
 
 /** Turns a label into a styled span. The text is sanitised, because it can come from a user's files. */
 export const textSpanOfLabel = ({ text, tint = 'plain' }: Label): TextSpan => ({
   text: sanitizeLine(text),
   style: tint,
 })
+
+/** Sanitises a label and wraps it into one label per line. An empty label still takes a line. */
+export const wrapLabel = ({ text, tint }: Label, width: number): readonly Label[] =>
+  text === '' ? [{ text, tint }] : wrapText(sanitizeLine(text), width).map(row => ({ text: plainText(row), tint }))
 
 /**
  * A label on a filled background, at least `width` wide including a space at each end. If the label is dimmed or the

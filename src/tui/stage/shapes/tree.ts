@@ -1,13 +1,12 @@
 import type { Label } from '../../../lab/panels/label.ts'
 import type { TreeNode, TreeShape } from '../../../lab/panels/shapes/tree.ts'
 import { Canvas } from '../../canvas.ts'
-import { type Line, plainText, type TextSpan } from '../../line.ts'
+import type { Line, TextSpan } from '../../line.ts'
 import type { Theme, Tone } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
-import { wrapText } from '../../wrap-text.ts'
 import type { Panel } from '../panel.ts'
 import { type Connector, drawConnectors } from './connectors.ts'
-import { chipOfLabel, textSpanOfLabel } from './label.ts'
+import { chipOfLabel, textSpanOfLabel, wrapLabel } from './label.ts'
 import { drawTextFallback } from './text-fallback.ts'
 
 const MIN_NODE_WIDTH = 7
@@ -28,8 +27,8 @@ interface PlacedNode {
   readonly notes: readonly Label[]
 }
 
-const wrapLabel = (label: Label | undefined, width: number): readonly Label[] =>
-  label ? wrapText([textSpanOfLabel(label)], Math.max(2, width)).map(row => ({ ...label, text: plainText(row) })) : []
+const wrapTreeLabel = (label: Label | undefined, width: number): readonly Label[] =>
+  label ? wrapLabel(label, Math.max(2, width)) : []
 
 /**
  * Divides the width among the nodes. Siblings share the width below their parents, in proportion to the number of
@@ -57,9 +56,9 @@ const placeNodes = (nodes: readonly TreeNode[], width: number): readonly PlacedN
       left,
       right,
       level: Math.max(0, ...parents.map(({ level }) => level + 1)),
-      edge: wrapLabel(node.edge, room),
-      label: wrapLabel(node.label, room - 2),
-      notes: node.notes.flatMap(note => wrapLabel(note, room)),
+      edge: wrapTreeLabel(node.edge, room),
+      label: wrapTreeLabel(node.label, room - 2),
+      notes: node.notes.flatMap(note => wrapTreeLabel(note, room)),
     })
   }
   return placed
