@@ -71,7 +71,7 @@ export interface ApiReply {
   readonly count: number
   /**
    * The size on the wire: the headers plus the body, after any compression. Bytes that were already sent in
-   * `ReplyChunk`s are not included.
+   * `SlowStartChunk`s are not included.
    */
   readonly bytes: number
   /** The client's CPU time to read the body, that is, to decompress and parse it (`EncodingCost.decodeNs`). */
@@ -88,7 +88,7 @@ export interface ReplyChunk {
   readonly op: RequestId
   readonly bytes: number
 }
-/** Acknowledges a `ReplyChunk`, which lets the server send more of the reply. */
+/** Acknowledges a `SlowStartChunk`, which lets the server send more of the reply. */
 export interface ReplyChunkAck {
   readonly t: 'more'
   readonly id: string

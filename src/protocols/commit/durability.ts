@@ -9,8 +9,8 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import type { TwoPhaseCommitMessage } from './messages.ts'
 
 /**
- * Two-phase commit's own version of `awaitSyncOption`. When it is off, a node still syncs but does not wait, whereas
- * the nodes of other protocols do not sync at all.
+ * Whether a node of two-phase commit waits for its disk before it reveals a vote or a decision. Unlike with the shared
+ * `awaitSyncOption`, a node that does not wait still syncs every change.
  */
 export const twoPhaseCommitAwaitSyncOption = booleanOption({
   default: false,

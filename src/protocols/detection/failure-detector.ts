@@ -31,7 +31,7 @@ import { fitInterArrivalDistribution, phi, silenceUsAtPhi } from './phi.ts'
 
 export const failureDetectorOptions = defineOptions({
   to: nodeListOption({ doc: 'The monitors to which this node sends a heartbeat every second.' }),
-  watches: nodeOption<string>({
+  watches: nodeOption({
     default: '',
     doc: 'The node that this node monitors; empty for none. A monitor has the facts seems, heard, limit, silence, mistakes and phi.',
   }),

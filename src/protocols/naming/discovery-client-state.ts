@@ -84,7 +84,7 @@ const describeKnownAddresses = ({ config, cache }: DiscoveryClientMemory): strin
 }
 
 /**
- * The card of a discovery client: the addresses that it knows and until when, the address of an open connection, and
+ * Builds a discovery client's card: the addresses that it knows and until when, the address of an open connection, and
  * the address that it last called.
  */
 export const discoveryClientView = ({ memory }: DiscoveryClientState): NodeView => {

@@ -61,4 +61,5 @@ export type AdminDomainMemory = {
  */
 export type AdminDomainTimer = 'hour' | `wait:${string}`
 export type AdminDomainState = ProtocolState<AdminDomainDisk, AdminDomainMemory>
+/** What one company's node uses to send messages and set timers. */
 export type AdminDomainOutbox = Outbox<AdminDomainMessage, AdminDomainTimer>

@@ -41,7 +41,7 @@ type CallOverTls = {
 }
 type CallReplyOverTls = { readonly t: 'response'; readonly n: number; readonly answer: CallReply }
 
-/** The `AdminDomainMessage` whose tag `t` is `Type`, such as the TLS `client-hello`. */
+/** The `AdministrativeDomainMessage` whose tag `t` is `Type`, such as the TLS `client-hello`. */
 export type AdminDomainMessageOf<Type extends AdminDomainMessage['t']> = Extract<AdminDomainMessage, { t: Type }>
 
 /** The assumed size of a certificate chain with its signature. */

@@ -39,7 +39,10 @@ export type PbftPrePrepare = Vote<'pre-prepare'>
 export type PbftPrepare = Vote<'prepare'>
 /** A replica's vote that the request is prepared: it has the pre-prepare and enough matching prepares. */
 export type PbftCommit = Vote<'commit'>
-/** A replica's result for the request with the id `op`. `view` tells the client who the primary is. */
+/**
+ * A replica's result for the request with the id `op`. `seq` echoes the client's own counter (the paper's t), and
+ * `view` tells the client who the primary is.
+ */
 export type PbftReply = {
   readonly is: 'reply'
   readonly view: number
