@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { checkHistoryFile } from '../src/check/check-history.ts'
+import { checkHistoryText } from '../src/check/check-history.ts'
 import { HistoryFileError } from '../src/check/history/history-file-error.ts'
 import { decodeTextOrThrow } from '../src/files/read-file.ts'
 import { longHistories } from '../test/check/jepsen-forms.ts'
@@ -32,7 +32,7 @@ const samplesIn = (folder: string): readonly Sample[] =>
 
 const answerTo = (text: string, file: string): string => {
   try {
-    return checkHistoryFile({ text, file }).verdicts[0]?.answer ?? 'unknown'
+    return checkHistoryText({ text, file }).verdicts[0]?.answer ?? 'unknown'
   } catch (error) {
     if (error instanceof HistoryFileError) return `refused (${error.reason})`
     throw error

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import { warsModelOfProfile } from '../src/lab/staleness/latency-profiles.ts'
 import { runStalenessTrials } from '../src/lab/staleness/wars.ts'
-import { sweepStalenessInParallel } from '../src/tutor/parallel-sweep.ts'
+import { estimateStalenessInParallel } from '../src/tutor/parallel-sweep.ts'
 
 const TRIALS_A_SECOND = 1_000_000
 /** What a further core has to add, as a share of the first one. */
@@ -30,7 +30,12 @@ const onThreads = async (threads: number): Promise<number> => {
   let first: { readonly ms: number; readonly count: number } | undefined
   let rate = 0
   const crew = { threads, program: resolve('bin', 'netsplit.js') }
-  for await (const { count } of sweepStalenessInParallel(store, { seed: 1, count: threads * 2_000_000 }, never, crew)) {
+  for await (const { count } of estimateStalenessInParallel(
+    store,
+    { seed: 1, count: threads * 2_000_000 },
+    never,
+    crew,
+  )) {
     const ms = performance.now()
     first ??= { ms, count }
     rate = ((count - first.count) * 1000) / (ms - first.ms)

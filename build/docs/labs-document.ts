@@ -3,7 +3,7 @@ import { allDetectors } from '../../src/check/findings/detectors.ts'
 import { formatRunStory } from '../../src/cli/commands/run/format-run.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTING_DOCS } from '../../src/course/lesson/page.ts'
-import { createLabEvaluator, toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { quizQuestionSchema } from '../../src/course/quiz/quiz-question.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
@@ -17,7 +17,7 @@ import {
   OPERATION_STATUS_SYNTAX,
 } from '../../src/lab/language/condition-table.ts'
 import { linkPropertyDeclarations } from '../../src/lab/language/link-properties.ts'
-import { MEASURES } from '../../src/lab/language/measure-selector.ts'
+import { MEASURES } from '../../src/lab/language/measure-expression.ts'
 import { MESSAGE_PURPOSES } from '../../src/lab/language/message-selector.ts'
 import type { SyntaxExamples } from '../../src/lab/language/scanner.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
@@ -132,7 +132,7 @@ const protocolSection = ({ protocol, summary, kind, options }: RegisteredProtoco
 /** What happens when the first goal of the document's lab is solved. */
 const storyOfLab = (document: string): string => {
   const text = /^```yaml.*?\n(.*?)^```/ms.exec(document)?.[1] ?? ''
-  const lab = toRunnableLab(
+  const lab = resolveLabWithBuiltIns(
     loadLabDefinition({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabEvaluator()),
   )
   const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { collectsDisplayData: true })

@@ -1,6 +1,6 @@
 import { isSameJson, type Json } from '../kernel/json.ts'
 import { type History, isRead, type Operation } from '../kernel/operation.ts'
-import { formatHistoryValue, formatNodeId, sanitizeAndElide } from './format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElideMiddle } from './format.ts'
 import { casInput, isCasMismatch, mutexOperationOf } from './model.ts'
 import { type TransactionAccess, transactionAccessesOf } from './transaction.ts'
 
@@ -48,5 +48,5 @@ export const explainAbortedRead = (reader: Operation, history: History): string 
   if (failedWrite === undefined) return undefined
   const { client, kind, id } = failedWrite.op
   const verb = kind === 'add' || kind === 'append' ? kind : 'write'
-  return `${formatNodeId(client)} had asked to ${verb} ${formatHistoryValue(failedWrite.value)}, but that operation (${sanitizeAndElide(id)}) failed, so it must have no effect.`
+  return `${formatNodeId(client)} had asked to ${verb} ${formatHistoryValue(failedWrite.value)}, but that operation (${sanitizeAndElideMiddle(id)}) failed, so it must have no effect.`
 }

@@ -12,7 +12,7 @@ import {
 } from './causality/patterns.ts'
 import { resolveReadsFrom } from './causality/reads-from.ts'
 import { transitiveClosureOf } from './causality/transitive-closure.ts'
-import { formatHistoryValue, formatNodeId, sanitizeAndElide } from './format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElideMiddle } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import { type ObjectModel, objectModels } from './model.ts'
 import type { ConsistencyModelName, ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
@@ -71,8 +71,8 @@ export const deriveCausality = (
   )
   if ('ambiguous' in sources) {
     const { key, value } = sources.ambiguous
-    const where = key === '' ? 'the register' : sanitizeAndElide(key)
-    const why = `reads can only be matched to writes if every written value is unique, but ${sanitizeAndElide(value)} was written to ${where} more than once`
+    const where = key === '' ? 'the register' : sanitizeAndElideMiddle(key)
+    const why = `reads can only be matched to writes if every written value is unique, but ${sanitizeAndElideMiddle(value)} was written to ${where} more than once`
     return { why, thinAirRead: sources.thinAirRead }
   }
   const preds = accesses.map(({ programPredecessors }, at) => {
@@ -83,7 +83,7 @@ export const deriveCausality = (
 }
 
 const describeAccess = ({ type, key, value, op }: Access): string =>
-  `${formatNodeId(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatHistoryValue(JSON.parse(value))}`
+  `${formatNodeId(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${sanitizeAndElideMiddle(key)}=`}${formatHistoryValue(JSON.parse(value))}`
 
 const explainPattern = ({ name, accesses }: BadPattern): string => {
   const [first, second, third] = accesses

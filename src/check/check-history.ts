@@ -178,7 +178,7 @@ const createReport = (
 }
 
 /** Parses a history file in one go, then checks it. @throws HistoryFileError if the file is not a valid history. */
-export function* checkHistoryFileInterruptibly(input: HistoryCheckInput): InterruptibleWork<CheckReport> {
+export function* checkHistoryTextInterruptibly(input: HistoryCheckInput): InterruptibleWork<CheckReport> {
   const parsed = parseHistory(input.text, input.file, input)
   const model = chooseObjectModel(parsed, input.model, input.file)
   validateInitialValue(model, input)
@@ -201,5 +201,5 @@ export function* checkHistoryFileInterruptibly(input: HistoryCheckInput): Interr
 }
 
 /** Parses and checks `input.text` without pausing. */
-export const checkHistoryFile = (input: HistoryCheckInput): CheckReport =>
-  runToCompletion(checkHistoryFileInterruptibly(input))
+export const checkHistoryText = (input: HistoryCheckInput): CheckReport =>
+  runToCompletion(checkHistoryTextInterruptibly(input))

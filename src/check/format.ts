@@ -28,7 +28,7 @@ const MAX_TEXT_LENGTH = 60
 export const replaceUnprintable = (text: string): string => text.replace(unprintable, '\u00b7')
 
 /** Applies `replaceUnprintable`, and cuts out the middle of a long text. `sanitizeAndTruncate` cuts off the end. */
-export const sanitizeAndElide = (text: string): string => {
+export const sanitizeAndElideMiddle = (text: string): string => {
   const safe = replaceUnprintable(text)
   return safe.length <= MAX_TEXT_LENGTH ? safe : `${safe.slice(0, MAX_TEXT_LENGTH - 12)}\u2026${safe.slice(-11)}`
 }
@@ -40,8 +40,8 @@ export const sanitizeAndElide = (text: string): string => {
 export const formatHistoryValue = (value: Json | undefined): string => {
   if (value === null || value === undefined) return 'nil'
   if (typeof value === 'string')
-    return sanitizeAndElide(/^(?:[\w.:-]+|".*"|#\{.*\})$/.test(value) ? value : JSON.stringify(value))
-  return sanitizeAndElide(canonicalJson(value))
+    return sanitizeAndElideMiddle(/^(?:[\w.:-]+|".*"|#\{.*\})$/.test(value) ? value : JSON.stringify(value))
+  return sanitizeAndElideMiddle(canonicalJson(value))
 }
 
 /**
@@ -50,7 +50,7 @@ export const formatHistoryValue = (value: Json | undefined): string => {
  */
 export const formatNodeId = (id: string): string => {
   if (/^\d+$/.test(id)) return `Process ${id}`
-  const safe = sanitizeAndElide(id)
+  const safe = sanitizeAndElideMiddle(id)
   // A name like alice is capitalised, but an id like n4 keeps the spelling that it has on the map.
   return /\d/.test(safe) ? safe : safe.charAt(0).toUpperCase() + safe.slice(1)
 }
@@ -83,7 +83,7 @@ export const describeOperation = (op: Operation): string => {
       return `${isIndeterminate ? 'asked for' : 'committed'} a transaction (${transactionAccessesOf(op)
         .map(
           ({ f, key, value }) =>
-            `${f === 'w' ? 'write' : 'read'} ${sanitizeAndElide(key)}=${formatHistoryValue(value)}`,
+            `${f === 'w' ? 'write' : 'read'} ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(value)}`,
         )
         .join(', ')})`
   }

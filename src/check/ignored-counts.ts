@@ -23,7 +23,7 @@ export interface ParserIgnoredCounts {
  * How many entries of a history the parser or the checker ignored, because they tell the check nothing. The JSON report
  * prints these fields under `leftOut`.
  */
-export interface IgnoredCounts extends ParserIgnoredCounts {
+export interface IgnoredEntryCounts extends ParserIgnoredCounts {
   /** The number of failed operations that the checker ignored (see `isIgnoredFailure`). */
   readonly failed: number
   /** The number of reads and read-only transactions without a response, excluding `nilReads`. */
@@ -47,7 +47,7 @@ export const ignoredCountsOf = (
   history: History,
   consistency: RequestedConsistency,
   ignoredByParser: ParserIgnoredCounts = NOTHING_IGNORED,
-): IgnoredCounts => {
+): IgnoredEntryCounts => {
   const readsWithoutResponse = history.filter(op => op.outcome === 'unknown' && onlyReads(op))
   return {
     failed: history.filter(op => isIgnoredFailure(op, consistency)).length,
@@ -57,17 +57,18 @@ export const ignoredCountsOf = (
   }
 }
 
-const reasons: readonly (readonly [reason: keyof IgnoredCounts, singular: string, plural: string, why: string])[] = [
-  ['failed', 'operation', 'operations', 'that failed and had no effect'],
-  ['unansweredReads', 'read', 'reads', 'without an answer'],
-  ['nilReads', 'read', 'reads', 'of nil, which in this format means "result unknown"'],
-  ['nilSteps', 'read', 'reads', 'of nil in transactions, which means "result unknown"'],
-  ['nemesis', 'entry', 'entries', 'from the nemesis'],
-  ['withoutCall', ':info entry', ':info entries', 'without a call'],
-]
+const reasons: readonly (readonly [reason: keyof IgnoredEntryCounts, singular: string, plural: string, why: string])[] =
+  [
+    ['failed', 'operation', 'operations', 'that failed and had no effect'],
+    ['unansweredReads', 'read', 'reads', 'without an answer'],
+    ['nilReads', 'read', 'reads', 'of nil, which in this format means "result unknown"'],
+    ['nilSteps', 'read', 'reads', 'of nil in transactions, which means "result unknown"'],
+    ['nemesis', 'entry', 'entries', 'from the nemesis'],
+    ['withoutCall', ':info entry', ':info entries', 'without a call'],
+  ]
 
 /** The report's lines about what the check ignored, such as `left out: 3 reads without an answer`. */
-export const formatIgnoredCounts = (counts: IgnoredCounts): readonly string[] =>
+export const formatIgnoredCounts = (counts: IgnoredEntryCounts): readonly string[] =>
   reasons
     .filter(([reason]) => counts[reason] > 0)
     .map(([reason, singular, plural, why]) => `left out: ${formatCount(counts[reason], singular, plural)} ${why}`)

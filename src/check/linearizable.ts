@@ -1,6 +1,6 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
-import { sanitizeAndElide, type TimeFormat } from './format.ts'
+import { sanitizeAndElideMiddle, type TimeFormat } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import { createViolationEvidence, findViolationEvidence } from './linearization/counterexample.ts'
 import { checkInInvocationOrder, type OnePassCheckResult } from './linearization/invocation-order.ts'
@@ -95,7 +95,7 @@ function* violationVerdict(
   })
   const withoutCounterexample = (explanation: string) => verdict({ ops: [], key, clash: [], explanation })
   if (findsCounterexample === false) return withoutCounterexample('')
-  const where = key === '' ? '' : ` of key ${sanitizeAndElide(key)}`
+  const where = key === '' ? '' : ` of key ${sanitizeAndElideMiddle(key)}`
   const certain = `No order of the operations${where} explains every answer`
   const partialVerdict = (why: string) =>
     withoutCounterexample(`${certain}. It is not known which of them conflict: ${why}.`)

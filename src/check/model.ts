@@ -1,5 +1,5 @@
 import type { JsonObject } from '../kernel/json.ts'
-import { canonicalJson, type Json, toKvModelValue } from '../kernel/json.ts'
+import { canonicalJson, type Json, toKvString } from '../kernel/json.ts'
 import type { Operation, OperationKind } from '../kernel/operation.ts'
 
 /**
@@ -164,13 +164,13 @@ const kvTransition = (op: Operation): ObjectTransition | undefined => {
   switch (op.kind) {
     case 'get': {
       if (op.outcome !== 'ok') return undefined
-      const observedState = toKvModelValue(op.output)
+      const observedState = toKvString(op.output)
       return readOnlyTransition(state => state === observedState, `r${observedState}`, observedState)
     }
     case 'put':
-      return blindWrite(toKvModelValue(op.input))
+      return blindWrite(toKvString(op.input))
     case 'append': {
-      const tail = toKvModelValue(op.input)
+      const tail = toKvString(op.input)
       return { apply: state => state + tail, isReadOnly: tail === '', isWriteOnly: true, effectId: `a${tail}` }
     }
     default:
@@ -245,7 +245,7 @@ export const objectModels: { readonly [name in ObjectModelName]: ObjectModel } =
   kv: {
     name: 'kv',
     kinds: ['get', 'put', 'append'],
-    init: (initial = '') => toKvModelValue(initial),
+    init: (initial = '') => toKvString(initial),
     transitionOf: kvTransition,
     cannotGrowInto: (state, observedState) => !observedState.startsWith(state),
   },

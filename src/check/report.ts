@@ -1,9 +1,9 @@
 import type { Json } from '../kernel/json.ts'
 import { isRead, type Operation } from '../kernel/operation.ts'
 import { formatCount } from '../kernel/plural.ts'
-import { replaceUnprintable, sanitizeAndElide, secondsFormat, type TimeFormat } from './format.ts'
+import { replaceUnprintable, sanitizeAndElideMiddle, secondsFormat, type TimeFormat } from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
-import { formatIgnoredCounts, type IgnoredCounts } from './ignored-counts.ts'
+import { formatIgnoredCounts, type IgnoredEntryCounts } from './ignored-counts.ts'
 import type { ObjectModelName } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type {
@@ -38,7 +38,7 @@ export interface CheckReport {
   readonly variants?: { readonly CCv: ConsistencyVerdict['answer']; readonly CM: ConsistencyVerdict['answer'] }
   /** How many of `operations` the file records as ok. */
   readonly succeeded: number
-  readonly leftOut: IgnoredCounts
+  readonly leftOut: IgnoredEntryCounts
 }
 
 /** How to format the times of a history file, for each `ParsedHistory.timeUnit`. */
@@ -53,7 +53,7 @@ const MAX_LISTED_ITEMS = 12
 /** The first items of a list, and how many more there are. */
 const formatList = (items: readonly string[]): string => {
   const more = items.length > MAX_LISTED_ITEMS ? ` and ${items.length - MAX_LISTED_ITEMS} more` : ''
-  return `${items.slice(0, MAX_LISTED_ITEMS).map(sanitizeAndElide).join(', ')}${more}`
+  return `${items.slice(0, MAX_LISTED_ITEMS).map(sanitizeAndElideMiddle).join(', ')}${more}`
 }
 
 const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
@@ -62,7 +62,7 @@ const undecidedLine = (
   { key, operations, explained, untilUs }: UndecidedObjectProgress,
   timeFormat: TimeFormat,
 ): string => {
-  const name = key === '' ? 'Undecided' : `Key ${sanitizeAndElide(key)} is undecided`
+  const name = key === '' ? 'Undecided' : `Key ${sanitizeAndElideMiddle(key)} is undecided`
   if (untilUs === null)
     return `  ${name}: no order is known yet that explains any of its ${formatCount(operations, 'operation')}.`
   return `  ${name}: some order explains ${explained} of its ${formatCount(operations, 'operation')}, the last of them answered ${timeFormat.at(untilUs)}.`

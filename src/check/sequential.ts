@@ -2,7 +2,7 @@ import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 import { explainAbortedRead } from './aborted-read.ts'
 import { checkCausalInterruptibly } from './causal.ts'
-import { describeOperation, formatNodeId, sanitizeAndElide } from './format.ts'
+import { describeOperation, formatNodeId, sanitizeAndElideMiddle } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import {
   checkLinearizableInterruptibly,
@@ -246,7 +246,7 @@ const explainConflict = (conflict: History): string => {
   const clients = new Map<string, string[]>()
   const hasSeveralKeys = new Set(conflict.map(op => op.key)).size > 1
   for (const op of conflict) {
-    const where = hasSeveralKeys && op.kind !== 'txn' ? ` (${sanitizeAndElide(op.key)})` : ''
+    const where = hasSeveralKeys && op.kind !== 'txn' ? ` (${sanitizeAndElideMiddle(op.key)})` : ''
     clients.set(op.client, [...(clients.get(op.client) ?? []), `${describeOperation(op)}${where}`])
   }
   const clauses = [...clients].map(

@@ -4,7 +4,7 @@ import type { History } from '../kernel/operation.ts'
 import { badPatternEvidence, deriveCausality } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
-import { formatHistoryValue, formatNodeId, sanitizeAndElide } from './format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElideMiddle } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import type { ObjectModel } from './model.ts'
 import type { ConsistencyModelName, ConsistencyVerdict } from './verdict.ts'
@@ -31,7 +31,7 @@ interface Violation {
 }
 
 const formatAccess = ({ key, value: text }: Access): string =>
-  `${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatHistoryValue(JSON.parse(text))}`
+  `${key === '' ? '' : `${sanitizeAndElideMiddle(key)}=`}${formatHistoryValue(JSON.parse(text))}`
 
 const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requiredBy }: Violation): string => {
   const reader = formatNodeId(read.op.client)

@@ -114,7 +114,7 @@ const createCourseWatcher = async (
   course: Course,
 ): Promise<SubscribeToCourseChanges | undefined> => {
   if (folder === null) return undefined
-  const [{ readUserCourse }, { courseFolderWatcher: watchLessons }] = await Promise.all([
+  const [{ readUserCourse }, { createCourseChangeSubscriber: watchLessons }] = await Promise.all([
     import('../course/loading/read-lessons.ts'),
     import('../course/loading/course-watcher.ts'),
   ])

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { puzzleLabId } from '../course/lesson/lesson.ts'
 import { type Course, looksLikeLabFilePath } from '../course/loading/load.ts'
-import { RETIRED_LESSON, RETIRED_LESSON_SUCCESSOR } from '../course/migrations/retired-lesson.ts'
+import { RETIRED_LESSON_ID, RETIRED_LESSON_SUCCESSOR } from '../course/migrations/retired-lesson.ts'
 import { splitOffSelectionSuffix } from '../course/workshop/split-selection.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
@@ -75,20 +75,20 @@ export const loadNamesOfAllLabs = async (course: Course): Promise<readonly strin
 
 /**
  * Throws UsageError unless the argument names a known lab, or looks like a run code or a lab file (neither is read
- * here). The lab of the removed lesson `RETIRED_LESSON` is accepted too, because users' scripts may still name it.
+ * here). The lab of the removed lesson `RETIRED_LESSON_ID` is accepted too, because users' scripts may still name it.
  */
 export const requireLab = async (argument: string, course: Course): Promise<void> => {
   if (looksLikeRunCode(argument) || looksLikeLabFilePath(argument)) return
-  if (argument !== RETIRED_LESSON)
+  if (argument !== RETIRED_LESSON_ID)
     requireKnownName('lab', argument, await loadNamesOfAllLabs(course), 'netsplit lab --list')
 }
 
 /**
- * Replaces the id of the removed lesson `RETIRED_LESSON` with that of its successor, provided that the course has the
- * successor and does not use the old id itself. Any other name is returned unchanged.
+ * Replaces the id of the removed lesson `RETIRED_LESSON_ID` with that of its successor, provided that the course has
+ * the successor and does not use the old id itself. Any other name is returned unchanged.
  */
 export const redirectRetiredLessonId = (name: string, course: Course): string => {
   const ids = idsOfTracksAndLessons(course)
   const successor = RETIRED_LESSON_SUCCESSOR
-  return name === RETIRED_LESSON && !ids.includes(name) && ids.includes(successor) ? successor : name
+  return name === RETIRED_LESSON_ID && !ids.includes(name) && ids.includes(successor) ? successor : name
 }

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import type { JournalRecord } from '../course/learner/progress-event.ts'
-import { parseProgressFile, retainedEvents } from '../progress/journal.ts'
+import { effectiveProgressEvents, parseProgressFile } from '../progress/journal.ts'
 import { RESET_BACKUP_PREFIX } from '../progress/load-journal.ts'
 import type { Io } from './io.ts'
 import { describeInputFile, expandFolderOrGlobArgument, readFileOrStdin } from './read-input.ts'
@@ -46,7 +46,7 @@ export const readProgressExports = async (
     try {
       const text = await readFileOrStdin(file, maxBytes, io)
       const { records, unreportedDamagedLineCount: damagedLineCount } = parseProgressFile(text)
-      const events = retainedEvents(records)
+      const events = effectiveProgressEvents(records)
       if (events.length > 0) found.push({ file, events, damagedLineCount })
       else if (damagedLineCount === 0)
         skipReasons.push(`${describeInputFile(file)} is empty; export it again after some progress has been made`)

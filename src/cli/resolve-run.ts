@@ -1,4 +1,4 @@
-import { labByNameOrPath } from '../course/labs/lab-by-name-or-path.ts'
+import { loadLabByNameOrPath } from '../course/labs/lab-by-name-or-path.ts'
 import { resolveRunCode } from '../course/labs/resolve-run-code.ts'
 import { formatMigrationNotices } from '../course/migrations/notices.ts'
 import type { Lab } from '../lab/definition/lab.ts'
@@ -40,7 +40,7 @@ export const resolveRunArguments = async (args: RunArguments, context: CommandCo
     return run
   }
   await requireLab(args.what, course)
-  const lab = await labByNameOrPath(course, args.what)
+  const lab = await loadLabByNameOrPath(course, args.what)
   for (const notice of formatMigrationNotices(lab)) context.warn(notice)
   const commands = parseScript(args.do ?? '', lab.names)
   return { lab, seed: seed ?? lab.seed, settings: parseKnobSettings(args.set ?? '', lab.names), commands, endUs: null }

@@ -2,7 +2,7 @@ import type { Exercise } from '../course/exercises/exercise.ts'
 import type { ExerciseVerdict } from './judge/verdict.ts'
 
 /** The default name of the learner's workspace: the folder with the exercise files that they edit. */
-export const DEFAULT_SOLUTIONS_FOLDER_NAME = 'netsplit-exercises'
+export const DEFAULT_WORKSPACE_NAME = 'netsplit-exercises'
 
 /** What the judge needs to test a learner's solution: the exercise, the solution file, and which runs to try. */
 export interface JudgingSetup {

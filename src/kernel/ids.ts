@@ -21,7 +21,7 @@ export type MessageId = string & { readonly [brand]: 'MessageId' }
 /** Brands a name as a `NodeId`, without checking it. */
 export const nodeId = (name: string): NodeId => name as NodeId
 /** Builds an id such as `alice#3`. Each client counts its own requests from 1, so other nodes never affect the id. */
-export const requestId = (client: NodeId, ordinal: number): RequestId => `${client}#${ordinal}` as RequestId
+export const createRequestId = (client: NodeId, ordinal: number): RequestId => `${client}#${ordinal}` as RequestId
 /** Splits an id such as `alice#3` into the client and the ordinal. Undefined for an id of any other form. */
 export const parseRequestId = (id: string): { readonly client: NodeId; readonly ordinal: number } | undefined => {
   const at = id.lastIndexOf('#')

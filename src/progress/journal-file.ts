@@ -6,11 +6,11 @@ import { decodeText } from '../files/decode-text.ts'
 import { requireRegularFileWithinSize, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 import {
   discardedWriterIds,
+  effectiveProgressEvents,
   type Journal,
   journalWriterIdOf,
   MAX_JOURNAL_BYTES,
   parseJournal,
-  retainedEvents,
   serializeJournalRecords,
   withoutDiscardedEvents,
   withWriterId,
@@ -94,7 +94,7 @@ export class JournalFile {
    * `Journal`). Events of other processes survive, such as those imported later from another computer.
    */
   async reset(): Promise<void> {
-    const writerIds = [...new Set(retainedEvents(this.records).map(journalWriterIdOf))]
+    const writerIds = [...new Set(effectiveProgressEvents(this.records).map(journalWriterIdOf))]
     this.#addRecords([{ id: randomId(), at: new Date().toISOString(), kind: 'reset', epochs: writerIds }])
     await this.append([])
   }

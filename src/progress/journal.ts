@@ -76,7 +76,7 @@ export const withoutDiscardedEvents = (records: readonly JournalRecord[]): reado
  * The events that count as progress: those in `records` that no reset has discarded, and all `unsaved` ones. The result
  * has no `reset` records, and no id twice.
  */
-export const retainedEvents = (
+export const effectiveProgressEvents = (
   records: readonly JournalRecord[],
   unsaved: readonly JournalRecord[] = [],
 ): readonly JournalRecord[] => {

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type { JournalRecord } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { readUserFile, UnreadableFileError } from '../files/read-file.ts'
-import { type Journal, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile, retainedEvents } from './journal.ts'
+import { effectiveProgressEvents, type Journal, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile } from './journal.ts'
 
 /** The journal as read from disk. `foldProgress` turns its `events` into a `Progress`. */
 export interface LoadedJournal extends Journal {
@@ -37,7 +37,7 @@ export const loadJournal = (directory: string): LoadedJournal => {
   return {
     records,
     unreportedDamagedLineCount: old.unreportedDamagedLineCount + journal.unreportedDamagedLineCount,
-    events: retainedEvents(records),
+    events: effectiveProgressEvents(records),
     notice: journal.notice ?? old.notice,
     hasLegacyFile: old.exists,
   }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { MAX_FUTURE_DATING_MS } from '../course/learner/plausible-times.ts'
 import { foldProgress, type Progress } from '../course/learner/progress.ts'
 import { type JournalRecord, type NewProgressEvent, PROGRESS_EVENT_VERSION } from '../course/learner/progress-event.ts'
-import { retainedEvents, serializeJournalRecords } from './journal.ts'
+import { effectiveProgressEvents, serializeJournalRecords } from './journal.ts'
 import { JournalFile, type JournalFileSystem, randomId } from './journal-file.ts'
 import {
   journalPath,
@@ -64,7 +64,7 @@ export class ProgressStore {
 
   /** The events that no reset has discarded, including those that are not saved yet. */
   get events(): readonly JournalRecord[] {
-    return retainedEvents(this.#journal.records, this.#unsaved)
+    return effectiveProgressEvents(this.#journal.records, this.#unsaved)
   }
 
   get progress(): Progress {

@@ -7,7 +7,7 @@ import { blockchain } from './blockchain/blockchain.ts'
 import { blockchainOptions } from './blockchain/blockchain-state.ts'
 import { byzantineGenerals, byzantineGeneralsOptions } from './byzantine/generals.ts'
 import { causalReplica, causalReplicaOptions } from './causal/causal.ts'
-import { storeClient, storeClientOptions } from './clients/client.ts'
+import { storeClientOptions, storeClientProtocol } from './clients/client.ts'
 import { timeServer, timeServerOptions } from './clocks/clock-sync.ts'
 import { lastWriterWinsStore, lastWriterWinsStoreOptions } from './clocks/last-writer-wins-store.ts'
 import { logicalClockPeer, logicalClocksOptions } from './clocks/logical-clocks.ts'
@@ -27,8 +27,8 @@ import { discoveryClient } from './naming/discovery-client.ts'
 import { discoveryClientOptions } from './naming/discovery-client-options.ts'
 import { serviceInstance, serviceInstanceOptions } from './naming/instance.ts'
 import { nameRegistryOptions, nameRegistryServer } from './naming/name-registry.ts'
-import { adminDomain } from './operations/admin-domain.ts'
-import { adminDomainOptions } from './operations/admin-domain-config.ts'
+import { administrativeDomainProtocol } from './operations/admin-domain.ts'
+import { administrativeDomainOptions } from './operations/admin-domain-config.ts'
 import { onCallTeamOptions, onCallTeamProtocol } from './operations/on-call.ts'
 import type { AnyProtocolOptions, ProtocolWithOptions } from './options.ts'
 import { pbftClient, pbftClientOptions } from './pbft/client.ts'
@@ -74,7 +74,7 @@ export const validateProtocolNames = (protocols: ReadonlyMap<string, RegisteredP
 }
 
 const PROTOCOLS = {
-  client: entry(storeClient, 'client', 'Asks a store and waits, retries, gives up.', storeClientOptions),
+  client: entry(storeClientProtocol, 'client', 'Asks a store and waits, retries, gives up.', storeClientOptions),
   server: entry(singleServer, 'server', 'One server with one copy.', singleServerOptions),
   service: entry(middleTierService, 'server', 'A layer between clients and a store.', serviceOptions),
   balancer: entry(loadBalancer, 'server', 'Passes calls to several servers behind it.', balancerOptions),
@@ -97,10 +97,10 @@ const PROTOCOLS = {
     logShippingOptions,
   ),
   domain: entry(
-    adminDomain,
+    administrativeDomainProtocol,
     'server',
     "One owner's part of a path, with its own clock and certificate.",
-    adminDomainOptions,
+    administrativeDomainOptions,
   ),
   'on-call': entry(onCallTeamProtocol, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
   'time-server': entry(timeServer, 'server', 'Tells whoever asks what its clock shows.', timeServerOptions),

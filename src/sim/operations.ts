@@ -1,4 +1,4 @@
-import { type NodeId, type RequestId, requestId } from '../kernel/ids.ts'
+import { createRequestId, type NodeId, type RequestId } from '../kernel/ids.ts'
 import { copyJson } from '../kernel/json.ts'
 import { type ClientRequest, isAwaitingReply, type Operation, type OperationCompletion } from '../kernel/operation.ts'
 import { heapRemoveAt } from './queue.ts'
@@ -14,7 +14,7 @@ export const recordInvocation = (
   request: Omit<ClientRequest, 'id'>,
 ): ClientRequest => {
   const { world, spec } = step
-  const id = requestId(client, ++nodeStateOf(step, client).invocationCount)
+  const id = createRequestId(client, ++nodeStateOf(step, client).invocationCount)
   const { kind, key } = request
   const operation: Operation = {
     id,

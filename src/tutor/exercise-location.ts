@@ -6,7 +6,7 @@ import {
   findEditedSolution,
   findNewerSolutionElsewhere,
 } from '../exercise/find-edited-solution.ts'
-import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../exercise/judging-setup.ts'
+import { DEFAULT_WORKSPACE_NAME } from '../exercise/judging-setup.ts'
 import { learnerSolutionPath } from '../exercise/workspace.ts'
 import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
 
@@ -39,7 +39,7 @@ interface LocationOptions {
 
 /** Searches upwards, starting with `folder` itself. */
 const findEnclosingSolutionsFolder = (folder: string): string | null => {
-  if (basename(folder) === DEFAULT_SOLUTIONS_FOLDER_NAME) return folder
+  if (basename(folder) === DEFAULT_WORKSPACE_NAME) return folder
   return dirname(folder) === folder ? null : findEnclosingSolutionsFolder(dirname(folder))
 }
 
@@ -61,12 +61,11 @@ export const resolveExerciseLocation = (
   const enclosingWorkspace = findEnclosingSolutionsFolder(resolve())
   // A non-interactive caller, such as a shell script, expects the files below its current folder. So a
   // `netsplit-exercises` folder further up is used only for an interactive user.
-  const folder =
-    interactive && enclosingWorkspace !== null ? shortPath(enclosingWorkspace) : DEFAULT_SOLUTIONS_FOLDER_NAME
+  const folder = interactive && enclosingWorkspace !== null ? shortPath(enclosingWorkspace) : DEFAULT_WORKSPACE_NAME
   const recentFolders = configDir === null ? [] : readRecentExerciseFolders(configDir)
   const newerFileElsewhere = findNewerSolutionElsewhere(exercise, folder, [
     ...recentFolders,
-    DEFAULT_SOLUTIONS_FOLDER_NAME,
+    DEFAULT_WORKSPACE_NAME,
     ...(enclosingWorkspace === null ? [] : [enclosingWorkspace]),
   ])
   if (newerFileElsewhere === null) return { folder, newerFileElsewhere, needsChoice: false }

@@ -4,7 +4,7 @@ import { parseRunCode } from '../lab/session/run-code.ts'
 import { writeFileDurably } from '../progress/write-file-durably.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 import { noticeAfterCopy } from '../tui/share/copy-notice.ts'
-import { simulateAndFormatRun } from '../tui/share/share-run.ts'
+import { exportRunForSharing } from '../tui/share/share-run.ts'
 
 /**
  * Exports the run that the run code `code` describes to a new, numbered file in `folder`. Returns a notice that gives
@@ -15,7 +15,7 @@ export const exportRunToFile = async (
   copy: (text: string) => Promise<boolean>,
   folder = '.',
 ): Promise<string> => {
-  const text = simulateAndFormatRun(lab, parseRunCode(code), format, showList)
+  const text = exportRunForSharing(lab, parseRunCode(code), format, showList)
   const isText = format === 'summary'
   const copying = isText ? copy(text) : null
   for (let number = 1; ; number++) {

@@ -1,7 +1,7 @@
 import { generateQuizQuestion } from '../course/generated/generators.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
-import { toRunnableLab } from '../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../course/loading/lab-evaluator.ts'
 import type { Course } from '../course/loading/load.ts'
 import type { QuizQuestion } from '../course/quiz/quiz-question.ts'
 import type { QuestionRef } from '../course/quiz/quiz-topic.ts'
@@ -21,7 +21,7 @@ import type { AppEffect } from '../tui/screen/effect.ts'
 const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion => {
   if (question.kind !== 'run') return question
   const { prediction } = question
-  const lab = toRunnableLab(lesson.lab)
+  const lab = resolveLabWithBuiltIns(lesson.lab)
   const page = lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction) ?? {
     ...pageAt(lesson, 0),
     task: { kind: 'predict', prediction },
@@ -42,7 +42,9 @@ export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion =
   const standalone = course.trackQuizzes()[ref.ownerId]?.find(({ id }) => id === ref.questionId)
   if (standalone) return standalone
   const lesson = course.lesson(ref.ownerId)
-  const prediction = toRunnableLab(lesson.lab).predictions.find(({ id }) => predictionQuestionId(id) === ref.questionId)
+  const prediction = resolveLabWithBuiltIns(lesson.lab).predictions.find(
+    ({ id }) => predictionQuestionId(id) === ref.questionId,
+  )
   if (prediction)
     return prepareQuestion(lesson, { kind: 'run', id: ref.questionId, prediction: prediction.id, misconceptions: [] })
   const question = lesson.quiz.find(({ id }) => id === ref.questionId)

@@ -5,7 +5,7 @@ import { parentPort, Worker, workerData } from 'node:worker_threads'
 import { mergeStalenessTrialResults, type StalenessTrialResults } from '../lab/staleness/trials.ts'
 import type { WarsModel } from '../lab/staleness/wars.ts'
 import { createBatchRunner, type SweepWorkerJob } from '../lab/sweep/job.ts'
-import { mergeSeedSweepResults, type SeedSweep, type SeedSweepResults } from '../lab/sweep/lab-runs.ts'
+import { type LabSweepRequest, type LabSweepResults, mergeLabSweepResults } from '../lab/sweep/lab-runs.ts'
 
 /**
  * The part of a sweep that a worker runs at once: `count` consecutive repetitions, from index `first`. A repetition is
@@ -91,7 +91,7 @@ async function* runBatches<Result>(
  * times from one seed. Yields the cumulative result after each batch. The final result does not depend on the number of
  * cores.
  */
-export const sweepStalenessInParallel = (
+export const estimateStalenessInParallel = (
   model: WarsModel,
   { seed, count }: { readonly seed: number; readonly count: number },
   signal: AbortSignal,
@@ -108,12 +108,12 @@ export const sweepStalenessInParallel = (
  * error, if `signal` aborts.
  */
 export const sweepLabInParallel = (
-  { lab, inputs, count }: SeedSweep,
+  { lab, inputs, count }: LabSweepRequest,
   signal: AbortSignal,
   pool = defaultWorkerPoolOptions(),
-): AsyncGenerator<SeedSweepResults> =>
+): AsyncGenerator<LabSweepResults> =>
   runBatches(
-    { job: { kind: 'lab-runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeSeedSweepResults },
+    { job: { kind: 'lab-runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeLabSweepResults },
     signal,
     pool,
   )

@@ -4,7 +4,7 @@ import { loadLabByName } from '../course/labs/labs.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import type { SubscribeToCourseChanges } from '../course/loading/course-watcher.ts'
-import { toRunnableLab } from '../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../course/loading/lab-evaluator.ts'
 import type { Course } from '../course/loading/load.ts'
 import type { RoutePageRef } from '../course/route/route.ts'
 import type { Lab } from '../lab/definition/lab.ts'
@@ -237,5 +237,5 @@ const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEf
 
 const lessonWithLab = (course: Course, id: string): { readonly lesson: Lesson; readonly lab: Lab } => {
   const lesson = course.lesson(id)
-  return { lesson, lab: toRunnableLab(lesson.lab) }
+  return { lesson, lab: resolveLabWithBuiltIns(lesson.lab) }
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { checkLesson } from '../../src/course/loading/check-lesson.ts'
-import { createLabEvaluator, toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import type { TextFile } from '../../src/course/loading/read-content-file.ts'
 import { COMMAND_SYNTAX } from '../../src/lab/language/command-table.ts'
@@ -11,7 +11,7 @@ import {
   OPERATION_STATUS_SYNTAX,
 } from '../../src/lab/language/condition-table.ts'
 import { parseCondition } from '../../src/lab/language/condition-text.ts'
-import { MEASURES, parseMeasureSelector } from '../../src/lab/language/measure-selector.ts'
+import { MEASURES, parseMeasureExpression } from '../../src/lab/language/measure-expression.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
@@ -52,7 +52,7 @@ knobs: { reads: { values: { leader: {}, local: { set: { store.reads: local } } }
 workloads: { busy: { clients: [alice, bob], thinkMs: 50, mix: { write: 1 }, keys: [x] } }
 prices: { traffic: { usd: 1, per: GB, links: [n1|n2] } }
 `
-const lab = toRunnableLab(
+const lab = resolveLabWithBuiltIns(
   loadLabDefinition({ file: 'examples.yaml', text: examples }, { id: 'examples', title: '' }, createLabEvaluator()),
 )
 
@@ -96,5 +96,5 @@ test.each([
 })
 
 test.each(Object.values(MEASURES))('$example is a measure', ({ example }) => {
-  expect(() => parseMeasureSelector(example, lab.names)).not.toThrow()
+  expect(() => parseMeasureExpression(example, lab.names)).not.toThrow()
 })

@@ -1,4 +1,4 @@
-import { checkHistoryFile, type HistoryCheckInput } from '../../src/check/check-history.ts'
+import { checkHistoryText, type HistoryCheckInput } from '../../src/check/check-history.ts'
 import { HistoryFileError } from '../../src/check/history/history-file-error.ts'
 import { type CheckReport, formatCheckReportLines } from '../../src/check/report.ts'
 
@@ -14,7 +14,7 @@ interface Refusal {
 /** Checks the text of a file as `netsplit check` does, with its exit code. */
 export const check = (text: string, more: Partial<HistoryCheckInput> = {}): CheckReport | Refusal => {
   try {
-    return checkHistoryFile({ text, file: 'h.edn', ...more })
+    return checkHistoryText({ text, file: 'h.edn', ...more })
   } catch (error) {
     if (!(error instanceof HistoryFileError)) throw error
     const { file, line, reason, message } = error

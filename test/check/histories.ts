@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import type { ObjectModelName } from '../../src/check/model.ts'
-import { nodeId, requestId } from '../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../src/kernel/ids.ts'
 import type { Json } from '../../src/kernel/json.ts'
 import type { History, Operation, OperationKind, Outcome } from '../../src/kernel/operation.ts'
 
@@ -14,7 +14,7 @@ export const op = (
 ): Operation => {
   const reading = kind === 'read' || kind === 'get'
   return {
-    id: requestId(nodeId(client), invokedUs),
+    id: createRequestId(nodeId(client), invokedUs),
     client: nodeId(client),
     kind,
     key: 'x',
@@ -93,7 +93,7 @@ export const randomHistory = (model: ObjectModelName, clients = 3, perClient = 3
         const invokedUs = now + gap
         const known = outcome === 'ok'
         history.push({
-          id: requestId(client, nth + 1),
+          id: createRequestId(client, nth + 1),
           client,
           kind,
           key: 'x',

@@ -4,7 +4,7 @@ import { playGoalSolution } from '../../src/cli/commands/notes/illustration-runs
 import { renderLessonAsMarkdown } from '../../src/cli/commands/notes/lesson-notes.ts'
 import { renderMarkdown } from '../../src/cli/commands/notes/render-markdown.ts'
 import { findPage, type Lesson } from '../../src/course/lesson/lesson.ts'
-import { toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { isGoalReached } from '../../src/lab/tasks/goal-parts.ts'
 import { createStageRun } from '../../src/tui/stage/stage-run.ts'
 import { builtCourse } from '../compatibility/built-course.ts'
@@ -46,7 +46,7 @@ describe.each(['start/one-click', 'challenges/debugging'])('the full notes of %s
       if (item.kind === 'estimate') return { ...item, answer: -1, why: 'changed', low: 'changed', high: 'changed' }
       return { ...item, options: item.options.map(one => ({ ...one, right: !one.right, why: 'changed' })) }
     })
-    const { tips, explanation, description } = toRunnableLab(lesson.puzzle!).puzzle!
+    const { tips, explanation, description } = resolveLabWithBuiltIns(lesson.puzzle!).puzzle!
     expect(notesOf({ ...lesson, quiz } as Lesson)).toBe(notes)
     for (const item of lesson.quiz) if (item.kind !== 'run') expect(notes).toContain(printed(item.stem))
     expect(notes).toContain(printed(description))
@@ -80,7 +80,7 @@ test('a page that turns a switch and tries again shows both runs', () => {
 
 test('a solution that begins at time 0 reaches its goal', () => {
   const lesson = builtCourse.lesson('fallacies/latency')
-  const lab = toRunnableLab(lesson.lab)
+  const lab = resolveLabWithBuiltIns(lesson.lab)
   const goal = lab.goals.find(({ id }) => id === 'one-fetch')!
   const { run, actionPhrases } = playGoalSolution(
     goal,

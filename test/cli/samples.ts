@@ -1,6 +1,6 @@
 import type { RunReport } from '../../src/cli/commands/run/run-report.ts'
 import type { TrackRow } from '../../src/cli/tracks.ts'
-import { nodeId, requestId } from '../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../src/kernel/ids.ts'
 
 // Input for the tests of layout, with every status, outcome and verdict that can be printed.
 
@@ -57,8 +57,8 @@ export const tracks: readonly TrackRow[] = [
 
 const alice = nodeId('alice')
 const bob = nodeId('bob')
-const write = requestId(alice, 1)
-const read = requestId(bob, 1)
+const write = createRequestId(alice, 1)
+const read = createRequestId(bob, 1)
 
 export const report: RunReport = {
   code: 'netsplit1:cap/cp-or-ap:7::p@500,w@1000::a1b2c3d4-0abc',
@@ -96,7 +96,7 @@ export const report: RunReport = {
       servedBy: nodeId('n4'),
     },
     {
-      id: requestId(alice, 2),
+      id: createRequestId(alice, 2),
       client: alice,
       kind: 'write',
       key: 'x',
@@ -107,7 +107,7 @@ export const report: RunReport = {
       returnedUs: null,
     },
     {
-      id: requestId(bob, 2),
+      id: createRequestId(bob, 2),
       client: bob,
       kind: 'cas',
       key: 'x',

@@ -6,7 +6,7 @@ import { describeHowToReproduce, describeWrongAttempts } from '../../src/cli/com
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { incidentOf } from '../../src/course/incidents/incident.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
-import { toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { formatIncidentShareText } from '../../src/tui/incident/incident-state.ts'
 import { optionOrderOf } from '../../src/tui/quiz/quiz-state.ts'
 import { temporary } from '../e2e/tutor.ts'
@@ -14,7 +14,7 @@ import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'
 
 const lesson = bundledCourse.lesson('start/one-click')
-const { puzzle } = toRunnableLab(lesson.puzzle)
+const { puzzle } = resolveLabWithBuiltIns(lesson.puzzle)
 const exercise = bundledCourse.exercises().find(({ id }) => id === 'pay-once')
 const lessons = allLessons(bundledCourse.index).map(({ id }) => bundledCourse.lesson(id))
 
@@ -96,7 +96,7 @@ describe('teach', () => {
     const untimed = text => text.replace(/, (at once|then|\d+ ms later)/g, ',')
     const mistakes = lessons.flatMap(one =>
       one.pages.flatMap(page => {
-        const lab = toRunnableLab(page.task.kind === 'puzzle' ? one.puzzle : one.lab)
+        const lab = resolveLabWithBuiltIns(page.task.kind === 'puzzle' ? one.puzzle : one.lab)
         const goals = lab.puzzle ? [lab.puzzle] : lab.goals.filter(({ id }) => page.task.goals?.includes(id))
         return goals.flatMap(goal =>
           describeWrongAttempts(lab, page, goal).map(text =>

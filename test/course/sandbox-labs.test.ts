@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { createLabEvaluator, toRunnableLab } from '../../src/course/loading/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
 import type { Lab } from '../../src/lab/definition/lab.ts'
@@ -17,7 +17,7 @@ const names = readdirSync(folder).map(file => basename(file, '.yaml'))
 
 const open = (name: string): Lab => {
   const file = join(folder, `${name}.yaml`)
-  return toRunnableLab(
+  return resolveLabWithBuiltIns(
     loadLabDefinition({ file, text: readFileSync(file, 'utf8') }, { id: name, title: name }, createLabEvaluator()),
   )
 }

@@ -10,7 +10,7 @@ import type { Call, CallReply } from '../../src/protocols/shared/call.ts'
 import { describeCallOrReply } from '../../src/protocols/shared/call-message.ts'
 import { displayedValuesOf } from '../../src/protocols/shared/displayed-values.ts'
 import { replyToCall } from '../../src/protocols/shared/reply-to-call.ts'
-import { executeAndNoteWrites, type UnreplicatedStore } from '../../src/protocols/shared/unreplicated-store.ts'
+import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../../src/protocols/shared/unreplicated-store.ts'
 
 type Memory = { readonly self: NodeId; asked: number }
 type Config = { readonly costMs?: number }
@@ -23,7 +23,7 @@ export const register: Protocol<UnreplicatedStore, Memory, Call | CallReply, nev
     if (event.type !== 'message' || event.message.t !== 'call') return
     memory.asked += 1
     // It also notes which write was `applied`, for the checkers.
-    const output = executeAndNoteWrites(disk, event.message, out)
+    const output = executeOnUnreplicatedStore(disk, event.message, out)
     replyToCall(memory.self, out, event.from, event.message, { outcome: 'ok', output })
   },
   view: ({ disk, memory }) => ({

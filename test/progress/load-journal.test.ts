@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
+  effectiveProgressEvents,
   type Journal,
   parseJournal,
   parseProgressFile,
-  retainedEvents,
   serializeJournalRecords,
 } from '../../src/progress/journal.ts'
 import { loadJournal } from '../../src/progress/load-journal.ts'
@@ -103,8 +103,8 @@ test('the same lines in any order, and more than once, say the same', () => {
     .chain(lines =>
       fc.tuple(fc.constant(lines), fc.shuffledSubarray([...lines, ...lines], { minLength: 2 * lines.length })),
     )
-  const saidBy = (lines: Parameters<typeof retainedEvents>[0]): readonly string[] =>
-    retainedEvents(parseJournal(serializeJournalRecords(lines)).records)
+  const saidBy = (lines: Parameters<typeof effectiveProgressEvents>[0]): readonly string[] =>
+    effectiveProgressEvents(parseJournal(serializeJournalRecords(lines)).records)
       .map(event => event.id)
       .sort()
   fc.assert(

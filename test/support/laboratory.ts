@@ -5,14 +5,14 @@ import type { History, Operation, OperationKind } from '../../src/kernel/operati
 import type { AnyProtocol } from '../../src/kernel/protocol.ts'
 import type { MessageRecord, TraceEvent } from '../../src/kernel/trace.ts'
 import type { NodeView } from '../../src/kernel/view.ts'
-import { storeClient } from '../../src/protocols/clients/client.ts'
+import { storeClientProtocol } from '../../src/protocols/clients/client.ts'
 import { applyAction, copyWorld, createWorld, nextEventUs, runNextEvent } from '../../src/sim/simulator.ts'
 import type { LinkSpec, NodeSpec, SimAction, SimSpec } from '../../src/sim/spec.ts'
 import type { World } from '../../src/sim/world.ts'
 import { perfectLink } from './perfect-link.ts'
 import { worldHash } from './trace-hash.ts'
 
-/** What a scenario is set up from. Servers are n1..nN unless named; clients run `storeClient` with `clientConfig`. */
+/** What a scenario is set up from. Servers are n1..nN unless named; clients run `storeClientProtocol` with `clientConfig`. */
 export interface Setup {
   readonly protocol: AnyProtocol
   readonly servers?: number | readonly string[]
@@ -21,7 +21,7 @@ export interface Setup {
   readonly special?: { readonly [node: string]: { protocol?: AnyProtocol; config?: object } }
   readonly clients?: readonly string[]
   readonly clientConfig?: object
-  /** What clients run; `storeClient` unless said. */
+  /** What clients run; `storeClientProtocol` unless said. */
   readonly clientProtocol?: AnyProtocol
   /** Where a client sits. */
   readonly at?: { readonly [client: string]: string }
@@ -78,7 +78,7 @@ const specOf = (setup: Setup): SimSpec => {
           setup,
           id,
           {
-            protocol: setup.clientProtocol ?? storeClient,
+            protocol: setup.clientProtocol ?? storeClientProtocol,
             peers: clients.filter(other => other !== id),
             kind: 'client',
           },

@@ -5,7 +5,11 @@ import { parseScript } from '../../src/lab/language/script-text.ts'
 import { warsModelOfProfile } from '../../src/lab/staleness/latency-profiles.ts'
 import { stalenessReport } from '../../src/lab/staleness/trials.ts'
 import { latencyPercentilesOf, proportionsOfFindings, runSeedBatch } from '../../src/lab/sweep/lab-runs.ts'
-import { sweepLabInParallel, sweepStalenessInParallel, type WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
+import {
+  estimateStalenessInParallel,
+  sweepLabInParallel,
+  type WorkerPoolOptions,
+} from '../../src/tutor/parallel-sweep.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 // The threads run what is in dist/.
 import '../e2e/program.ts'
@@ -23,7 +27,7 @@ describe('a sweep', () => {
   it('has the same figures on one core and on three', async () => {
     const store = warsModelOfProfile('lnkd-disk', 3, 1, 2)
     const [one, three] = await Promise.all(
-      [1, 3].map(cores => allOf(sweepStalenessInParallel(store, { seed: 7, count: 420_000 }, never, crewOf(cores)))),
+      [1, 3].map(cores => allOf(estimateStalenessInParallel(store, { seed: 7, count: 420_000 }, never, crewOf(cores)))),
     )
     expect(one?.map(({ count }) => count)).toEqual([100_000, 200_000, 300_000, 400_000, 420_000])
     expect(three?.map(trials => stalenessReport(trials)).at(-1)).toEqual(
@@ -35,7 +39,7 @@ describe('a sweep', () => {
     const stop = new AbortController()
     const store = warsModelOfProfile('ymmr', 3, 1, 1)
     let told = 0
-    for await (const { count } of sweepStalenessInParallel(store, { seed: 1, count: 1e9 }, stop.signal, crewOf(2))) {
+    for await (const { count } of estimateStalenessInParallel(store, { seed: 1, count: 1e9 }, stop.signal, crewOf(2))) {
       told = count
       stop.abort()
     }

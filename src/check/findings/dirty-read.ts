@@ -1,6 +1,12 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
-import { describeOperation, formatHistoryValue, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
+import {
+  describeOperation,
+  formatHistoryValue,
+  formatNodeId,
+  sanitizeAndElideMiddle,
+  secondsFormat,
+} from '../format.ts'
 import { createWriteFateDetector } from './write-fate.ts'
 import { jsonTextWrittenBy } from './written-values.ts'
 
@@ -46,6 +52,6 @@ export const dirtyReadDetector = createWriteFateDetector({
       write === undefined
         ? ''
         : ` ${formatNodeId(write.client)} ${describeOperation(write)}, but no live replica still holds that or a value derived from it.`
-    return `${formatNodeId(client)} read ${sanitizeAndElide(key)}=${formatHistoryValue(read?.output)} ${secondsFormat.at(reportedOpEndedUs)}.${from}`
+    return `${formatNodeId(client)} read ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(read?.output)} ${secondsFormat.at(reportedOpEndedUs)}.${from}`
   },
 })

@@ -2,7 +2,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { FindingName } from '../finding.ts'
-import { sanitizeAndElide, secondsFormat } from '../format.ts'
+import { sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
 import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
@@ -81,7 +81,7 @@ const hasConflict = (copies: readonly ComparableCopy[], predecessors: WritePrede
 const describeCopies = (copies: readonly ComparableCopy[]): string => {
   const holders = new Map<string, NodeId[]>()
   for (const { node, value } of copies) holders.set(value, [...(holders.get(value) ?? []), node])
-  return [...holders].map(([value, nodes]) => `${sanitizeAndElide(value)} on ${nodes.join(', ')}`).join('; ')
+  return [...holders].map(([value, nodes]) => `${sanitizeAndElideMiddle(value)} on ${nodes.join(', ')}`).join('; ')
 }
 
 const createFinding = (
@@ -100,8 +100,8 @@ const createFinding = (
   final: true,
   evidence:
     name === 'diverged'
-      ? `The copies of ${sanitizeAndElide(key)} differ ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`
-      : `All live copies of ${sanitizeAndElide(key)} are equal again ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`,
+      ? `The copies of ${sanitizeAndElideMiddle(key)} differ ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`
+      : `All live copies of ${sanitizeAndElideMiddle(key)} are equal again ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`,
 })
 
 /**

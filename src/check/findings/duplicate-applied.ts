@@ -1,7 +1,7 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import type { Detector } from '../finding.ts'
-import { formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
+import { formatNodeId, sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type AppliedWriteNote, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
@@ -66,7 +66,7 @@ export const duplicateAppliedDetector: Detector<Duplicates> = {
         key: current.key,
         ops: [current.op],
         final: true,
-        evidence: `${formatNodeId(note.node)} carried out ${sanitizeAndElide(current.op)} on ${sanitizeAndElide(current.key)} ${same.length === 1 ? 'a second' : 'one more'} time ${secondsFormat.at(event.atUs)}.`,
+        evidence: `${formatNodeId(note.node)} carried out ${sanitizeAndElideMiddle(current.op)} on ${sanitizeAndElideMiddle(current.key)} ${same.length === 1 ? 'a second' : 'one more'} time ${secondsFormat.at(event.atUs)}.`,
       })
     }
     return applied === state.applied && findings === state.findings ? state : { applied, findings }

@@ -3,7 +3,7 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatHistoryValue, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
 import { casInput, isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
@@ -79,7 +79,7 @@ const detect = (
     ops: [conflicting.op.id, op.id],
     final: true,
     evidence:
-      `${formatNodeId(conflicting.op.client)} and ${formatNodeId(op.client)} both built on ${sanitizeAndElide(key)}=${formatHistoryValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
+      `${formatNodeId(conflicting.op.client)} and ${formatNodeId(op.client)} both built on ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
       `(${secondsFormat.at(conflicting.op.returnedUs ?? 0)} and ${secondsFormat.at(op.returnedUs ?? 0)}): one of the two is lost.`,
   }
 }

@@ -3,7 +3,7 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Finding } from '../finding.ts'
-import { formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
+import { formatNodeId, sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
 import { isCasMismatch } from '../model.ts'
 import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
@@ -78,7 +78,7 @@ const currentServerOf = (client: NodeId, context: DetectorContext): NodeId | und
 }
 
 const describeRequest = (op: Operation): string =>
-  `${op.kind === 'txn' ? 'transaction' : op.kind} of ${sanitizeAndElide(op.key)}`
+  `${op.kind === 'txn' ? 'transaction' : op.kind} of ${sanitizeAndElideMiddle(op.key)}`
 
 /**
  * The servers to blame for an operation that failed or got no response: those that were up throughout and received the
@@ -120,7 +120,7 @@ const detect = (
   const gaveUpUs = op.gaveUpUs ?? null
   const how =
     op.outcome === 'fail'
-      ? `was refused ${secondsFormat.at(op.returnedUs ?? context.nowUs)}${op.reason === undefined ? '' : ` (${sanitizeAndElide(op.reason)})`}`
+      ? `was refused ${secondsFormat.at(op.returnedUs ?? context.nowUs)}${op.reason === undefined ? '' : ` (${sanitizeAndElideMiddle(op.reason)})`}`
       : gaveUpUs !== null || !context.ended
         ? `got no answer before ${formatNodeId(op.client)} gave up ${secondsFormat.at(gaveUpUs ?? context.nowUs)}`
         : `had no answer at the end of the run, ${secondsFormat.at(context.nowUs)}`

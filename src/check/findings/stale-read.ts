@@ -2,7 +2,7 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatHistoryValue, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
+import { formatHistoryValue, formatNodeId, sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
 import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
@@ -70,7 +70,7 @@ const detect = (
     ops: [read.id, overwriter.id, ...(seenWrite === undefined ? [] : [seenWrite.id])],
     final: true,
     evidence:
-      `${formatNodeId(read.client)} read ${sanitizeAndElide(read.key)}=${formatHistoryValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
+      `${formatNodeId(read.client)} read ${sanitizeAndElideMiddle(read.key)}=${formatHistoryValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
       `${formatNodeId(overwriter.client)}'s write of ${formatHistoryValue(JSON.parse(jsonTextWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${secondsFormat.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
   }
 }

@@ -1,4 +1,4 @@
-import { describeOperation, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
+import { describeOperation, formatNodeId, sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
 import { createWriteFateDetector, trackedWritesOf } from './write-fate.ts'
 
 /**
@@ -17,6 +17,6 @@ export const unackedButKeptDetector = createWriteFateDetector({
       op?.outcome === 'fail' ? `was refused ${secondsFormat.at(reportedOpEndedUs)}` : 'never learned the outcome'
     const requestText =
       op === undefined ? 'asked to write' : describeOperation({ ...op, outcome: 'unknown', reason: '' })
-    return `${formatNodeId(client)} ${requestText} (${sanitizeAndElide(key)}) and ${outcomeText}. The live replicas hold it anyway.`
+    return `${formatNodeId(client)} ${requestText} (${sanitizeAndElideMiddle(key)}) and ${outcomeText}. The live replicas hold it anyway.`
   },
 })

@@ -11,9 +11,9 @@ import {
   INITIAL_WRITE_SURVIVAL_STATE,
   isQuiescent,
   lossCheckDueUs,
-  survivalStateAfterEvent,
   survivingWritesOf,
   type WriteSurvivalState,
+  writeSurvivalStateAfterEvent,
 } from './write-survival.ts'
 import { writtenKeys } from './written-keys.ts'
 
@@ -216,7 +216,7 @@ export const createWriteFateDetector = (
     final: NO_FINDINGS,
   },
   observe(state, event, context) {
-    const survival = survivalStateAfterEvent(state.survival, event, context)
+    const survival = writeSurvivalStateAfterEvent(state.survival, event, context)
     const fresh = newlyTrackedWrites(options, state, event, context)
     let next = state
     if (fresh.length > 0) next = { ...next, tracked: [...next.tracked, ...fresh].slice(-MAX_TRACKED_WRITES) }

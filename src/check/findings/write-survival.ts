@@ -66,7 +66,7 @@ export const INITIAL_WRITE_SURVIVAL_STATE: WriteSurvivalState = {
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
 /** Records which write replaced which, and when faults ended. Memoized because several detectors share it. */
-export const survivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
+export const writeSurvivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []

@@ -1,4 +1,4 @@
-import { sanitizeAndElide } from '../format.ts'
+import { sanitizeAndElideMiddle } from '../format.ts'
 import { HistoryFileError } from './history-file-error.ts'
 
 /** A value of EDN, Clojure's data notation, with the line on which it starts. A vector is read as a `list`. */
@@ -96,7 +96,7 @@ export class EdnReader {
         this.#fail(
           rest.startsWith('"')
             ? 'a string is not closed'
-            : `cannot read ${sanitizeAndElide(rest)} as ${this.#syntax.toUpperCase()}`,
+            : `cannot read ${sanitizeAndElideMiddle(rest)} as ${this.#syntax.toUpperCase()}`,
         )
       }
       const line = this.#line

@@ -1,4 +1,4 @@
-import { sanitizeAndElide } from '../format.ts'
+import { sanitizeAndElideMiddle } from '../format.ts'
 import { stripTags } from './edn.ts'
 import { canonicalEdn, ednToPlainText } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
@@ -39,7 +39,7 @@ export const splitKeyValueTuples = (pair: JepsenEntryPair, independent: boolean,
     end?.key !== undefined &&
     (invocation.key === undefined || canonicalEdn(end.key) !== canonicalEdn(invocation.key))
   ) {
-    const called = `process ${sanitizeAndElide(canonicalEdn(invocation.process))} called ${invocation.f} at line ${invocation.line}`
+    const called = `process ${sanitizeAndElideMiddle(canonicalEdn(invocation.process))} called ${invocation.f} at line ${invocation.line}`
     throw new HistoryFileError(file, end.line, `${called}, but this answers ${end.f} of another key`)
   }
   return { ...pair, invocation, completion: end ?? pair.completion }

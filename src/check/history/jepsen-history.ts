@@ -1,7 +1,7 @@
-import { nodeId, requestId } from '../../kernel/ids.ts'
+import { createRequestId, nodeId } from '../../kernel/ids.ts'
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
-import { sanitizeAndElide } from '../format.ts'
+import { sanitizeAndElideMiddle } from '../format.ts'
 import { MUTEX_CAS_INPUTS, withoutResponse } from '../model.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { canonicalEdn, ednToJson, ednToPlainText, initialValueToEdn } from './edn-json.ts'
@@ -121,7 +121,7 @@ const convert = (pairs: readonly JepsenEntryPair[], context: Context): Converted
     dropped.nilSteps += nilSteps
     const outcome = completion?.type === 'ok' || completion?.type === 'fail' ? completion.type : 'unknown'
     const op: Operation = {
-      id: requestId(client, ordinal),
+      id: createRequestId(client, ordinal),
       client,
       kind,
       key: invocation.key === undefined ? '' : context.keyConverter.convert(invocation.key),
@@ -151,7 +151,7 @@ const convertInitialValue = (initial: Json, context: Context): Json => {
   const converted = stateOf(value, context)
   if (context.appendedKeys.size === 0) return converted
   if (canonicalJson(converted) === canonicalJson(ednToJson(value))) return initial
-  const reason = `the initial value ${sanitizeAndElide(canonicalEdn(value))} looks like another value in this file; check the keys that have appends in a separate file`
+  const reason = `the initial value ${sanitizeAndElideMiddle(canonicalEdn(value))} looks like another value in this file; check the keys that have appends in a separate file`
   throw new HistoryFileError(context.file, undefined, reason)
 }
 

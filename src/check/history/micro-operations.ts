@@ -1,4 +1,4 @@
-import { sanitizeAndElide } from '../format.ts'
+import { sanitizeAndElideMiddle } from '../format.ts'
 import { EDN_NIL, type Edn } from './edn.ts'
 import { canonicalEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry, keywordNameOf } from './entry.ts'
@@ -46,7 +46,7 @@ export const withInferredTransactions = (pairs: readonly JepsenEntryPair[]): rea
 
 const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: string): readonly MicroOperation[] => {
   const rejectMalformed = (found: Edn): never => {
-    const reason = `a transaction is a list of [:r key value] and [:w key value], but this one has ${sanitizeAndElide(canonicalEdn(found))}`
+    const reason = `a transaction is a list of [:r key value] and [:w key value], but this one has ${sanitizeAndElideMiddle(canonicalEdn(found))}`
     throw new HistoryFileError(file, line, reason)
   }
   return (itemsOfList(list) ?? rejectMalformed(list)).map(step => {
@@ -57,7 +57,7 @@ const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: strin
       throw new HistoryFileError(
         file,
         line,
-        `a transaction may read (:r) and write (:w) registers, not :${sanitizeAndElide(f)}`,
+        `a transaction may read (:r) and write (:w) registers, not :${sanitizeAndElideMiddle(f)}`,
       )
     if (more.length > 0 || (value === undefined && (isWriteStep(f) || type === 'ok'))) return rejectMalformed(step)
     return { f, key, value: value ?? EDN_NIL }

@@ -2,7 +2,7 @@ import { nodeId, type RequestId } from '../../kernel/ids.ts'
 import type { Json, JsonObject } from '../../kernel/json.ts'
 import type { History, Operation, Outcome } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
-import { formatHistoryValue, sanitizeAndElide } from '../format.ts'
+import { formatHistoryValue, sanitizeAndElideMiddle } from '../format.ts'
 import { type ObjectModelName, objectModels } from '../model.ts'
 import { HistoryFileError } from './history-file-error.ts'
 
@@ -21,7 +21,7 @@ const parse = (text: string, file: string): Json => {
     throw new HistoryFileError(
       file,
       line,
-      `not valid JSON: ${sanitizeAndElide(message.replace(/ in JSON at position.*$| \(line.*$/, ''))}`,
+      `not valid JSON: ${sanitizeAndElideMiddle(message.replace(/ in JSON at position.*$| \(line.*$/, ''))}`,
     )
   }
 }
@@ -126,7 +126,7 @@ export const parseNetsplitHistory = (
       throw new HistoryFileError(
         file,
         line,
-        `operation ${index + 1}${typeof id === 'string' ? ` (${sanitizeAndElide(id)})` : ''}: ${reason}`,
+        `operation ${index + 1}${typeof id === 'string' ? ` (${sanitizeAndElideMiddle(id)})` : ''}: ${reason}`,
       )
     }
     const op = operationOf(value, fail)

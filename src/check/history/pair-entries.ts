@@ -1,6 +1,6 @@
 import type { OperationKind } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
-import { sanitizeAndElide } from '../format.ts'
+import { sanitizeAndElideMiddle } from '../format.ts'
 import { canonicalEdn, ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
@@ -67,24 +67,24 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
       unmatchedInfoCount += 1
       continue
     }
-    if (!types.includes(type)) fail(`unknown type "${sanitizeAndElide(type)}"; use one of ${types.join(', ')}`)
+    if (!types.includes(type)) fail(`unknown type "${sanitizeAndElideMiddle(type)}"; use one of ${types.join(', ')}`)
     const kind =
-      kindOf(entry) ?? fail(`unknown operation "${sanitizeAndElide(f)}"; use one of ${recordedKinds.join(', ')}`)
+      kindOf(entry) ?? fail(`unknown operation "${sanitizeAndElideMiddle(f)}"; use one of ${recordedKinds.join(', ')}`)
     const now = byLine ? line : order + 1
     if (type === 'invoke') {
       if (openCall)
         fail(
-          `process ${sanitizeAndElide(process)} calls again while its call at line ${openCall.invocation.line} is open`,
+          `process ${sanitizeAndElideMiddle(process)} calls again while its call at line ${openCall.invocation.line} is open`,
         )
       open.set(process, at)
       pairs.push({ kind, invocation: entry, invokedAt: now })
     } else if (openCall === undefined) {
       fail(
-        `process ${sanitizeAndElide(process)} returns from ${f} without an open call: it returned before it was called, or twice`,
+        `process ${sanitizeAndElideMiddle(process)} returns from ${f} without an open call: it returned before it was called, or twice`,
       )
     } else if (openCall.kind !== kind) {
       fail(
-        `process ${sanitizeAndElide(process)} called ${openCall.kind} at line ${openCall.invocation.line}, but this answers ${f}`,
+        `process ${sanitizeAndElideMiddle(process)} called ${openCall.kind} at line ${openCall.invocation.line}, but this answers ${f}`,
       )
     } else {
       open.delete(process)

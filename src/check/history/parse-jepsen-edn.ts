@@ -1,4 +1,4 @@
-import { sanitizeAndElide } from '../format.ts'
+import { sanitizeAndElideMiddle } from '../format.ts'
 import { type Edn, EdnReader, type InputSyntax, stripTags } from './edn.ts'
 import { ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, isNonNil, type JepsenEntry, keywordNameOf } from './entry.ts'
@@ -36,7 +36,7 @@ const entryOf = (fields: Fields, line: number, file: string): JepsenEntry => {
     f: keywordNameOf(requireField('f')),
     key: fields.get('key'),
     value: fields.get('value'),
-    error: isNonNil(error) ? sanitizeAndElide(ednToPlainText(error)) : undefined,
+    error: isNonNil(error) ? sanitizeAndElideMiddle(ednToPlainText(error)) : undefined,
   }
 }
 

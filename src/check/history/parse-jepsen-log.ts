@@ -1,4 +1,4 @@
-import { sanitizeAndElide } from '../format.ts'
+import { sanitizeAndElideMiddle } from '../format.ts'
 import { type Edn, EdnReader, parseEdnAtom } from './edn.ts'
 import { ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, isNonNil, type JepsenEntry } from './entry.ts'
@@ -44,11 +44,11 @@ export const looksLikeHistoryTxt = (text: string): boolean =>
 const errorOf = (f: string, text: string, file: string): string | undefined => {
   try {
     const [value, after, ...more] = new EdnReader(text, file).values()
-    if (more.length > 0) return sanitizeAndElide(text.slice(text.indexOf('\t') + 1))
+    if (more.length > 0) return sanitizeAndElideMiddle(text.slice(text.indexOf('\t') + 1))
     const error = after ?? (f === 'cas' && value?.is !== 'list' && value?.is !== 'tagged' ? value : undefined)
-    return isNonNil(error) ? sanitizeAndElide(ednToPlainText(error)) : undefined
+    return isNonNil(error) ? sanitizeAndElideMiddle(ednToPlainText(error)) : undefined
   } catch {
-    return sanitizeAndElide(text)
+    return sanitizeAndElideMiddle(text)
   }
 }
 
@@ -61,7 +61,7 @@ const firstValue = (text: string, line: number, file: string): Edn | undefined =
     throw new HistoryFileError(
       file,
       line,
-      `cannot read the value ${sanitizeAndElide(text)}; complete or remove the line`,
+      `cannot read the value ${sanitizeAndElideMiddle(text)}; complete or remove the line`,
     )
   }
 }
@@ -71,7 +71,7 @@ const entryOf = (row: string, line: number, file: string): JepsenEntry => {
   const process = parseEdnAtom(name, line)
   if (isDefaultNemesisProcess(process)) return { line, process, type: 'info', f }
   if (type === undefined || (type === 'ok' && (f === 'read' || f === 'get') && rest === '')) {
-    const found = sanitizeAndElide(row.replace(/\s+/g, ' '))
+    const found = sanitizeAndElideMiddle(row.replace(/\s+/g, ' '))
     throw new HistoryFileError(
       file,
       line,

@@ -1,4 +1,4 @@
-import { sanitizeAndElide } from '../format.ts'
+import { sanitizeAndElideMiddle } from '../format.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { canonicalEdn } from './edn-json.ts'
 import { isNonNil } from './entry.ts'
@@ -52,11 +52,11 @@ export const rejectUnclearValues = (
     // selects. The read's own result is allowed, because Knossos copies results into invocations.
     const argument = invocation.value ?? EDN_NIL
     if (isRead && partsOf(argument)?.length && canonicalEdn(argument) !== canonicalEdn(value)) {
-      const reason = `this ${kind} is called with ${sanitizeAndElide(canonicalEdn(argument))}; call it with nil, or as a transaction [[:r key nil]]`
+      const reason = `this ${kind} is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))}; call it with nil, or as a transaction [[:r key nil]]`
       throw new HistoryFileError(file, invocation.line, reason)
     }
     if (kind === 'add' && isNonNil(invocation.value) && canonicalEdn(argument) !== canonicalEdn(value)) {
-      const reason = `this add is called with ${sanitizeAndElide(canonicalEdn(argument))} but returns another value; record what was added in both entries`
+      const reason = `this add is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))} but returns another value; record what was added in both entries`
       throw new HistoryFileError(file, line, reason)
     }
     if (isRead && transactional && (invocation.key === undefined || keyed)) {
@@ -67,7 +67,7 @@ export const rejectUnclearValues = (
     if (!appendedKeys.has(key)) continue
     if (kind !== 'append' && !types.has(key)) types.set(key, value.is)
     if (partsOf(value) !== undefined || (kind !== 'append' && types.get(key) !== value.is)) {
-      const reason = `append joins strings, but this key also holds other values (here ${sanitizeAndElide(canonicalEdn(value))}); record them all as strings`
+      const reason = `append joins strings, but this key also holds other values (here ${sanitizeAndElideMiddle(canonicalEdn(value))}); record them all as strings`
       throw new HistoryFileError(file, line, reason)
     }
   }

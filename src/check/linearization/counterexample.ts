@@ -5,7 +5,13 @@ import { type ObjectModel, type ObjectState, withoutResponse } from '../model.ts
 import { shrinkByDroppingResponses } from '../shrink.ts'
 import type { Subhistory } from '../subhistory.ts'
 import type { ViolationEvidence } from '../verdict.ts'
-import { explainConflict, findSimpleConflict, intendedValueOf, mayHaveReadFrom, mayHaveSetValue } from './explain.ts'
+import {
+  explainConflict,
+  findSimpleConflict,
+  intendedValueOf,
+  mayHaveAssignedValue,
+  mayHaveReadFrom,
+} from './explain.ts'
 import { indexHistory } from './indexed-history.ts'
 import { createLookahead, supportsLookahead } from './lookahead.ts'
 import { emptyLinearization } from './partial-linearization.ts'
@@ -119,7 +125,7 @@ function* findFirstViolation(subhistory: Subhistory, tester: ViolationTester): P
 const possibleStatesOf = ({ model, initial, operations }: Subhistory): readonly ObjectState[] | undefined => {
   if ((model.name !== 'register' && model.name !== 'mutex') || operations.some(op => op.kind === 'txn'))
     return undefined
-  const written = operations.flatMap(op => (mayHaveSetValue(op) ? [intendedValueOf(op)] : []))
+  const written = operations.flatMap(op => (mayHaveAssignedValue(op) ? [intendedValueOf(op)] : []))
   return [...new Set([initial, ...written.flatMap(value => (value === undefined ? [] : [canonicalJson(value)]))])]
 }
 

@@ -1,4 +1,4 @@
-import { canonicalJson, type Json, toKvModelValue } from '../../kernel/json.ts'
+import { canonicalJson, type Json, toKvString } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { explainAbortedRead } from '../aborted-read.ts'
@@ -6,7 +6,7 @@ import {
   describeOperation,
   formatHistoryValue,
   formatNodeId,
-  sanitizeAndElide,
+  sanitizeAndElideMiddle,
   secondsFormat,
   type TimeFormat,
 } from '../format.ts'
@@ -14,7 +14,7 @@ import { casInput, isCasMismatch, type ObjectState } from '../model.ts'
 import type { Subhistory } from '../subhistory.ts'
 
 /** Whether `op` is a write, a put or a cas that may have taken effect. False for any transaction. */
-export const mayHaveSetValue = (op: Operation): boolean =>
+export const mayHaveAssignedValue = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 
 /** The value that a write or a cas leaves if it takes effect. `op` must be one of these (`mayHaveAssignedValue`). */
@@ -36,7 +36,7 @@ const formatResult = (read: Operation): string =>
  * text, which can be the same for different values, such as 1 and "1".
  */
 const stateFor = (read: Operation, value: Json): ObjectState =>
-  read.kind === 'get' ? toKvModelValue(value) : canonicalJson(value)
+  read.kind === 'get' ? toKvString(value) : canonicalJson(value)
 
 const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean => stateFor(read, read.output) === initial
 
@@ -45,7 +45,7 @@ const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean => s
  * that `read` returned. Appends, adds and transactions are not considered.
  */
 export const mayHaveReadFrom = (read: Operation, op: Operation): boolean =>
-  mayHaveSetValue(op) && stateFor(read, intendedValueOf(op)) === stateFor(read, read.output)
+  mayHaveAssignedValue(op) && stateFor(read, intendedValueOf(op)) === stateFor(read, read.output)
 
 /**
  * Finds the latest write that proves `read` stale: one that began after every write of the read's value had finished,
@@ -62,7 +62,7 @@ const overwriterOf = (read: Operation, history: History, subhistory: Subhistory)
     return undefined
   return history.findLast(
     op =>
-      mayHaveSetValue(op) &&
+      mayHaveAssignedValue(op) &&
       !mayHaveReadFrom(read, op) &&
       completedBefore(op, read) &&
       writers.every(matchingWrite => completedBefore(matchingWrite, op)),
@@ -118,7 +118,7 @@ export const explainConflict = (
   subhistory: Subhistory,
   timeFormat: TimeFormat = secondsFormat,
 ): string => {
-  const where = subhistory.key === '' ? '' : ` (key ${sanitizeAndElide(subhistory.key)})`
+  const where = subhistory.key === '' ? '' : ` (key ${sanitizeAndElideMiddle(subhistory.key)})`
   const when = culprit.returnedUs === null ? '' : ` ${timeFormat.at(culprit.returnedUs)}`
   const opening = `${formatNodeId(culprit.client)} ${describeOperation(culprit)}${where}${when}, asked ${timeFormat.at(culprit.invokedUs)}.`
   const overwriter = overwriterOf(culprit, prefix, subhistory)

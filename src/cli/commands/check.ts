@@ -51,7 +51,7 @@ export const checkCommand = defineCommand({
     const seconds = parseSeconds(args.seconds)
     const text = await readSingleInput(file, MAX_HISTORY_BYTES, context)
     const [
-      { checkHistoryFileInterruptibly: checkHistoryInterruptibly },
+      { checkHistoryTextInterruptibly: checkHistoryInterruptibly },
       { formatCheckReportJson: formatReportJson, formatCheckReportLines: formatReportText },
     ] = await Promise.all([import('../../check/check-history.ts'), import('../../check/report.ts')])
     const work = checkHistoryInterruptibly({

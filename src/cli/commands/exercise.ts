@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { exerciseStatus } from '../../course/learner/exercise-progress.ts'
 import { foldProgress } from '../../course/learner/progress.ts'
 import type { Course } from '../../course/loading/load.ts'
-import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../exercise/judging-setup.ts'
+import { DEFAULT_WORKSPACE_NAME } from '../../exercise/judging-setup.ts'
 import { isGlobPattern } from '../../files/expand-folder-or-glob.ts'
 import { isFolder } from '../../files/list-files.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
@@ -64,7 +64,7 @@ export const exerciseCommand = defineCommand({
   describe: 'Fix real code, and watch the run that breaks it',
   positionals: { id: optionalPositional('An exercise; omit it to choose from a list') },
   options: {
-    dir: stringOption(`The folder for your files (default ${DEFAULT_SOLUTIONS_FOLDER_NAME})`),
+    dir: stringOption(`The folder for your files (default ${DEFAULT_WORKSPACE_NAME})`),
     file: stringOption('Open the exercise with this file instead'),
     check: repeatableOption(
       'Judge this file and print the result. Exits with 0 if it passes, 1 if it fails, and 2 if it cannot be read or compiled',

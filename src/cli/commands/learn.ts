@@ -1,6 +1,6 @@
-import { allLessons, NO_PRECEDING_LESSON } from '../../course/catalogue/course.ts'
+import { allLessons, NO_PRECEDING_LESSON_ID } from '../../course/catalogue/course.ts'
 import { findPage, formatPageList, type Lesson } from '../../course/lesson/lesson.ts'
-import { courseFolderWatcher, type SubscribeToCourseChanges } from '../../course/loading/course-watcher.ts'
+import { createCourseChangeSubscriber, type SubscribeToCourseChanges } from '../../course/loading/course-watcher.ts'
 import type { Course } from '../../course/loading/load.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { ChosenCourse } from '../../course/workshop/chosen-course.ts'
@@ -93,7 +93,7 @@ export const resolveLearnTarget = async (
   return {
     course: chosen,
     start: startInCourse(chosen, request),
-    watcher: courseFolderWatcher(pathOfCourseArgument(name), chosen, read),
+    watcher: createCourseChangeSubscriber(pathOfCourseArgument(name), chosen, read),
   }
 }
 
@@ -112,7 +112,7 @@ const FIRST_LESSON_NUMBER = '1'
 const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequest): AppStartOptions => {
   const { index, prescribedExercises = [] } = course
   const lessons = allLessons(index).map(({ id }) => id)
-  const openingExercise = prescribedExercises.find(({ after }) => after === NO_PRECEDING_LESSON)
+  const openingExercise = prescribedExercises.find(({ after }) => after === NO_PRECEDING_LESSON_ID)
   const idOrNumber = from ?? openingExercise?.id ?? FIRST_LESSON_NUMBER
   const lesson = lessons[Number(idOrNumber) - 1] ?? idOrNumber
   if (lessons.includes(lesson))

@@ -3,7 +3,7 @@ import type { JournalRecord } from '../../course/learner/progress-event.ts'
 import { systemErrorCode, UnreadableFileError } from '../../files/read-file.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
-import { MAX_JOURNAL_BYTES, retainedEvents, serializeJournalRecords } from '../../progress/journal.ts'
+import { effectiveProgressEvents, MAX_JOURNAL_BYTES, serializeJournalRecords } from '../../progress/journal.ts'
 import { journalPath, loadJournal } from '../../progress/load-journal.ts'
 import type { SaveStatus } from '../../progress/save-status.ts'
 import { defineCommand } from '../command.ts'
@@ -105,7 +105,7 @@ const whyNotWritten = (error: unknown): string => {
 
 const importFrom = async (files: readonly string[], context: CommandContext): Promise<void> => {
   const progressExports = await readProgressExports(files, MAX_JOURNAL_BYTES, context)
-  const events = retainedEvents(progressExports.flatMap(progressExport => progressExport.events))
+  const events = effectiveProgressEvents(progressExports.flatMap(progressExport => progressExport.events))
   const damaged = progressExports.reduce((sum, progressExport) => sum + progressExport.damagedLineCount, 0)
   const { store, requireSaved } = await openStore(context)
   const known = new Set(store.events.map(event => event.id))

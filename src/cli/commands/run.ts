@@ -38,7 +38,7 @@ export const netsplitRunCommand = defineCommand({
       const { inferObjectModel } = await import('../../check/subhistory.ts')
       return stdout.write(formatNetsplitHistory(report.history, inferObjectModel(report.history)?.name ?? 'register'))
     }
-    const { simulateAndFormatRun } = await import('../../tui/share/share-run.ts')
-    stdout.write(await simulateAndFormatRun(run.lab, run, format))
+    const { exportRunForSharing } = await import('../../tui/share/share-run.ts')
+    stdout.write(await exportRunForSharing(run.lab, run, format))
   },
 })

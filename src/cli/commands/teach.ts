@@ -34,7 +34,7 @@ export const teachCommand = defineCommand({
     const { readGroupProgress } = await import('../workshop/group.ts')
     const { workshopMinutesToCoverAll, planWorkshop } = await import('../../course/workshop/plan.ts')
     const { workshopMaterialsOf } = await import('./teach/materials.ts')
-    const { ACTIVITY_MINUTES } = await import('../../course/workshop/times.ts')
+    const { WORKSHOP_PLANNING_MINUTES } = await import('../../course/workshop/times.ts')
     const { renderWorkshopPlan } = await import('./teach/render-plan.ts')
     const { renderInstructorNotes } = await import('./teach/instructor-notes.ts')
     const { renderHandout } = await import('./teach/handout.ts')
@@ -51,7 +51,7 @@ export const teachCommand = defineCommand({
     )
     if (plan.schedule.length === 0) {
       const minMinutes = Math.min(
-        ACTIVITY_MINUTES.welcome + (plan.leftOut[0]?.minutes ?? 0) + ACTIVITY_MINUTES.closing,
+        WORKSHOP_PLANNING_MINUTES.welcome + (plan.leftOut[0]?.minutes ?? 0) + WORKSHOP_PLANNING_MINUTES.closing,
         plan.minutesToCoverAllLessons ?? Infinity,
       )
       throw new UsageError(

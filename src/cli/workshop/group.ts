@@ -1,7 +1,7 @@
 import { basename, dirname, parse } from 'node:path'
 import { foldProgress, type Progress } from '../../course/learner/progress.ts'
 import { isSupportedProgressEvent, type ProgressEvent } from '../../course/learner/progress-event.ts'
-import { supportedProgressEventsByTime } from '../../course/workshop/times.ts'
+import { toSortedProgressEvents } from '../../course/workshop/times.ts'
 import {
   fileNamesIn,
   filesBelow,
@@ -13,7 +13,7 @@ import {
 } from '../../files/list-files.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { retainedEvents } from '../../progress/journal.ts'
+import { effectiveProgressEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'
 import {
@@ -86,7 +86,7 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
 
 const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
   const { file, damagedLineCount } = found
-  const eventIdentities = new Set(supportedProgressEventsByTime(found.events).map(({ id, at }) => `${id} ${at}`))
+  const eventIdentities = new Set(toSortedProgressEvents(found.events).map(({ id, at }) => `${id} ${at}`))
   const unknown = found.events.filter(event => !isSupportedProgressEvent(event))
   if (unknown[0] !== undefined) {
     const problem = `${describeInputFile(file)} has ${formatCount(unknown.length, 'event')} that this version cannot read, starting at the id ${quoted(unknown[0].id)}`
@@ -182,10 +182,10 @@ export const readGroupProgress = async (paths: readonly string[], io: Io): Promi
     paths.length === 1 && paths.every(isFolder) ? 'folder' : 'file',
   )
   return people.map((exports, index) => {
-    const storedEvents = retainedEvents(exports.flatMap(({ events }) => events))
+    const storedEvents = effectiveProgressEvents(exports.flatMap(({ events }) => events))
     return {
       name: sanitizeLine(names[index] ?? ''),
-      events: supportedProgressEventsByTime(storedEvents),
+      events: toSortedProgressEvents(storedEvents),
       progress: foldProgress(storedEvents, Date.now()),
     }
   })

@@ -2,7 +2,7 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
 import { LabSession } from '../../lab/session/session.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { AtlasPreset } from './system.ts'
 
 // The atlas puts the simulation of each real system through two experiments, one with a partition and one without. In
@@ -150,7 +150,7 @@ const lostWritesRow = (session: LabSession, requestRows: readonly AtlasExperimen
 
 /** Runs the experiment in which the server n1 is partitioned from the others and later rejoins. */
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
-  const lab = toRunnableLab(preset.lab)
+  const lab = resolveLabWithBuiltIns(preset.lab)
   // A preset's lab opens after exactly `waitMs` (see `presetLab` in parse-atlas.ts).
   const waitMs = lab.openAtMs
   const cutMs = experimentStartMs(lab)
@@ -168,7 +168,7 @@ export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => 
  * clients read the price right after the write is acknowledged.
  */
 export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => {
-  const lab = toRunnableLab(preset.lab)
+  const lab = resolveLabWithBuiltIns(preset.lab)
   const aliceWrites = lab.keys.some(({ letter }) => letter === 'w')
   const requests: readonly ClientRequest[] = [
     { phase: 'no cut', who: aliceWrites ? 'Alice' : 'Bob', priceToWrite: 300 },

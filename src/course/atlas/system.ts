@@ -79,7 +79,7 @@ export const explainPacelcClasses = (presets: readonly AtlasPreset[]): string =>
  * Tells the learner how the real products were tested. The "two experiments" are the atlas's partition experiment and
  * its fault-free experiment.
  */
-export const REAL_SERVER_METHOD_TEXT =
+export const HOW_REAL_SYSTEMS_WERE_TESTED =
   'Real servers, 10 ms apart in network namespaces, went through the same two experiments. For each setting, n1 was cut off three times. The machine was busy, so times are given as ranges.'
 
 /** The heading of the section that compares a system's simulation with this version of the real product. */

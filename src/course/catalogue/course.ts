@@ -113,4 +113,4 @@ export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =
  * Marks an exercise that comes before all of a workshop's lessons. It takes the place of the lesson id in
  * `ExerciseSummary.after`.
  */
-export const NO_PRECEDING_LESSON = ''
+export const NO_PRECEDING_LESSON_ID = ''

@@ -1,6 +1,6 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunCodeInputs } from '../../lab/session/run-code.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { Course } from '../loading/load.ts'
 import type { GalleryDemo } from './course.ts'
 
@@ -12,7 +12,7 @@ export const galleryDemoInputs = (
   course: Course,
   { lesson, goal }: GalleryDemo,
 ): { readonly lab: Lab; readonly run: RunCodeInputs } => {
-  const lab = toRunnableLab(course.lesson(lesson).lab)
+  const lab = resolveLabWithBuiltIns(course.lesson(lesson).lab)
   const solution = lab.goals.find(({ id }) => id === goal)?.solution
   if (solution === undefined) throw new Error(`the lesson ${lesson} has no goal ${goal}`)
   const { seed, settings, commands, untilUs } = solution

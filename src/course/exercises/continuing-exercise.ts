@@ -9,7 +9,7 @@ import { exerciseSchema } from './exercise-schema.ts'
  * `task`. `rules`, `ruleTips`, `outline` and `story` are merged entry by entry. The learner's `file` is always
  * inherited.
  */
-export const parseExerciseThatContinues = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
+export const parseFollowUpExercise = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
   const {
     id,
     mapPositions,

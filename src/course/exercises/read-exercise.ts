@@ -10,7 +10,7 @@ import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
-import { parseExerciseThatContinues } from './continuing-exercise.ts'
+import { parseFollowUpExercise } from './continuing-exercise.ts'
 import { CODE_ERROR_PSEUDO_RULE, type Exercise, type JudgeTestSolution, RUNS_LEARNER_CODE } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
@@ -79,7 +79,7 @@ const readWithEarlierExercises = (folder: string, visitedIds: readonly string[])
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
   const previous = readPreviousExercise(folder, yaml, [...visitedIds, id])
-  const definition = previous ? parseExerciseThatContinues(previous, yaml) : parseYamlWithSchema(yaml, exerciseSchema)
+  const definition = previous ? parseFollowUpExercise(previous, yaml) : parseYamlWithSchema(yaml, exerciseSchema)
   validateNames(definition, yaml)
   const read = (name: string, inherited?: TextFile): TextFile =>
     inherited && !findFile(folder, name) ? inherited : readContentFile(folder, name)

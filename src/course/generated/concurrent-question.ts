@@ -1,10 +1,10 @@
 import { formatNodeId } from '../../check/format.ts'
 import {
   CONVERSATION_NODE_IDS,
+  causalRelationsBetweenWrites,
   createConversationLab,
   explainOrderOfWrites,
   LAMPORT_CITATION,
-  pairsOfWritesIn,
   simulateRandomConversation,
 } from './conversation.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
@@ -15,7 +15,7 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   const lab = createConversationLab(random, 0)
   for (;;) {
     const events = simulateRandomConversation(lab, random)
-    const pairs = pairsOfWritesIn(events)
+    const pairs = causalRelationsBetweenWrites(events)
     const concurrent = pairs.filter(({ causalPath }) => causalPath.length === 0)
     // The wrong options are the causally related pairs with the longest paths, because those look most concurrent.
     const [hardest, ...ordered] = pairs

@@ -1,6 +1,6 @@
 import type { Json } from '../../kernel/json.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
@@ -104,7 +104,7 @@ export const generateConflictingWritesSetup = (seed: number): ConflictingWritesS
 
 /** Simulates until the partition has healed and the two nodes have merged their values. */
 export const simulateConflictingWrites = (setup: ConflictingWritesSetup, seed: number): RunView => {
-  const lab = toRunnableLab({
+  const lab = resolveLabWithBuiltIns({
     id: 'generated/what-survives',
     title: 'Two writes meet',
     nodes: {

@@ -1,7 +1,7 @@
 import { formatNodeId } from '../../check/format.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import { runQuestionScript } from './run-question-script.ts'
 import type { SeededRandom } from './seeded-random.ts'
 
@@ -19,7 +19,7 @@ export const LAMPORT_CITATION =
  * another. `loss` is the fraction of messages lost.
  */
 export const createConversationLab = (random: SeededRandom, loss: number): Lab =>
-  toRunnableLab({
+  resolveLabWithBuiltIns({
     id: 'generated/conversation',
     title: 'Three phones',
     nodes: Object.fromEntries(
@@ -59,7 +59,7 @@ export interface PairOfWrites {
 }
 
 /** Every pair of writes (`local` events), with the causal path from the first to the second, if there is one. */
-export const pairsOfWritesIn = (events: readonly SpaceTimeEvent[]): readonly PairOfWrites[] =>
+export const causalRelationsBetweenWrites = (events: readonly SpaceTimeEvent[]): readonly PairOfWrites[] =>
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []
     const pairs: PairOfWrites[] = []

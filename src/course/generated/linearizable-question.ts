@@ -3,7 +3,7 @@ import { checkLinearizable } from '../../check/linearizable.ts'
 import { objectModels } from '../../check/model.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import { findLinearizationByBruteForce } from './find-linearization.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { runQuestionScript } from './run-question-script.ts'
@@ -103,7 +103,7 @@ interface CheckedHistory {
  */
 const findHistory = (seed: number): CheckedHistory => {
   const wantsViolation = new SeededRandom(seed, 'linearizable').next() < 0.5
-  const labs = QUORUMS.map(([r, w]) => toRunnableLab(quorumLab(r, w)))
+  const labs = QUORUMS.map(([r, w]) => resolveLabWithBuiltIns(quorumLab(r, w)))
   for (let round = 0; round < 400; round++) {
     const random = new SeededRandom(seed, `linearizable ${round}`)
     const { history } = runQuestionScript(random.choose(labs), randomScript(random), seed + round)

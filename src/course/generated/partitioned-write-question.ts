@@ -3,7 +3,7 @@ import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { RoleDefinition } from '../../lab/definition/lab-schema.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
@@ -153,7 +153,7 @@ export const simulatePartitionedWrite = (
   { nodes, sides, coordinator, scheme }: PartitionedWriteSetup,
   seed: number,
 ): RunView => {
-  const lab = toRunnableLab({
+  const lab = resolveLabWithBuiltIns({
     id: 'generated/who-accepts',
     title: 'A cut',
     nodes: { [`n1..n${nodes.length}`]: { role: 'store' }, alice: { role: 'client', at: coordinator } },

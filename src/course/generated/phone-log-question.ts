@@ -2,11 +2,11 @@ import { formatNodeId } from '../../check/format.ts'
 import type { SpaceTimeEvent } from '../../lab/story/space-time-events.ts'
 import {
   CONVERSATION_NODE_IDS,
+  causalRelationsBetweenWrites,
   createConversationLab,
   explainOrderOfWrites,
   LAMPORT_CITATION,
   type PairOfWrites,
-  pairsOfWritesIn,
   simulateRandomConversation,
 } from './conversation.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
@@ -74,7 +74,7 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   const lab = createConversationLab(random, unknowable === 'arrival' ? 0.3 : 0)
   for (;;) {
     const events = simulateRandomConversation(lab, random)
-    const pairs = pairsOfWritesIn(events).toSorted((a, b) => b.causalPath.length - a.causalPath.length)
+    const pairs = causalRelationsBetweenWrites(events).toSorted((a, b) => b.causalPath.length - a.causalPath.length)
     const [chained, next] = pairs.filter(({ causalPath }) => causalPath.length > 0)
     const pair = unknowable === 'order' ? pairs.find(({ causalPath }) => causalPath.length === 0) : next
     const messageEnd = events.find(({ kind }) => kind === (unknowable === 'arrival' ? 'lost' : 'received'))

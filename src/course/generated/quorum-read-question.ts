@@ -1,7 +1,7 @@
 import { secondsFormat } from '../../check/format.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
@@ -78,7 +78,7 @@ export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
 
 /** Simulates the run for a quiz question on quorums: x is 1 everywhere, Alice writes 2 at n1, and Bob then reads. */
 export const simulateQuorumRead = (setup: QuorumReadSetup, seed: number): RunView => {
-  const lab = toRunnableLab({
+  const lab = resolveLabWithBuiltIns({
     id: 'generated/what-reads',
     title: 'Three copies at distances',
     nodes: {

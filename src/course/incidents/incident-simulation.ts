@@ -5,7 +5,7 @@ import { copyRun, type RunState } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
 import { advanceClockAndEndIfDue, advanceRunByOneEvent } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { Incident } from './incident.ts'
 import {
   createShopLabDefinition,
@@ -123,7 +123,7 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
 export const startIncidentSimulation = (incident: Incident): IncidentSimulation => {
   const { seed, cause, affectedDb, dbs, faultStartMs, falseLeads } = incident
   const run = startRun(
-    toRunnableLab(createShopLabDefinition(dbs)),
+    resolveLabWithBuiltIns(createShopLabDefinition(dbs)),
     { seed, untilUs: null },
     { findings: [], tracksGoalsAndLinearizability: false },
   )

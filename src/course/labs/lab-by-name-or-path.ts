@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { createLabEvaluator, toRunnableLab } from '../loading/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import { type Course, looksLikeLabFilePath } from '../loading/load.ts'
 import { loadLabByName } from './labs.ts'
 
@@ -10,7 +10,7 @@ const loadLabFile = async (file: string): Promise<Lab> => {
     import('../loading/read-content-file.ts'),
     import('../loading/load-lab.ts'),
   ])
-  return toRunnableLab(
+  return resolveLabWithBuiltIns(
     loadLab(readContentFile(dirname(file), basename(file)), { id: file, title: basename(file) }, createLabEvaluator()),
   )
 }
@@ -19,5 +19,5 @@ const loadLabFile = async (file: string): Promise<Lab> => {
  * Loads the file `name` if it ends in .yaml or .yml, and otherwise finds the course's lab of that name. Throws
  * ContentError if the lab is missing or invalid.
  */
-export const labByNameOrPath = async (course: Course, name: string): Promise<Lab> =>
+export const loadLabByNameOrPath = async (course: Course, name: string): Promise<Lab> =>
   looksLikeLabFilePath(name) ? loadLabFile(name) : loadLabByName(course, name)

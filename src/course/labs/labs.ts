@@ -4,9 +4,9 @@ import { presetsOf } from '../atlas/system.ts'
 import { allLessons } from '../catalogue/course.ts'
 import { puzzleLabId } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { Course } from '../loading/load.ts'
-import { RETIRED_LESSON } from '../migrations/retired-lesson.ts'
+import { RETIRED_LESSON_ID } from '../migrations/retired-lesson.ts'
 
 /** A lab that `netsplit lab` and `netsplit run` accept by name. */
 export interface LabListing {
@@ -31,15 +31,16 @@ export const listLabs = (course: Course): readonly LabListing[] => [
  */
 export const loadLabByName = (course: Course, name: string): Lab => {
   const sandbox = course.labs.find(lab => lab.name === name)
-  if (sandbox) return toRunnableLab(sandbox.lab)
-  if (allLessons(course.index).some(lesson => lesson.id === name)) return toRunnableLab(course.lesson(name).lab)
+  if (sandbox) return resolveLabWithBuiltIns(sandbox.lab)
+  if (allLessons(course.index).some(lesson => lesson.id === name))
+    return resolveLabWithBuiltIns(course.lesson(name).lab)
   const owner = allLessons(course.index).find(({ id }) => puzzleLabId(id) === name)
   const puzzle = owner && course.lesson(owner.id).puzzle
-  if (puzzle) return toRunnableLab(puzzle)
+  if (puzzle) return resolveLabWithBuiltIns(puzzle)
   const preset = presetsOf(course.atlas()).find(({ lab }) => lab.id === name)
-  if (preset) return toRunnableLab(preset.lab)
-  const retired = name === RETIRED_LESSON && course.legacyLabs().find(({ lab }) => lab.id === name)
-  if (retired) return toRunnableLab(retired.lab)
+  if (preset) return resolveLabWithBuiltIns(preset.lab)
+  const retired = name === RETIRED_LESSON_ID && course.legacyLabs().find(({ lab }) => lab.id === name)
+  if (retired) return resolveLabWithBuiltIns(retired.lab)
   throw new ContentError(
     { file: name },
     `there is no such lab; ${formatSuggestion(

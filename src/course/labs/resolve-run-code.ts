@@ -7,8 +7,8 @@ import {
 } from '../../lab/session/run-code.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
-import { findShippedLegacyLab, validateLegacyRunCode } from '../migrations/run-codes.ts'
-import { labByNameOrPath } from './lab-by-name-or-path.ts'
+import { findFirstReleaseLab, validateLegacyRunCode } from '../migrations/run-codes.ts'
+import { loadLabByNameOrPath } from './lab-by-name-or-path.ts'
 
 /**
  * The lab in which to play a run code. This is the current lab of that name if its hash matches the code, or else a
@@ -16,12 +16,12 @@ import { labByNameOrPath } from './lab-by-name-or-path.ts'
  * run differently.
  */
 const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> => {
-  const current = await labByNameOrPath(course, code.lab).catch((error: unknown) => {
+  const current = await loadLabByNameOrPath(course, code.lab).catch((error: unknown) => {
     if (error instanceof ContentError) return error
     throw error
   })
   if (!(current instanceof ContentError) && current.hash() === code.labHash) return current
-  const lab = findShippedLegacyLab(code, course.legacyLabs()) ?? current
+  const lab = findFirstReleaseLab(code, course.legacyLabs()) ?? current
   if (lab instanceof ContentError) throw lab
   validateLegacyRunCode(code, lab.definition)
   return lab

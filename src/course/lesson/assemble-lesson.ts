@@ -16,9 +16,9 @@ import type { LessonFiles } from './lesson-files.ts'
 import { inReadingOrder, validateOptionalPages, withOptionalQuestionsPage } from './main-path.ts'
 import type { Page } from './page.ts'
 import { withResolvedPuzzlePage } from './puzzle-page.ts'
-import { namesInShowList } from './show-list.ts'
+import { shownNamesOfKind } from './show-list.ts'
 import { validateShownPanels } from './shown-panels.ts'
-import { resolveStageLinks } from './stage-links.ts'
+import { colourProseLinksToStage } from './stage-links.ts'
 import { notInLabMessage } from './unknown-name.ts'
 
 /** The parts of a lesson, each parsed on its own and not yet checked against the others. */
@@ -42,7 +42,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   const pages = withResolvedPuzzlePage(parts.pages, puzzleLab, files).map(page => {
     const pageLab = page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab
     validateShownPanels(page, pageLab, file)
-    return resolveStageLinks(page, pageLab, file)
+    return colourProseLinksToStage(page, pageLab, file)
   })
   for (const page of pages) if (page.task.kind !== 'puzzle') validatePage(page, lab, file)
   for (const [at, { page }] of quiz.entries()) if (page !== undefined) validateQuestionPage(yaml.quiz, at, page, pages)
@@ -81,7 +81,7 @@ const validatePage = (page: Page, lab: LabDefinition, file: string): void => {
     ['cards', 'card set'],
     ['chart', 'chart'],
   ] as const) {
-    const name = namesInShowList(page.showList, kind).find(chosen => !choices[kind].includes(chosen))
+    const name = shownNamesOfKind(page.showList, kind).find(chosen => !choices[kind].includes(chosen))
     if (name !== undefined)
       throw new ContentError({ file, line: page.line }, notInLabMessage(what, name, choices[kind]))
   }

@@ -13,7 +13,7 @@ const COURSE_FILE_HEADER =
   '# The tracks and the order of their lessons. The lesson b of the track a is the folder a/b.\ntracks:\n'
 
 /** The whole text of course.yaml after a lesson was added to it, and that lesson's id. */
-export interface CourseYamlEdit {
+export interface CourseYamlWithNewLesson {
   readonly lessonId: string
   readonly courseYaml: string
 }
@@ -80,7 +80,7 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
  * `course` is null if there is no course.yaml yet. `name` is either `track/lesson` or just `lesson`. A new track is
  * created as needed, and a lesson without a track goes into the last track.
  */
-export const courseYamlWithLesson = (course: TextFile | null, name: string): CourseYamlEdit => {
+export const courseYamlWithLesson = (course: TextFile | null, name: string): CourseYamlWithNewLesson => {
   const tracks =
     course === null ? [] : parseYamlWithSchema(parseYamlFile(course.file, course.text), courseSchema).tracks
   const lessonId = name.includes('/') ? name : `${tracks.at(-1)?.id ?? DEFAULT_TRACK}/${name}`

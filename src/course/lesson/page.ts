@@ -3,7 +3,7 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { parseMarkdown } from './markdown.ts'
 import type { ProseBlock } from './prose.ts'
-import { DEFAULT_SHOW_LIST, isLabShowEntry, type LabShowEntry, namesInShowList } from './show-list.ts'
+import { DEFAULT_SHOW_LIST, isLabDefinedShowEntry, type LabDefinedShowEntry, shownNamesOfKind } from './show-list.ts'
 
 /** What a page asks of the learner. */
 export type PageTask =
@@ -32,7 +32,7 @@ export type PageTask =
  */
 export const BUILT_IN_SHOW_ENTRIES = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
 /** An entry of a page's `show:`: a built-in one such as `map`, or one that the lab defines, such as `panel=queue`. */
-export type ShowEntry = (typeof BUILT_IN_SHOW_ENTRIES)[number] | LabShowEntry
+export type ShowEntry = (typeof BUILT_IN_SHOW_ENTRIES)[number] | LabDefinedShowEntry
 
 /** One screen of a lesson: a `##` section of `lesson.md`. */
 export interface Page {
@@ -245,7 +245,7 @@ const showListOf = (settings: PageSettings, file: string, previous: PageDraft | 
   if (splitWords(value).includes('nothing'))
     throw new ContentError({ file, line }, '"nothing" leaves the stage empty; remove it, or the other words')
   const builtInEntries = splitWords(value)
-    .filter(word => word !== 'chatter' && !isLabShowEntry(word))
+    .filter(word => word !== 'chatter' && !isLabDefinedShowEntry(word))
     .map(word => {
       const entry = BUILT_IN_SHOW_ENTRIES.find(name => name === word)
       if (entry === undefined)
@@ -255,17 +255,17 @@ const showListOf = (settings: PageSettings, file: string, previous: PageDraft | 
         )
       return entry
     })
-  const hasPanel = namesInShowList(splitWords(value), 'panel').length > 0
+  const hasPanel = shownNamesOfKind(splitWords(value), 'panel').length > 0
   const baseEntries: readonly ShowEntry[] =
     builtInEntries.length > 0 || hasPanel
       ? builtInEntries
       : isProseOnly && previous !== undefined
         ? previous.showList
         : DEFAULT_SHOW_LIST
-  const labEntries = splitWords(value).filter(isLabShowEntry)
+  const labEntries = splitWords(value).filter(isLabDefinedShowEntry)
   return labEntries.length === 0
     ? baseEntries
-    : [...baseEntries.filter(entry => !isLabShowEntry(entry) || entry.startsWith('panel=')), ...labEntries]
+    : [...baseEntries.filter(entry => !isLabDefinedShowEntry(entry) || entry.startsWith('panel=')), ...labEntries]
 }
 
 const parsePage = (lines: readonly string[], file: string, line: number, earlier: readonly PageDraft[]): PageDraft => {

@@ -64,7 +64,7 @@ export const paragraphBlock = (...text: readonly (InlineText | string)[]): Prose
 })
 
 /** A copy of the block with `change` applied to each piece of its text. A code block is returned unchanged. */
-export const mapInlines = (block: ProseBlock, change: (inline: InlineText) => InlineText): ProseBlock => {
+export const transformBlockText = (block: ProseBlock, change: (inline: InlineText) => InlineText): ProseBlock => {
   if (block.kind === 'code') return block
   if (block.kind === 'table') return { ...block, rows: block.rows.map(row => row.map(cell => cell.map(change))) }
   if (block.kind === 'list') return { ...block, items: block.items.map(item => item.map(change)) }

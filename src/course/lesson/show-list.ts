@@ -2,12 +2,13 @@
  * An entry of a page's `show:` that selects something defined by the lab: a panel (`panel=queue`), a chart, or an
  * alternative set of texts for the nodes' cards.
  */
-export type LabShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
+export type LabDefinedShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
 
-export const isLabShowEntry = (showEntry: string): showEntry is LabShowEntry => /^(cards|chart|panel)=/.test(showEntry)
+export const isLabDefinedShowEntry = (showEntry: string): showEntry is LabDefinedShowEntry =>
+  /^(cards|chart|panel)=/.test(showEntry)
 
 /** The names after `kind=`. For example, the list `map panel=queue` and the kind `panel` yield `['queue']`. */
-export const namesInShowList = (showList: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
+export const shownNamesOfKind = (showList: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
   showList.filter(entry => entry.startsWith(`${kind}=`)).map(entry => entry.slice(kind.length + 1))
 
 /**

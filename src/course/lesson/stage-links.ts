@@ -2,13 +2,13 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Page } from './page.ts'
-import { type InlineText, inlinesOfBlock, mapInlines } from './prose.ts'
+import { type InlineText, inlinesOfBlock, transformBlockText } from './prose.ts'
 
 /**
  * Gives each link to the stage, such as `[the leader](stage:n1)`, the colour that its target has in the lab. Throws
  * ContentError if such a link is malformed.
  */
-export const resolveStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
+export const colourProseLinksToStage = (page: Page, lab: LabDefinition, file: string): Page => {
   const malformedLink = [...page.blocks, ...page.more]
     .flatMap(inlinesOfBlock)
     .flat()
@@ -25,7 +25,7 @@ export const resolveStageLinks = (page: Page, lab: LabDefinition, file: string):
   }
   return {
     ...page,
-    blocks: page.blocks.map(block => mapInlines(block, colour)),
-    more: page.more.map(block => mapInlines(block, colour)),
+    blocks: page.blocks.map(block => transformBlockText(block, colour)),
+    more: page.more.map(block => transformBlockText(block, colour)),
   }
 }

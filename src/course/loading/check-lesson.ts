@@ -16,7 +16,7 @@ import { inlinesOfBlock } from '../lesson/prose.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { ContentError, catchContentError } from './content-error.ts'
-import { type CachedClaimChecker, type LabEvaluator, toRunnableLab } from './lab-evaluator.ts'
+import { type CachedClaimChecker, type LabEvaluator, resolveLabWithBuiltIns } from './lab-evaluator.ts'
 import { parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 
@@ -54,7 +54,7 @@ export const checkLesson = (
   const { reservedKeys, findPageProblems } = uiChecks
   const lesson = catchContentError(() => loadLesson(files, labEvaluator))
   if (lesson instanceof ContentError) return { lesson: null, errors: [lesson] }
-  const lab = toRunnableLab(lesson.lab)
+  const lab = resolveLabWithBuiltIns(lesson.lab)
   const { yaml } = parseAndMigrateLabYaml(files.lab)
   const labErrors = [
     ...reservedKeyErrors(lab, reservedKeys),
@@ -102,7 +102,7 @@ const checkPuzzle = (
   { reservedKeys }: LessonUiChecks,
 ): readonly ContentError[] => {
   if (puzzle === undefined || files.puzzle === undefined) return []
-  const lab = toRunnableLab(puzzle)
+  const lab = resolveLabWithBuiltIns(puzzle)
   const { yaml } = parseAndMigrateLabYaml(files.puzzle)
   return [
     ...reservedKeyErrors(lab, reservedKeys),

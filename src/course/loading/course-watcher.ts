@@ -28,7 +28,7 @@ export type SubscribeToCourseChanges = (listener: (result: Course | Error) => vo
  * It watches folders rather than files, because many editors save by replacing the file. The watchers do not keep the
  * process alive.
  */
-export const courseFolderWatcher =
+export const createCourseChangeSubscriber =
   (folder: string, initial: Course, read: () => Course): SubscribeToCourseChanges =>
   listener => {
     let index = initial.index

@@ -7,7 +7,7 @@ import { protocolsByName } from '../../protocols/registry.ts'
 import { createInMemoryMemoizer } from './memoize.ts'
 
 /** `resolveLab` with all built-in protocols. It does the work anew on each call, and throws LabError. */
-export const toRunnableLab = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
+export const resolveLabWithBuiltIns = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
 /** Answers the content parsers' questions about a lab: whether it can run, and what its claims measure (slow). */
 export interface LabEvaluator {
@@ -43,14 +43,14 @@ export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvalu
   return {
     checkClaim: checkClaimWithCache,
     validate: (definition, checkWithNames) => {
-      const { names } = toRunnableLab(definition)
+      const { names } = resolveLabWithBuiltIns(definition)
       checkWithNames?.(names)
     },
     statisticOfClaim: (definition, id, selector) => {
       const [name = '', label] = selector.split(':')
       const statistic = CLAIM_STATISTICS.find(candidate => candidate === name)
       if (!statistic) throw new Error(`a claim has no figure "${name}"; it has ${CLAIM_STATISTICS.join(', ')}`)
-      const lab = toRunnableLab(definition)
+      const lab = resolveLabWithBuiltIns(definition)
       const claim = lab.claims.find(candidate => candidate.id === id)
       if (!claim)
         throw new Error(

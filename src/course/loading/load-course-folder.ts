@@ -13,7 +13,7 @@ import { unknownTermMessages } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
-import { readShippedLegacyLabs } from '../migrations/shipped-labs.ts'
+import { readFirstReleaseLabs } from '../migrations/shipped-labs.ts'
 import { type Misconceptions, misconceptionsSchema, validateMisconceptions } from '../quiz/misconceptions.ts'
 import { summariseTrackQuiz, teachingPagesOf } from '../quiz/teaching-pages.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
@@ -183,7 +183,7 @@ export const loadCourseFolder = (
     glossary: () => shared.glossary,
     trackQuizzes: () => quizzes,
     atlas: () => atlas,
-    legacyLabs: () => bundled?.legacyLabs() ?? readShippedLegacyLabs(join(folder, 'first-labs'), labEvaluator),
+    legacyLabs: () => bundled?.legacyLabs() ?? readFirstReleaseLabs(join(folder, 'first-labs'), labEvaluator),
     labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(lab => lab.name === name))],
   }
 }

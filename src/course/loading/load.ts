@@ -6,7 +6,7 @@ import { allLessons, type CourseIndex } from '../catalogue/course.ts'
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
 import type { Exercise } from '../exercises/exercise.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import type { ShippedLegacyLab } from '../migrations/shipped-labs.ts'
+import type { FirstReleaseLab } from '../migrations/shipped-labs.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { ContentError } from './content-error.ts'
 
@@ -41,7 +41,7 @@ export interface Course {
   glossary(): readonly GlossaryEntry[]
   atlas(): readonly AtlasSystem[]
   /** The labs of an earlier release. They appear in no menu, and are kept so that old run codes still work. */
-  legacyLabs(): readonly ShippedLegacyLab[]
+  legacyLabs(): readonly FirstReleaseLab[]
   /** The sandbox labs: one for each protocol worth playing with. */
   readonly labs: readonly SandboxLab[]
 }
@@ -80,7 +80,7 @@ export const openCompiledCourse = (folder: string): Course => {
     glossary: () => read(COMPILED_COURSE_FILES.glossary) as readonly GlossaryEntry[],
     trackQuizzes: () => read(COMPILED_COURSE_FILES.trackQuizzes) as TrackQuizzes,
     atlas: () => read(COMPILED_COURSE_FILES.atlas) as readonly AtlasSystem[],
-    legacyLabs: () => read(COMPILED_COURSE_FILES.legacyLabs) as readonly ShippedLegacyLab[],
+    legacyLabs: () => read(COMPILED_COURSE_FILES.legacyLabs) as readonly FirstReleaseLab[],
     get labs() {
       return read(COMPILED_COURSE_FILES.labs) as readonly SandboxLab[]
     },

@@ -6,7 +6,7 @@
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { labSchema } from '../../lab/definition/lab-schema.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
 import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'
@@ -23,7 +23,7 @@ export const isLegacyLab = ({ value }: YamlFile): boolean => {
     return legacy.success || legacy.error.issues.length < current.error.issues.length
   }
   try {
-    toRunnableLab({ ...current.data, id: '', title: '' })
+    resolveLabWithBuiltIns({ ...current.data, id: '', title: '' })
     return false
   } catch (error) {
     if (!(error instanceof LabError)) throw error

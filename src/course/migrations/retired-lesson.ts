@@ -2,7 +2,7 @@
  * The id of the only released lesson that has been removed from the course. Its lab still ships, because users' shell
  * scripts may pass this id to `netsplit run` and rely on that lab's key bindings.
  */
-export const RETIRED_LESSON = 'start/how-to-use-the-lab'
+export const RETIRED_LESSON_ID = 'start/how-to-use-the-lab'
 
 /**
  * The id of the lesson that replaces the removed introduction, `RETIRED_LESSON_ID`. If a learner started or finished

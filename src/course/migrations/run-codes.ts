@@ -1,9 +1,9 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import { InvalidRunCodeError, type ParsedRunCode } from '../../lab/session/run-code.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import { whyLegacyRunIsUnsupported } from './lab/unsupported-inputs.ts'
 import type { LoadedLabDefinition } from './notices.ts'
-import type { ShippedLegacyLab } from './shipped-labs.ts'
+import type { FirstReleaseLab } from './shipped-labs.ts'
 
 /**
  * Finds the lab for an old run code among the legacy labs, which still ship so that such codes keep working.
@@ -12,10 +12,10 @@ import type { ShippedLegacyLab } from './shipped-labs.ts'
  * from this lab gets that hash in its code. `OLD` lets this function find the lab again. `NEW` shows that the code was
  * made after the migration, and lets `labChangedNotice` warn if the migrated lab has changed since.
  */
-export const findShippedLegacyLab = (code: ParsedRunCode, legacyLabs: readonly ShippedLegacyLab[]): Lab | undefined => {
+export const findFirstReleaseLab = (code: ParsedRunCode, legacyLabs: readonly FirstReleaseLab[]): Lab | undefined => {
   const found = legacyLabs.find(({ hash, lab }) => lab.id === code.lab && code.labHash.startsWith(hash))
   if (found === undefined) return undefined
-  const lab = toRunnableLab(found.lab)
+  const lab = resolveLabWithBuiltIns(found.lab)
   return { ...lab, hash: () => `${found.hash}.${lab.hash()}` }
 }
 

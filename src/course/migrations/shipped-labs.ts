@@ -5,7 +5,7 @@ import { parseYamlFile } from '../loading/yaml-file.ts'
 import type { LoadedLabDefinition } from './notices.ts'
 
 /** A lab of the first release, already migrated to the current format, and the hash by which old run codes name it. */
-export interface ShippedLegacyLab {
+export interface FirstReleaseLab {
   readonly hash: string
   readonly lab: LoadedLabDefinition
 }
@@ -15,10 +15,10 @@ export interface ShippedLegacyLab {
  * the current format, with an extra field `hash` by which those run codes identify the lab. Throws LabError if a lab
  * cannot be run.
  */
-export const readShippedLegacyLabs = (folder: string, labEvaluator: LabEvaluator): readonly ShippedLegacyLab[] =>
+export const readFirstReleaseLabs = (folder: string, labEvaluator: LabEvaluator): readonly FirstReleaseLab[] =>
   fileNamesIn(folder, ['.yaml']).map(name => {
     const { file, text } = readContentFile(folder, name)
-    const { hash, ...lab } = parseYamlFile(file, text).value as Pick<ShippedLegacyLab, 'hash'> & ShippedLegacyLab['lab']
+    const { hash, ...lab } = parseYamlFile(file, text).value as Pick<FirstReleaseLab, 'hash'> & FirstReleaseLab['lab']
     labEvaluator.validate(lab)
     return { hash, lab }
   })

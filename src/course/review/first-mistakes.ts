@@ -1,7 +1,7 @@
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { LessonSummary } from '../catalogue/course.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { Course } from '../loading/load.ts'
 import { gradeAnswer, type QuizAnswer } from '../quiz/grade.ts'
 import type { SelfContainedQuestion } from '../quiz/quiz-question.ts'
@@ -61,7 +61,9 @@ export const firstAttemptMistakesIn = (
   const { predictions, answers } = lessonProgress(progress, id)
   const predicted = [...predictions].flatMap(([name, { firstChoice, truth }]) => {
     if (firstChoice === truth) return []
-    const prediction = toRunnableLab(course.lesson(id).lab).predictions.find(candidate => candidate.id === name)
+    const prediction = resolveLabWithBuiltIns(course.lesson(id).lab).predictions.find(
+      candidate => candidate.id === name,
+    )
     const [chosen, right] = [firstChoice, truth].map(
       optionId => prediction?.options[indexOfStoredId(prediction.options, optionId)],
     )

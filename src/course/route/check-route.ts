@@ -3,7 +3,7 @@ import { sum } from '../../kernel/sum.ts'
 import type { Page } from '../lesson/page.ts'
 import type { LessonUiChecks } from '../loading/check-lesson.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import { selfStudyMinutesOfPages } from '../workshop/page-times.ts'
 import { type RouteContext, readRoute } from './read-route.ts'
 import { excerptForRouteStop, type Route, type RouteStop } from './route.ts'
@@ -43,7 +43,7 @@ const routeErrors = (
     const fullLesson = context.lesson(stop.lesson)
     const lesson = excerptForRouteStop(stop, fullLesson)
     // Report only the pages to which the route adds text, because `checkLesson` covers the rest.
-    return findPageProblems(lesson, toRunnableLab(fullLesson.lab)).flatMap(({ page, problem }) => {
+    return findPageProblems(lesson, resolveLabWithBuiltIns(fullLesson.lab)).flatMap(({ page, problem }) => {
       const added = addedTextKeys(stop, page).join(' and ')
       if (added === '') return []
       return errorAt(

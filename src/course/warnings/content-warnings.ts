@@ -9,7 +9,7 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import type { Page } from '../lesson/page.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { toRunnableLab } from '../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { factLabelsIn, undeclaredNameUsesIn } from './name-references.ts'
@@ -41,7 +41,7 @@ export const labWarnings = (
   labFile: TextFile,
   { pages, file }: { readonly pages: readonly Page[]; readonly file: string } = { pages: [], file: '' },
 ): readonly ContentError[] => {
-  const lab = toRunnableLab(definition)
+  const lab = resolveLabWithBuiltIns(definition)
   const { yaml, migration } = parseAndMigrateLabYaml(labFile)
   // Skip the names in a migrated lab's `cards`. The migration generates those, so the author cannot correct them.
   const inLab = undeclaredNameUsesIn(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)

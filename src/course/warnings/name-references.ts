@@ -1,7 +1,7 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { DefinitionPath } from '../../lab/definition/lab-error.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
-import { parseMeasureSelector, splitPlaceholders } from '../../lab/language/measure-selector.ts'
+import { parseMeasureExpression, splitPlaceholders } from '../../lab/language/measure-expression.ts'
 import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
@@ -37,7 +37,7 @@ export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly stri
   if (!/\b(fact|shows)\b/.test(text)) return []
   // Panels and charts use `*` as a wildcard for a node. Substitute any real node, so that the text parses.
   const expression = text.replaceAll('*', nodes[0]?.id ?? '')
-  return [parseCondition, parseMeasureSelector, parseKnobsAndScript].flatMap(parse => {
+  return [parseCondition, parseMeasureExpression, parseKnobsAndScript].flatMap(parse => {
     try {
       return stringsIn(parse(expression, names)).flatMap(([path, name]) => (path.at(-1) === 'fact' ? name : []))
     } catch (error) {

@@ -1,11 +1,11 @@
 import { sum } from '../../kernel/sum.ts'
-import { allLessons, type CourseIndex, NO_PRECEDING_LESSON } from '../catalogue/course.ts'
+import { allLessons, type CourseIndex, NO_PRECEDING_LESSON_ID } from '../catalogue/course.ts'
 import type { Exercise, ExerciseSummary } from '../exercises/exercise.ts'
 import { INCIDENT_CAUSES } from '../incidents/causes.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { ChosenCourse } from './chosen-course.ts'
 import { type PastEventsByParticipant, type TimedPage, timedPagesOf } from './page-times.ts'
-import { ACTIVITY_MINUTES } from './times.ts'
+import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
 /** `number` is the lesson's 1-based position in the workshop. */
 export interface LessonOrPuzzleActivity {
@@ -56,7 +56,7 @@ const exercisesAfter = (
       const exercise = course.exercises().find(candidate => candidate.id === id)
       if (exercise === undefined) return []
       const number = course.index.exercises.findIndex(summary => summary.id === id) + 1
-      return { kind: 'exercise', exercise, number, afterLessonId, minutes: minutes + ACTIVITY_MINUTES.debrief }
+      return { kind: 'exercise', exercise, number, afterLessonId, minutes: minutes + WORKSHOP_PLANNING_MINUTES.debrief }
     })
 
 /**
@@ -77,14 +77,14 @@ export const candidateActivitiesOf = (
     })
     return [...parts, ...exercisesAfter(id, exercises, course)]
   })
-  return [...exercisesAfter(NO_PRECEDING_LESSON, exercises, course), ...lessons]
+  return [...exercisesAfter(NO_PRECEDING_LESSON_ID, exercises, course), ...lessons]
 }
 
 /**
  * The exercises of `lesson`, then those of the lesson before it, and so on, except those that belong to a project. The
  * order of lessons comes from `fullIndex`, because `course` may list only the workshop's lessons.
  */
-export const nonProjectExercisesUpTo = (
+export const exerciseActivitiesBackFromLesson = (
   lesson: string,
   course: ChosenCourse,
   fullIndex: CourseIndex,
@@ -105,5 +105,5 @@ export const activitiesForUnusedIncidents = (activities: readonly WorkshopActivi
   INCIDENT_CAUSES.flatMap((_, at) =>
     activities.flatMap(incidentNumbersOnPagesOf).includes(at + 1)
       ? []
-      : { kind: 'incident', number: at + 1, minutes: ACTIVITY_MINUTES.incident },
+      : { kind: 'incident', number: at + 1, minutes: WORKSHOP_PLANNING_MINUTES.incident },
   )

@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { findFile, hasExtension } from '../../files/list-files.ts'
-import { allLessons, NO_PRECEDING_LESSON } from '../catalogue/course.ts'
+import { allLessons, NO_PRECEDING_LESSON_ID } from '../catalogue/course.ts'
 import { type Exercise, type ExerciseSummary, exerciseSummaryOf } from '../exercises/exercise.ts'
 import { exerciseDefinitionFolders, readExercise } from '../exercises/read-exercise.ts'
 import { isPageShown, promoteToMainPath } from '../lesson/excerpt.ts'
@@ -101,7 +101,7 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
  * names no lesson of `loadedCourse`, as when an exercise in a user's own course names a bundled lesson.
  */
 const withOrphanExercisesAtEnd = (chosen: ChosenCourse, loadedCourse: Course): ChosenCourse => {
-  const after = allLessons(chosen.index).at(-1)?.id ?? NO_PRECEDING_LESSON
+  const after = allLessons(chosen.index).at(-1)?.id ?? NO_PRECEDING_LESSON_ID
   const exercises = chosen.index.exercises.map(exercise =>
     hasLesson(loadedCourse, exercise.after) ? exercise : { ...exercise, after },
   )
@@ -144,7 +144,7 @@ const exerciseOf = (
   return {
     ...exerciseSummaryOf(exercise),
     minutes: entry.minutes ?? exercise.minutes,
-    after: earlierEntries.findLast(({ lesson }) => lesson)?.lesson ?? NO_PRECEDING_LESSON,
+    after: earlierEntries.findLast(({ lesson }) => lesson)?.lesson ?? NO_PRECEDING_LESSON_ID,
   }
 }
 

@@ -4,7 +4,7 @@ import type { Lesson } from '../lesson/lesson.ts'
 import { mainPath, questionsOnPage } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
 import { displayedPageNumber, pagesCountedForNumbering } from './counted-pages.ts'
-import { ACTIVITY_MINUTES, median, minutesOnPages } from './times.ts'
+import { median, minutesOnPages, WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
 /** A page, with the time that a workshop allows for it. */
 export interface TimedPage {
@@ -56,14 +56,14 @@ export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastEventsByParticipa
     if (page.skipped) return []
     const { task } = page
     const discussion = (discussed: readonly string[]): number =>
-      task.kind === 'predict' && !discussed.includes(task.prediction) ? ACTIVITY_MINUTES.discussion : 0
+      task.kind === 'predict' && !discussed.includes(task.prediction) ? WORKSHOP_PLANNING_MINUTES.discussion : 0
     const measured = median(
       people.flatMap(({ spent, discussed }) => {
         const minutes = spent.get(page.id)
         return minutes === undefined ? [] : minutes + discussion(discussed)
       }),
     )
-    const minMinutes = task.kind === 'goal' || task.kind === 'puzzle' ? ACTIVITY_MINUTES[task.kind] : 1
+    const minMinutes = task.kind === 'goal' || task.kind === 'puzzle' ? WORKSHOP_PLANNING_MINUTES[task.kind] : 1
     const estimate = Math.max(minMinutes, selfStudyMinutesOfPages(lesson, [page])) + discussion([])
     return {
       page,

@@ -3,8 +3,8 @@ import type { CourseIndex } from '../catalogue/course.ts'
 import {
   activitiesForUnusedIncidents,
   candidateActivitiesOf,
+  exerciseActivitiesBackFromLesson,
   type LessonOrPuzzleActivity,
-  nonProjectExercisesUpTo,
   totalMinutes,
   type WorkshopActivity,
 } from './activities.ts'
@@ -12,7 +12,7 @@ import { type ChosenCourse, narrowCourseToSelection } from './chosen-course.ts'
 import type { PastEventsByParticipant } from './page-times.ts'
 import { minutesForCorePages, selectActivitiesWithinBudget } from './select-activities.ts'
 import { formatWorkshopSelection } from './selection.ts'
-import { ACTIVITY_MINUTES } from './times.ts'
+import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
 /**
  * A scheduled activity. `at` is its start, in minutes from the start of the workshop. `isOptional` is true if the
@@ -71,7 +71,7 @@ const split = (
     activity.pages.findLastIndex(
       ({ page }, at) => page.task.kind !== 'predict' && part(0, at + 1).minutes <= budgetMinutes,
     )
-  return part(0, end).minutes < ACTIVITY_MINUTES.minLessonPart ? null : [part(0, end), part(end)]
+  return part(0, end).minutes < WORKSHOP_PLANNING_MINUTES.minLessonPart ? null : [part(0, end), part(end)]
 }
 
 /**
@@ -122,13 +122,14 @@ const breaksFor = (minutes: number): readonly WorkshopActivity[] =>
     { length: minutes < MIN_MINUTES_FOR_BREAK ? 0 : Math.max(1, Math.floor(minutes / MINUTES_PER_BREAK)) },
     () => ({
       kind: 'break',
-      minutes: minutes < MIN_MINUTES_FOR_LONG_BREAKS ? ACTIVITY_MINUTES.break : ACTIVITY_MINUTES.longBreak,
+      minutes:
+        minutes < MIN_MINUTES_FOR_LONG_BREAKS ? WORKSHOP_PLANNING_MINUTES.break : WORKSHOP_PLANNING_MINUTES.longBreak,
     }),
   )
 
 /** The time between the welcome and the closing, without the breaks. */
 const usableMinutes = (minutes: number): number =>
-  minutes - ACTIVITY_MINUTES.welcome - ACTIVITY_MINUTES.closing - totalMinutes(breaksFor(minutes))
+  minutes - WORKSHOP_PLANNING_MINUTES.welcome - WORKSHOP_PLANNING_MINUTES.closing - totalMinutes(breaksFor(minutes))
 
 /**
  * The length of the shortest workshop that lasts at least `minMinutes` and leaves `neededMinutes` for activities. Each
@@ -155,7 +156,7 @@ const buildPlan = (
   const schedule = withBreaks([...taken, ...fillers], breaksFor(minutes), usableMinutes(minutes)).map(
     (activity, index, all) => ({
       ...activity,
-      at: ACTIVITY_MINUTES.welcome + totalMinutes(all.slice(0, index)),
+      at: WORKSHOP_PLANNING_MINUTES.welcome + totalMinutes(all.slice(0, index)),
       isOptional: fillers.includes(activity),
     }),
   )
@@ -163,7 +164,8 @@ const buildPlan = (
     minutes,
     schedule,
     leftOut,
-    spareMinutes: minutes - ACTIVITY_MINUTES.welcome - ACTIVITY_MINUTES.closing - totalMinutes(schedule),
+    spareMinutes:
+      minutes - WORKSHOP_PLANNING_MINUTES.welcome - WORKSHOP_PLANNING_MINUTES.closing - totalMinutes(schedule),
   }
 }
 
@@ -199,7 +201,7 @@ export const planWorkshop = (
   const budgetMinutes = usableMinutes(minutes)
   const planWithFillers = (activitySplit: ActivitySplit): WorkshopPlan => {
     const latest = activitySplit.taken.findLast((activity): activity is LessonOrPuzzleActivity => 'pages' in activity)
-    const exercises = without(nonProjectExercisesUpTo(latest?.lesson.id ?? '', course, fullIndex), candidates)
+    const exercises = without(exerciseActivitiesBackFromLesson(latest?.lesson.id ?? '', course, fullIndex), candidates)
     const minutesLeft = activitySplit.taken.length > 0 ? budgetMinutes - totalMinutes(activitySplit.taken) : 0
     return buildPlan(
       minutes,

@@ -6,7 +6,7 @@ import type { Course } from '../loading/load.ts'
 import { totalMinutes, type WorkshopActivity } from './activities.ts'
 import { type PastEventsByParticipant, timedPagesOf } from './page-times.ts'
 import { type SelectedLesson, shortenLesson, type WorkshopSelection } from './selection.ts'
-import { ACTIVITY_MINUTES } from './times.ts'
+import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
 type ExerciseActivity = Extract<WorkshopActivity, { kind: 'exercise' }>
 
@@ -102,7 +102,7 @@ class WorkshopSelectionBuilder {
           this.#trySelect(
             entry,
             { isShortenedToCorePages: withCorePages, upToPage: number },
-            ACTIVITY_MINUTES.minLessonPart,
+            WORKSHOP_PLANNING_MINUTES.minLessonPart,
           ),
       )
   }

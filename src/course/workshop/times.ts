@@ -3,7 +3,7 @@ import { isSupportedProgressEvent, type JournalRecord, type ProgressEvent } from
 import { migrateProgressEvent } from '../migrations/progress/migrate-events.ts'
 
 /** The fixed durations, minimums and allowances that a workshop plan uses. */
-export const ACTIVITY_MINUTES = {
+export const WORKSHOP_PLANNING_MINUTES = {
   welcome: 5,
   // For discussing a prediction with a neighbour.
   discussion: 2,
@@ -25,7 +25,7 @@ export const ACTIVITY_MINUTES = {
 export const MAX_IDLE_MINUTES = 10
 
 /** Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. */
-export const supportedProgressEventsByTime = (events: readonly JournalRecord[]): readonly ProgressEvent[] =>
+export const toSortedProgressEvents = (events: readonly JournalRecord[]): readonly ProgressEvent[] =>
   events.filter(isSupportedProgressEvent).map(migrateProgressEvent).sort(compareProgressEventsByTime)
 
 /**

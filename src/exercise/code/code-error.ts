@@ -32,7 +32,7 @@ export class UnusableCodeError extends Error {
 
 /**
  * Makes text from untrusted code safe to show, as one line without terminal control characters. Cuts off the end of a
- * long text, whereas `sanitizeAndElide` cuts out the middle.
+ * long text, whereas `sanitizeAndElideMiddle` cuts out the middle.
  */
 export const sanitizeAndTruncate = (text: string, maxLength = 200): string =>
   replaceUnprintable((text.length > maxLength ? `${text.slice(0, maxLength - 3)}...` : text).replace(/\s*\n\s*/g, ' '))

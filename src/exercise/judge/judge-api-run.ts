@@ -1,7 +1,7 @@
 import type { Access, Run } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import { checkLinearizable } from '../../check/linearizable.ts'
 import { objectModels } from '../../check/model.ts'
-import { nodeId, requestId } from '../../kernel/ids.ts'
+import { createRequestId, nodeId } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { ExerciseCluster } from '../run/cluster.ts'
@@ -11,7 +11,7 @@ const OUTCOMES = { ok: 'ok', refused: 'fail', timeout: 'unknown', open: 'unknown
 const READS: readonly string[] = ['read', 'get']
 
 const operationOf = ({ call, kind, key = '', value = null }: Access, index: number): Operation => ({
-  id: requestId(nodeId(call.from), index + 1),
+  id: createRequestId(nodeId(call.from), index + 1),
   client: nodeId(call.from),
   kind,
   key,

@@ -2,7 +2,7 @@ import { CODE_ERROR_PSEUDO_RULE } from '../../course/exercises/exercise.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 import { scenarioSizeOf, shrinkFailure } from './shrink-failure.ts'
 import { FAULT_FREE_RUN_COUNT, type ScenarioResult, type SolutionRunner } from './solution-runner.ts'
-import type { ExerciseReplay, ExerciseVerdict } from './verdict.ts'
+import type { ExerciseVerdict, JudgedRecording } from './verdict.ts'
 
 export interface JudgeOptions {
   readonly seed: number
@@ -55,7 +55,7 @@ const COUNTING_BUDGET_EVENTS = 250_000
  */
 const WORKER_THRESHOLD = { runs: 15, events: 200_000 }
 
-const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<ExerciseReplay> => {
+const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<JudgedRecording> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
   // Shrinking uses `failure.scenario`, whose random faults have been replaced by fixed ones. The replacement can
   // reorder events within a microsecond and hide the failure. In that case, record the original scenario.
@@ -69,12 +69,12 @@ const smallestReplays = async (
   runner: SolutionRunner,
   failures: readonly Failure[],
   rule: string,
-): Promise<ExerciseReplay[]> => {
+): Promise<JudgedRecording[]> => {
   const limit = runner.totalCostInEvents + SHRINKING_CUTOFF_EVENTS
   const candidates = failures
     .filter(({ breaches }) => breaches.has(rule))
     .sort((a, b) => scenarioSizeOf(a.scenario) - scenarioSizeOf(b.scenario))
-  const replays: ExerciseReplay[] = []
+  const replays: JudgedRecording[] = []
   for (const failure of candidates.slice(0, MAX_FAILURES_TO_SHRINK))
     if (runner.totalCostInEvents < limit) replays.push(await shrinkAndRecord(runner, failure, rule))
   return replays.sort(
@@ -83,10 +83,10 @@ const smallestReplays = async (
 }
 
 /** Replays with the same key are so alike that only one of them is shown. */
-const similarityKeyOf = ({ rule, scenario, steps }: ExerciseReplay): string =>
+const similarityKeyOf = ({ rule, scenario, steps }: JudgedRecording): string =>
   `${rule} ${scenario.faults.map(({ kind }) => kind)} ${steps.length}`
 
-const distinctReplays = (replays: readonly ExerciseReplay[]): ExerciseReplay[] =>
+const distinctReplays = (replays: readonly JudgedRecording[]): JudgedRecording[] =>
   replays.filter(
     (replay, index) => replays.findIndex(other => similarityKeyOf(other) === similarityKeyOf(replay)) === index,
   )

@@ -13,7 +13,7 @@ import { callErrorReportOf, uncaughtErrorOf } from '../run/machine/call-error.ts
 import { type ExerciseScenario, findScenarioProblem, toExerciseScenario } from '../run/scenario.ts'
 import { toJudgeApiRun } from './judge-api-run.ts'
 import { createScenarioHelpersModule } from './scenario-helpers-module.ts'
-import type { ExerciseReplay } from './verdict.ts'
+import type { JudgedRecording } from './verdict.ts'
 
 /** What an exercise's judge.ts exports. In that API, a scenario is a "day" in the life of the system. */
 interface JudgeModule {
@@ -123,7 +123,7 @@ export class SolutionRunner {
    * Runs the scenario and returns a recording that ends where a rule is broken: `preferredRule` if possible, or else
    * the first broken rule in the exercise's order. If every rule holds, the recording covers the whole run.
    */
-  async record(scenario: ExerciseScenario, preferredRule = ''): Promise<ExerciseReplay> {
+  async record(scenario: ExerciseScenario, preferredRule = ''): Promise<JudgedRecording> {
     const cluster = new ExerciseCluster(this.#compiled, scenario, true)
     const { breaches, codeError, swallowedError } = await this.#outcomeOf(cluster)
     const [rule = null] = breaches.has(preferredRule) ? [preferredRule] : breaches.keys()
@@ -153,7 +153,7 @@ export class SolutionRunner {
    * are read for display only in this rerun. If the rerun differs from the original run, it is discarded, so displaying
    * variables cannot affect the verdict or the story.
    */
-  async inspect(replay: ExerciseReplay): Promise<ExerciseReplay> {
+  async inspect(replay: JudgedRecording): Promise<JudgedRecording> {
     const cluster = new ExerciseCluster(this.#compiled, replay.scenario, true)
     const recorder = cluster.recorder!
     recorder.inspector = new VariableInspector()
@@ -174,7 +174,7 @@ export class SolutionRunner {
    * Reruns and records a scenario that is known to break the exercise's rule `rule`. If the rule now holds, the code is
    * nondeterministic and no verdict can be trusted, so this throws UnusableCodeError.
    */
-  async reproduce(scenario: ExerciseScenario, rule: string): Promise<ExerciseReplay> {
+  async reproduce(scenario: ExerciseScenario, rule: string): Promise<JudgedRecording> {
     const replay = await this.record(scenario, rule)
     if (replay.rule === rule) return replay
     const remedy = "look for state that outlives a run, in this file or in the exercise's judge.ts"

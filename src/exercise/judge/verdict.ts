@@ -6,7 +6,7 @@ import type { ExerciseScenario } from '../run/scenario.ts'
  * A recording with the judge's result for that run, and with the scenario that produced it. The scenario lets the
  * learner rerun it with more faults or different code.
  */
-export interface ExerciseReplay extends ExerciseRecording {
+export interface JudgedRecording extends ExerciseRecording {
   readonly scenario: ExerciseScenario
   /** The id of the broken rule, or null if the run passes. It is `CODE_ERROR_PSEUDO_RULE` if `codeError` is set. */
   readonly rule: string | null
@@ -43,7 +43,7 @@ export interface ExerciseVerdict {
    * The runs for the learner to watch, in order. If the solution fails, they are shrunk failing runs. If it passes,
    * there is at most one run, preferably with faults.
    */
-  readonly replays: readonly ExerciseReplay[]
+  readonly replays: readonly JudgedRecording[]
 }
 
 /** The verdict before the judge has reported anything. */

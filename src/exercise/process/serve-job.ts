@@ -8,7 +8,7 @@ import { Realm } from '../code/realm.ts'
 import { checkJudge } from '../judge/check-judge.ts'
 import { judgeSolution } from '../judge/judge.ts'
 import { SolutionRunner } from '../judge/solution-runner.ts'
-import type { ExerciseReplay } from '../judge/verdict.ts'
+import type { JudgedRecording } from '../judge/verdict.ts'
 import { MACHINE_INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
 import { fileLabelForJudgeCrash, type JudgeJob, type JudgeJobReport } from './job.ts'
 import { JudgeWorkerPool, type JudgeWorkerResult } from './judge-worker-pool.ts'
@@ -26,8 +26,8 @@ const createReporter = (
   runner: SolutionRunner,
   job: JudgeJob,
 ): ((change: Partial<JudgeJobReport>) => Promise<void>) => {
-  const inspected = new Map<ExerciseReplay, ExerciseReplay>()
-  const inspect = async (replay: ExerciseReplay): Promise<ExerciseReplay> => {
+  const inspected = new Map<JudgedRecording, JudgedRecording>()
+  const inspect = async (replay: JudgedRecording): Promise<JudgedRecording> => {
     if (!replay.usesInspect) return replay
     if (job.skipsInspect) return { ...replay, inspectProblem: MACHINE_INSPECT_PROBLEMS.skipped }
     if (inspected.size === 0) report({ hasInspected: true })
@@ -35,7 +35,7 @@ const createReporter = (
     return inspected.get(replay)!
   }
   return async change => {
-    const replays: ExerciseReplay[] = []
+    const replays: JudgedRecording[] = []
     for (const replay of change.replays ?? []) replays.push(await inspect(replay))
     report(change.replays === undefined ? change : { ...change, replays })
   }

@@ -5,8 +5,8 @@ import type { ExercisePacket } from '../run/packet.ts'
 import type {
   ExerciseRecording,
   RecordedClusterState,
-  RecordedMessage,
-  RecordedMessageBody,
+  RecordedPacketBody,
+  RecordedPacketFlight,
   ReplayStep,
 } from '../run/recording.ts'
 import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
@@ -57,8 +57,8 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries)
 const bodiesOf = (
   entriesByPriority: readonly RunLogEntry[],
   narrator: ExerciseNarrator,
-): ReadonlyMap<ExercisePacket | null, RecordedMessageBody> => {
-  const bodies = new Map<ExercisePacket | null, RecordedMessageBody>()
+): ReadonlyMap<ExercisePacket | null, RecordedPacketBody> => {
+  const bodies = new Map<ExercisePacket | null, RecordedPacketBody>()
   let room = BODY_LIMITS.totalChars
   for (const { packet } of entriesByPriority) {
     if (packet === null || bodies.has(packet)) continue
@@ -74,7 +74,7 @@ const recordedMessageOf = (
   packet: ExercisePacket,
   latencyMs: number | null,
   isHiddenInSummary: boolean,
-): RecordedMessage => {
+): RecordedPacketFlight => {
   const { from, to, atMs } = packet
   const arrivesUs = latencyMs === null ? null : msToUs(atMs) + msToUs(latencyMs)
   return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isHiddenInSummary }
@@ -106,7 +106,7 @@ export const buildAbridgedRecording = (
   const summaryEntries = keptLatestFirst.filter(entry => summary.has(entry))
   const bodies = bodiesOf([...summaryEntries, ...keptLatestFirst.filter(entry => !summary.has(entry))], narrator)
   const summaryPackets = new Set(summaryEntries.map(({ packet }) => packet))
-  const [steps, messages, clusterStates]: [ReplayStep[], RecordedMessage[], RecordedClusterState[]] = [[], [], []]
+  const [steps, messages, clusterStates]: [ReplayStep[], RecordedPacketFlight[], RecordedClusterState[]] = [[], [], []]
   let skipped = 0
   let latestState: RunLogEntry['clusterState'] | null = null
   for (const entry of entries) {

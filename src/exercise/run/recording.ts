@@ -2,7 +2,7 @@ import type { NodeStatus } from '../../kernel/trace.ts'
 import type { InspectedVariables } from '../replay/snapshot.ts'
 
 /** The flight of one `ExercisePacket`, which the map draws like a lab's message. `arrivesUs` is null if it is lost. */
-export interface RecordedMessage {
+export interface RecordedPacketFlight {
   readonly from: string
   readonly to: string
   readonly label: string
@@ -13,7 +13,7 @@ export interface RecordedMessage {
 }
 
 /** The contents of a message, for the screen to show with a step. */
-export interface RecordedMessageBody {
+export interface RecordedPacketBody {
   /** A heading for the body, as in `shop's charge to bank`. */
   readonly title: string
   /** The body, which is truncated if the recording had no room for all of it. */
@@ -45,9 +45,9 @@ export interface ReplayStep {
   /** The first of these that runs the solution, if any: the acting machine, the message's sender, its receiver. */
   readonly machine: string | null
   /** The message that the replay's sequence diagram draws as an arrow for this step, if any. */
-  readonly arrow: RecordedMessage | null
+  readonly arrow: RecordedPacketFlight | null
   /** The body of the message that the step is about, or that caused it. A step without an arrow may have one too. */
-  readonly messageBody: RecordedMessageBody | null
+  readonly messageBody: RecordedPacketBody | null
 }
 
 /** One key on a machine's disk. Values are copies for display, and undefined means that the key is absent. */
@@ -96,7 +96,7 @@ export interface RecordedClusterState {
 /** A run as plain data. The screen plays it forwards and backwards without running any of the learner's code. */
 export interface ExerciseRecording {
   readonly steps: readonly ReplayStep[]
-  readonly messages: readonly RecordedMessage[]
+  readonly messages: readonly RecordedPacketFlight[]
   readonly clusterStates: readonly RecordedClusterState[]
   /**
    * A hash of everything that the machines did, used to check that a rerun went the same way. It leaves out changes of

@@ -12,17 +12,17 @@ export type ScenarioRequest = Request & { readonly id: string }
  * The judge API's `Fault`, plus an internal field. `injectionPointId` pins the fault to one message, or to one action
  * of a machine such as a disk sync, and so makes it deterministic. See `FaultSampler`.
  */
-export type ScenarioFault = Fault & { readonly injectionPointId?: string }
+export type PinnableFault = Fault & { readonly injectionPointId?: string }
 
-export const isMessageFault = (fault: ScenarioFault): fault is ScenarioFault & MessageFault =>
+export const isMessageFault = (fault: PinnableFault): fault is PinnableFault & MessageFault =>
   fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate'
 
 /** True for a crash or pause that follows an action, such as a send or a sync, rather than a fixed time. */
-export const strikesAfterMachineAction = (fault: ScenarioFault): fault is ScenarioFault & MachineFault =>
+export const strikesAfterMachineAction = (fault: PinnableFault): fault is PinnableFault & MachineFault =>
   'after' in fault
 
 /** A trigger is a message, a machine's action (`after`) or a `world.note` (`when`). Other faults have a fixed time. */
-export const waitsForTrigger = (fault: ScenarioFault): boolean =>
+export const waitsForTrigger = (fault: PinnableFault): boolean =>
   isMessageFault(fault) || strikesAfterMachineAction(fault) || 'when' in fault
 
 /** The input of one run: everything that the run depends on besides the code, above all its requests and faults. */
@@ -38,7 +38,7 @@ export interface ExerciseScenario {
    * a failing scenario never removes them.
    */
   readonly finalRequests: readonly ScenarioRequest[]
-  readonly faults: readonly ScenarioFault[]
+  readonly faults: readonly PinnableFault[]
   /**
    * How long the run waits for `requests` to finish before it leaves them open (default: the exercise's `limitMs`).
    * `finalRequests` then get the same time again.

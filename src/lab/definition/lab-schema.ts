@@ -289,7 +289,7 @@ export type NodeDefinition = LabDefinition['nodes'][string]
 export type RoleDefinition = LabDefinition['roles'][string]
 /** A knob (a setting that the learner can change) as written in a lab file. `Knob` is its resolved form. */
 export type KnobDefinition = NonNullable<LabDefinition['knobs']>[string]
-/** One of a knob's `values`, as written. `KnobChoice` is its resolved form. */
+/** One of a knob's `values`, as written. `KnobValue` is its resolved form. */
 export type KnobValueDefinition = KnobDefinition['values'][string]
 /** An entry of a lab file's `workloads`, as written: requests that clients make without the learner's input. */
 export type WorkloadDefinition = NonNullable<LabDefinition['workloads']>[string]

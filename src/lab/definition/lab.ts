@@ -8,7 +8,7 @@ import type { ClockSpec, DurationDistributionMs, LinkSpec } from '../../sim/spec
 import type { ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
 import type { LabNames } from '../language/lab-names.ts'
-import type { MeasureSelector } from '../language/measure-selector.ts'
+import type { MeasureExpression } from '../language/measure-expression.ts'
 import type { labDefaults } from './defaults.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ChartUnit, PriceDefinition } from './numbers-schema.ts'
@@ -180,7 +180,7 @@ export interface WrongAttempt extends ResolvedRunDefinition {
  * A multiple-choice question about what will happen in `run`. The learner answers first, and then watches the run to
  * see which option is right.
  */
-export interface Prediction {
+export interface PredictionQuestion {
   readonly id: string
   readonly question: string
   readonly run: ResolvedRunDefinition
@@ -300,7 +300,7 @@ export interface Claim {
    * The quantity that must lie between `atLeast` and `atMost`, if any. If its statistic is a sum or a count, that is
    * averaged over the runs. Any other, such as a p99, is taken over the samples of all runs together.
    */
-  readonly measure: MeasureSelector | null
+  readonly measure: MeasureExpression | null
   readonly atLeast: number | null
   readonly atMost: number | null
 }
@@ -308,7 +308,7 @@ export interface Claim {
 /** One series in a chart of events per time bucket. `measure` says what to count, such as successful operations. */
 export interface RateSeries {
   readonly label: string
-  readonly measure: MeasureSelector
+  readonly measure: MeasureExpression
 }
 
 /**
@@ -324,11 +324,11 @@ export interface LabChart {
   readonly title: string
   readonly unit: ChartUnit
   /** A bar shows a measured number, or a constant for comparison. */
-  readonly bars: readonly { readonly label: string; readonly quantity: MeasureSelector | number }[]
+  readonly bars: readonly { readonly label: string; readonly quantity: MeasureExpression | number }[]
   readonly table: {
     readonly columns: readonly { readonly label: string; readonly unit: ChartUnit }[]
     /** Each row has one measure for each column. */
-    readonly rows: readonly { readonly label: string; readonly measures: readonly MeasureSelector[] }[]
+    readonly rows: readonly { readonly label: string; readonly measures: readonly MeasureExpression[] }[]
   } | null
 }
 
@@ -398,7 +398,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly charts: readonly LabChart[]
   readonly tradeoffChart: TradeoffChartSetup | null
   readonly prices: readonly ResourcePrice[]
-  readonly predictions: readonly Prediction[]
+  readonly predictions: readonly PredictionQuestion[]
   readonly goals: readonly Goal[]
   readonly puzzle: Puzzle | null
   readonly claims: readonly Claim[]

@@ -1,6 +1,6 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
-import { type MeasureSelector, parseMeasureSelector } from '../language/measure-selector.ts'
+import { type MeasureExpression, parseMeasureExpression } from '../language/measure-expression.ts'
 import { COUNTED_NODES_BY_RATE_MEASURE } from '../run/rate-chart-counts.ts'
 import type { Lab, LabChart, TradeoffChartSetup } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
@@ -17,7 +17,7 @@ const resolveTable = (
     label,
     measures: columns.map(({ measure }, column) =>
       withLabErrorPath([...path, 'columns', column, 'measure'], () =>
-        parseMeasureSelector(measure.replace('*', nodes), names),
+        parseMeasureExpression(measure.replace('*', nodes), names),
       ),
     ),
   })),
@@ -27,8 +27,8 @@ const resolveTable = (
  * Parses the measure of a series in a chart of rates. Throws LabError unless it is one of
  * `COUNTED_NODES_BY_RATE_MEASURE`, without a statistic such as `p99`.
  */
-const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureSelector => {
-  const selector = withLabErrorPath(path, () => parseMeasureSelector(measure, names))
+const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureExpression => {
+  const selector = withLabErrorPath(path, () => parseMeasureExpression(measure, names))
   if (selector.name in COUNTED_NODES_BY_RATE_MEASURE && selector.statistic === undefined) return selector
   throw new LabError(
     path,
@@ -53,7 +53,7 @@ export const resolveCharts = (charts: readonly ChartDefinition[], names: LabName
       quantity:
         measure === undefined
           ? value
-          : withLabErrorPath(['charts', chart, 'bars', bar, 'measure'], () => parseMeasureSelector(measure, names)),
+          : withLabErrorPath(['charts', chart, 'bars', bar, 'measure'], () => parseMeasureExpression(measure, names)),
     })),
   }))
 

@@ -32,7 +32,7 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
  * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name. Static means known before the run, so
  * a role such as `leader` is an error. Throws a LabError at `path`.
  */
-export const parseStaticNodes = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
+export const parseStaticNodeIds = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
   withLabErrorPath(path, () => {
     const scanner = new Scanner(text)
     const nodes = scanAndResolveStaticNodeSet(scanner, names)
@@ -40,12 +40,12 @@ export const parseStaticNodes = (text: string, names: NodeNames, path: Definitio
     return nodes
   })
 
-/** Like `parseStaticNodes` for a YAML list such as `[n1..n3, gate]`. Returns the nodes of all entries in one list. */
-export const parseStaticNodeList = (
+/** Like `parseStaticNodeIds` for a YAML list such as `[n1..n3, gate]`. Returns the nodes of all entries in one list. */
+export const parseStaticNodeIdsFromList = (
   texts: readonly string[],
   names: NodeNames,
   path: DefinitionPath,
-): readonly NodeId[] => texts.flatMap((text, index) => parseStaticNodes(text, names, [...path, index]))
+): readonly NodeId[] => texts.flatMap((text, index) => parseStaticNodeIds(text, names, [...path, index]))
 
 const createNode = (
   name: string,
@@ -111,7 +111,7 @@ export const resolveNodeNames = (definition: LabDefinition, nodes: readonly LabN
     validateName(group, path)
     if (nodes.some(node => node.id === group))
       throw new LabError(path, `"${group}" is a node already; give the group another name.`)
-    names = { ...names, groups: { ...names.groups, [group]: parseStaticNodeList(texts, names, path) } }
+    names = { ...names, groups: { ...names.groups, [group]: parseStaticNodeIdsFromList(texts, names, path) } }
   }
   return names
 }

@@ -5,10 +5,10 @@ import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import { parseKnobSettings } from '../language/knob-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
-import { parseMeasureSelector, splitPlaceholders } from '../language/measure-selector.ts'
+import { parseMeasureExpression, splitPlaceholders } from '../language/measure-expression.ts'
 import { parseScript } from '../language/script-text.ts'
 import { findingsMentionedIn } from '../run/condition-holds.ts'
-import type { Claim, Goal, KnobSettings, Lab, Prediction, ResolvedRunDefinition } from './lab.ts'
+import type { Claim, Goal, KnobSettings, Lab, PredictionQuestion, ResolvedRunDefinition } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
@@ -74,7 +74,7 @@ const resolvePrediction = (
   definition: PredictionDefinition,
   context: RunDefinitionContext,
   path: DefinitionPath,
-): Prediction => ({
+): PredictionQuestion => ({
   id: definition.id,
   question: definition.ask,
   run: resolveRunDefinition(definition.run, context, [...path, 'run']),
@@ -102,7 +102,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     const partPath = [...path, 'steps', index]
     // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
     for (const [position, piece] of splitPlaceholders(progressTemplate ?? '').entries())
-      if (position % 2 === 1) withLabErrorPath([...partPath, 'now'], () => parseMeasureSelector(piece, context.names))
+      if (position % 2 === 1) withLabErrorPath([...partPath, 'now'], () => parseMeasureExpression(piece, context.names))
     return { description, when: parseConditionAtPath(when, context.names, [...partPath, 'when']), progressTemplate }
   })
   const knobs = Object.keys(context.names.knobs)
@@ -160,7 +160,9 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
     expect,
     expectedFrequency: definition.in ?? 'always',
     measure:
-      measure === undefined ? null : withLabErrorPath([...path, 'measure'], () => parseMeasureSelector(measure, names)),
+      measure === undefined
+        ? null
+        : withLabErrorPath([...path, 'measure'], () => parseMeasureExpression(measure, names)),
     atLeast: definition.atLeast ?? null,
     atMost: definition.atMost ?? null,
   }

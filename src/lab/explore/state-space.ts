@@ -1,4 +1,4 @@
-import { type NodeId, requestId } from '../../kernel/ids.ts'
+import { createRequestId, type NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import { DUMMY_PARTITION_TRANSITIONS, FindingMonitor } from './finding-monitor.ts'
@@ -108,7 +108,7 @@ export class StateSpace {
       inputIds: bounds.requests
         .filter(entry => entry.client === client)
         .map(({ request }, index) => {
-          const id = requestId(client, (world.nodes[client]?.invocationCount ?? 0) + index + 1)
+          const id = createRequestId(client, (world.nodes[client]?.invocationCount ?? 0) + index + 1)
           return this.localTransitions.internInput({ type: 'request', request: { id, ...request } })
         }),
     }))

@@ -3,7 +3,7 @@ import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModelName } from '../..
 import { scanCommandVerb } from './command-text.ts'
 import type { Condition, OperationStatusFilter } from './condition.ts'
 import { scanKnobSetting } from './knob-text.ts'
-import { scanMeasureSelector } from './measure-selector.ts'
+import { scanMeasureExpression } from './measure-expression.ts'
 import { scanMessageSelector } from './message-selector.ts'
 import { type NodeSetExpression, scanClients, scanNodeSet } from './node-set.ts'
 import { type Scanner, type SyntaxExamples, withoutUndefined } from './scanner.ts'
@@ -25,7 +25,7 @@ const scanFindingCondition = (scanner: Scanner): Condition => {
 }
 
 const scanMeasureCondition = (scanner: Scanner): Condition => {
-  const measure = scanMeasureSelector(scanner)
+  const measure = scanMeasureExpression(scanner)
   const compare = (['>=', '<=', '='] as const).find(operator => scanner.eat(operator))
   if (compare === undefined) return scanner.fail('a measure must be followed by >=, <= or = and a number.')
   return { type: 'measure', measure, compare, number: scanner.number('the number') }

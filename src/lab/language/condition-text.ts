@@ -3,7 +3,7 @@ import { scanCommandVerb } from './command-text.ts'
 import type { Condition, OperationStatusFilter } from './condition.ts'
 import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_SYNTAX } from './condition-table.ts'
 import type { LabNames } from './lab-names.ts'
-import { formatMeasureSelector } from './measure-selector.ts'
+import { formatMeasureExpression } from './measure-expression.ts'
 import { formatMessageSelector } from './message-selector.ts'
 import { formatNodeSet, type NodeSetExpression, requireOnlyClients, scanNodeSet } from './node-set.ts'
 import { formatOperationSelector, scanOperationSelector } from './operation-selector.ts'
@@ -114,7 +114,7 @@ export const formatCondition = (c: Condition): string => {
     case 'knob':
       return `knob ${c.knob}=${c.value}`
     case 'measure':
-      return `measure ${formatMeasureSelector(c.measure)} ${c.compare} ${c.number}`
+      return `measure ${formatMeasureExpression(c.measure)} ${c.compare} ${c.number}`
     case 'did':
       return `did ${c.verb}`
     case 'faulty':

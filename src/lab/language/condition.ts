@@ -2,7 +2,7 @@ import type { FindingName } from '../../check/finding.ts'
 import type { ConsistencyModelName } from '../../check/verdict.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
-import type { MeasureSelector } from './measure-selector.ts'
+import type { MeasureExpression } from './measure-expression.ts'
 import type { MessageSelector } from './message-selector.ts'
 import type { NodeSetExpression } from './node-set.ts'
 import type { OperationSelector } from './operation-selector.ts'
@@ -74,7 +74,7 @@ export type Condition =
   /** Compares a measure with a constant, as in `measure latency p99 <= 100`. */
   | {
       readonly type: 'measure'
-      readonly measure: MeasureSelector
+      readonly measure: MeasureExpression
       readonly compare: '>=' | '<=' | '='
       readonly number: number
     }

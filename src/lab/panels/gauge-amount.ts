@@ -5,7 +5,7 @@ import type { GaugeAmountDefinition, GaugeOperandDefinition } from '../definitio
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
-import { parseMeasureSelector } from '../language/measure-selector.ts'
+import { parseMeasureExpression } from '../language/measure-expression.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 import { replaceWildcardWithNode } from './wildcard.ts'
@@ -17,7 +17,7 @@ import { replaceWildcardWithNode } from './wildcard.ts'
 export type AmountEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
 /** Computes what an event adds to a gauge's running total, such as the size of the message delivered. */
-export type AmountAddedByEvent = (event: TraceEvent, run: RunView) => number
+export type EventAmountEvaluator = (event: TraceEvent, run: RunView) => number
 
 /** What it takes to turn a gauge's formula from the lab file into an `AmountEvaluator`. */
 export interface GaugeCompileContext {
@@ -25,7 +25,7 @@ export interface GaugeCompileContext {
   /** The node that replaces `*` in an expression such as `calls of *`, if the gauge is repeated for several nodes. */
   readonly wildcardNode: NodeId | undefined
   /** Makes the panel add up `increment` over all events. Returns the sum's index in an `AmountEvaluator`'s `totals`. */
-  addRunningTotal(increment: AmountAddedByEvent): number
+  addRunningTotal(increment: EventAmountEvaluator): number
 }
 
 const parseGaugeCondition = (
@@ -40,7 +40,7 @@ const compileIncrement = (
   operand: Exclude<GaugeOperandDefinition, number | string>,
   context: GaugeCompileContext,
   path: DefinitionPath,
-): AmountAddedByEvent => {
+): EventAmountEvaluator => {
   const [key, text] = 'events' in operand ? ['events', operand.events] : ['bytes', operand.bytes]
   const condition = parseGaugeCondition(text, context, [...path, key])
   return (event, run) => {
@@ -57,7 +57,7 @@ const compileOperand = (
   if (typeof operand === 'number') return () => operand
   if (typeof operand === 'string') {
     const selector = withLabErrorPath(path, () =>
-      parseMeasureSelector(replaceWildcardWithNode(operand, context.wildcardNode), context.names),
+      parseMeasureExpression(replaceWildcardWithNode(operand, context.wildcardNode), context.names),
     )
     return run => run.measure(selector)
   }

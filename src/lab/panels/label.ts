@@ -8,7 +8,7 @@ export type CategoricalColour = (typeof CATEGORICAL_COLOURS)[number]
  */
 export type Tint = CategoricalColour | 'plain' | 'strong' | 'dim' | 'ok' | 'bad' | 'highlight'
 
-export interface Label {
+export interface TintedText {
   readonly text: string
   readonly tint?: Tint | undefined
 }

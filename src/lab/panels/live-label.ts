@@ -7,17 +7,17 @@ import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/l
 import type { LiveLabelDefinition } from '../definition/panels/live-label-schema.ts'
 import { requireNode } from '../definition/resolve-nodes.ts'
 import { parseCondition } from '../language/condition-text.ts'
-import { parseMeasureSelector, splitPlaceholders } from '../language/measure-selector.ts'
+import { parseMeasureExpression, splitPlaceholders } from '../language/measure-expression.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { PanelPageContext } from './data-source.ts'
 import { formatQuantity, QUANTITY_UNITS } from './format-quantity.ts'
-import { type Label, tintFromLabFile } from './label.ts'
+import { type TintedText, tintFromLabFile } from './label.ts'
 import { formatStoredValue, formatValueOrSiblings } from './value-text.ts'
 import { replaceWildcardWithNode } from './wildcard.ts'
 
 /** A label whose text is computed from the run. The result is undefined while there is nothing to show. */
-export type LiveLabel = (run: RunView, pageContext: PanelPageContext) => Label | undefined
+export type LiveLabel = (run: RunView, pageContext: PanelPageContext) => TintedText | undefined
 
 type Alternative = Exclude<LiveLabelDefinition, readonly unknown[]>
 /** Returns the text that replaces a `{placeholder}`, or undefined while there is no value to show. */
@@ -53,7 +53,7 @@ const knobPlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placehol
 
 const measurePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const [measure = '', name = 'count'] = text.split('|').map(part => part.trim())
-  const selector = withLabErrorPath(path, () => parseMeasureSelector(measure, lab.names))
+  const selector = withLabErrorPath(path, () => parseMeasureExpression(measure, lab.names))
   const unit = QUANTITY_UNITS.find(candidate => candidate === name)
   if (unit === undefined)
     throw new LabError(path, `there is no unit "${name}"; ${formatSuggestion(name, QUANTITY_UNITS)}`)
@@ -125,5 +125,8 @@ export const compileLiveLabel = (
     compileAlternative(alternative, lab, [...path, index], wildcardNode),
   )
   return (run, pageContext) =>
-    alternatives.reduce<Label | undefined>((label, alternative) => label ?? alternative(run, pageContext), undefined)
+    alternatives.reduce<TintedText | undefined>(
+      (label, alternative) => label ?? alternative(run, pageContext),
+      undefined,
+    )
 }

@@ -10,7 +10,7 @@ import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { Goal, KnobSettings } from '../definition/lab.ts'
 import type { Condition, ConditionOf, OperationStatusFilter } from '../language/condition.ts'
-import type { MeasureSelector } from '../language/measure-selector.ts'
+import type { MeasureExpression } from '../language/measure-expression.ts'
 import { matchesMessage } from '../language/message-selector.ts'
 import {
   hasVacantProtocolRole,
@@ -32,7 +32,7 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
   isCut(from: NodeId, to: NodeId): boolean
   findingsOf(name: FindingName): readonly Finding[]
   verdict(consistency: ConsistencyModelName): ConsistencyVerdict
-  measure(selector: MeasureSelector): number | null
+  measure(selector: MeasureExpression): number | null
   /** How many operations match the condition. The required number (`condition.min`) is ignored. */
   countOperations(condition: OperationCondition): number
 }

@@ -1,10 +1,10 @@
-import { intendedValueOf, mayHaveSetValue } from '../../check/linearization/explain.ts'
+import { intendedValueOf, mayHaveAssignedValue } from '../../check/linearization/explain.ts'
 import { type NodeId, parseRequestId } from '../../kernel/ids.ts'
 import { isSameJson } from '../../kernel/json.ts'
 import { type History, isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
 import type { ResourcePrice } from '../definition/lab.ts'
 import { costSoFarUsd } from '../definition/price.ts'
-import { MEASURES, type MeasureSelector, type Statistic } from '../language/measure-selector.ts'
+import { MEASURES, type MeasureExpression, type Statistic } from '../language/measure-expression.ts'
 import { type NodeSetContext, resolveNodeSetLeniently } from '../language/node-set.ts'
 import type { CountsByNode, RunCounters } from './counters.ts'
 
@@ -74,7 +74,7 @@ export const stalenessOfReadsMs = (
   includes: (op: Operation) => boolean = () => true,
 ): readonly number[] => {
   const writes = new Map<string, Operation[]>()
-  for (const op of history) if (mayHaveSetValue(op)) writes.set(op.key, [...(writes.get(op.key) ?? []), op])
+  for (const op of history) if (mayHaveAssignedValue(op)) writes.set(op.key, [...(writes.get(op.key) ?? []), op])
   return history.flatMap(op =>
     isRead(op) && op.outcome === 'ok' && includes(op) ? [stalenessUs(op, writes.get(op.key) ?? []) / 1000] : [],
   )
@@ -107,7 +107,7 @@ const factsOf = (label: string | undefined, context: MeasureContext, isIncluded:
  * The measures that depend only on the history of operations, so that their values can be cached until it changes.
  * `MEASURES` describes each of them.
  */
-export const HISTORY_ONLY_MEASURES: readonly MeasureSelector['name'][] = [
+export const HISTORY_ONLY_MEASURES: readonly MeasureExpression['name'][] = [
   'operations',
   'ok',
   'fail',
@@ -138,7 +138,7 @@ const onePerOperation = (history: History): readonly number[] => history.map(() 
  * operations, such as `ok`, has a 1 for each of them.
  */
 export const samplesOfMeasure = (
-  selector: MeasureSelector,
+  selector: MeasureExpression,
   history: History,
   counters: RunCounters,
   context: MeasureContext,
@@ -183,7 +183,7 @@ export const samplesOfMeasure = (
 }
 
 /** The statistic that the selector names, such as `p99`, or else the default one for its measure. */
-export const selectedStatisticOf = (selector: MeasureSelector): Statistic =>
+export const selectedStatisticOf = (selector: MeasureExpression): Statistic =>
   selector.statistic ?? MEASURES[selector.name].defaultStatistic
 
 /**
@@ -191,7 +191,7 @@ export const selectedStatisticOf = (selector: MeasureSelector): Statistic =>
  * the statistic is `count` or `sum`.
  */
 export const evaluateMeasure = (
-  selector: MeasureSelector,
+  selector: MeasureExpression,
   history: History,
   counters: RunCounters,
   context: MeasureContext,

@@ -39,7 +39,7 @@ export const runLab = (
  * unreachable. The goal was reached if the result has `goals[goal.id]`. To save time, no other goal is checked, and
  * only the findings in this goal's condition are detected.
  */
-export const runToGoal = (lab: Lab, goal: Goal, inputs: RunInputs): RunView => {
+export const runUntilGoalOrEnd = (lab: Lab, goal: Goal, inputs: RunInputs): RunView => {
   const untilUs = inputs.untilUs ?? lab.untilUs
   const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings: findingsMentionedIn(goal.when) })
   while (!run.ended && run.goals[goal.id] === undefined)

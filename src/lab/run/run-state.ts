@@ -11,7 +11,7 @@ import type { World } from '../../sim/world.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
-import type { MeasureSelector } from '../language/measure-selector.ts'
+import type { MeasureExpression } from '../language/measure-expression.ts'
 import type { Story } from '../story/story.ts'
 import type { RunCounters } from './counters.ts'
 import type { LinearizabilityCheckState } from './history-check.ts'
@@ -174,7 +174,7 @@ export interface RunState {
    * and the number of operations that match a condition such as `alice ok`. The cache is valid until the history,
    * `lastExecutedUs` or `ended` changes.
    */
-  measureCache: WeakMap<MeasureSelector | Condition, number | null>
+  measureCache: WeakMap<MeasureExpression | Condition, number | null>
   goals: { readonly [goal: string]: GoalCompletion }
   /** When each kind of command, such as `crash`, last took effect, keyed by its verb. */
   lastExecutedUs: { readonly [verb: string]: number }

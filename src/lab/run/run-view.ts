@@ -19,7 +19,7 @@ import {
 import type { InFlightMessage, World } from '../../sim/world.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import { buildSimSpec } from '../definition/lab-spec.ts'
-import type { MeasureSelector } from '../language/measure-selector.ts'
+import type { MeasureExpression } from '../language/measure-expression.ts'
 import { isStaticNodeSet } from '../language/node-set.ts'
 import type { KindAndOrdinalLookup } from '../language/operation-selector.ts'
 import { storyLinesOfRun } from '../story/narrate-run.ts'
@@ -258,7 +258,7 @@ export class RunView implements ConditionContext {
     return verdict
   }
   /** The value of a measure, such as the median latency; null if there is nothing to measure yet. */
-  measure(selector: MeasureSelector): number | null {
+  measure(selector: MeasureExpression): number | null {
     const cached = this.run.measureCache.get(selector)
     if (cached !== undefined) return cached
     const value = evaluateMeasure(selector, this.history, this.counters, this)

@@ -4,7 +4,7 @@ import { resolveLab } from '../definition/resolve-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import type { StalenessTrialResults } from '../staleness/trials.ts'
 import { runStalenessTrials, type WarsModel } from '../staleness/wars.ts'
-import { runSeedBatch, type SeedSweepResults } from './lab-runs.ts'
+import { type LabSweepResults, runSeedBatch } from './lab-runs.ts'
 
 /**
  * The work that a worker thread repeats, as plain data: Monte Carlo trials of a quorum store's staleness, or the runs
@@ -19,7 +19,7 @@ export type SweepWorkerJob =
  * lab, or a Monte Carlo trial that only samples the latencies of one write and one read. The sweep's merged result does
  * not depend on how it is split into batches.
  */
-export type SweepBatchRunner = (first: number, count: number) => StalenessTrialResults | SeedSweepResults
+export type SweepBatchRunner = (first: number, count: number) => StalenessTrialResults | LabSweepResults
 
 /** Returns a function that runs batches of this sweep. A lab is resolved only once, for all batches. */
 export const createBatchRunner = (job: SweepWorkerJob): SweepBatchRunner => {

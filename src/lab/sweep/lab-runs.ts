@@ -17,7 +17,7 @@ import {
 import { isRuledOutByStrongConsistency } from './strong-consistency.ts'
 
 /** A request for a sweep: the run of a lab to repeat `count` times, with consecutive seeds. */
-export interface SeedSweep {
+export interface LabSweepRequest {
   readonly lab: Lab
   readonly inputs: RunInputs & { readonly seed: number }
   readonly count: number
@@ -46,7 +46,7 @@ const mergeOccurrences = <Name extends string>(
 }
 
 /** The combined results of a sweep: runs of one lab that differ only in their seeds. */
-export interface SeedSweepResults {
+export interface LabSweepResults {
   readonly count: number
   readonly findings: Readonly<OccurrencesByName<FindingName>>
   /**
@@ -63,7 +63,7 @@ export interface SeedSweepResults {
   readonly writeMs: LatencyHistogram
 }
 
-type Skipped = { [command: string]: SeedSweepResults['skippedCommands'][string] }
+type Skipped = { [command: string]: LabSweepResults['skippedCommands'][string] }
 
 /**
  * Adds to the number of runs in which a command was skipped. Of the reasons for skipping it, the alphabetically first
@@ -78,7 +78,12 @@ const countSkipped = (skippedCommands: Skipped, command: string, { runs, why }: 
 const CHECKER_STEPS_PER_RUN = 20_000
 
 /** Performs `count` runs, starting with run number `first`. Run k uses the seed `inputs.seed + k`. */
-export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: number, count: number): SeedSweepResults => {
+export const runSeedBatch = (
+  lab: Lab,
+  inputs: LabSweepRequest['inputs'],
+  first: number,
+  count: number,
+): LabSweepResults => {
   const findings: OccurrencesByName<FindingName> = {}
   const verdicts: OccurrencesByName<ConsistencyVerdict['answer']> = {}
   const skippedCommands: Skipped = {}
@@ -108,7 +113,7 @@ export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: numbe
 }
 
 /** Combines the results of two batches of a sweep. Their order does not matter. */
-export const mergeSeedSweepResults = (a: SeedSweepResults, b: SeedSweepResults): SeedSweepResults => {
+export const mergeLabSweepResults = (a: LabSweepResults, b: LabSweepResults): LabSweepResults => {
   const skippedCommands = { ...a.skippedCommands }
   for (const [command, more] of Object.entries(b.skippedCommands)) countSkipped(skippedCommands, command, more)
   return {
@@ -154,7 +159,7 @@ export interface ProportionOfRunsWithFinding extends ProportionOfRuns {
 }
 
 /** For every kind of finding, such as a stale read, the proportion of runs in which it occurred, even if that is 0. */
-export const proportionsOfFindings = ({ count, findings }: SeedSweepResults): readonly ProportionOfRunsWithFinding[] =>
+export const proportionsOfFindings = ({ count, findings }: LabSweepResults): readonly ProportionOfRunsWithFinding[] =>
   allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),
@@ -171,7 +176,7 @@ export interface NonLinearizableProportion extends ProportionOfRuns {
  * The proportion of a sweep's runs that are not linearizable. Null if no run was checked, as when the lab file does not
  * ask for that check.
  */
-export const nonLinearizableProportion = ({ count, verdicts }: SeedSweepResults): NonLinearizableProportion | null =>
+export const nonLinearizableProportion = ({ count, verdicts }: LabSweepResults): NonLinearizableProportion | null =>
   Object.keys(verdicts).length === 0
     ? null
     : { ...proportionOf(verdicts.violated, count), undecided: verdicts.unknown?.runs ?? 0 }

@@ -1,7 +1,7 @@
 import type { Goal, Knob } from '../definition/lab.ts'
 import { settingsForEveryKnob } from '../definition/lab-spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import { runToGoal } from '../run/run-lab.ts'
+import { runUntilGoalOrEnd } from '../run/run-lab.ts'
 import type { LabSession } from '../session/session.ts'
 import { whyGoalIsUnreachable } from './unreachable-goal.ts'
 
@@ -87,7 +87,7 @@ const reachesGoal = (session: LabSession, goal: Goal, presses: readonly Solution
     all.reduce((last, command) => (command.when.type === 'at' ? Math.max(last, command.when.atUs) : last), 0)
   const untilUs = Math.max(atUs, lastTimeUs(issued)) + solution.untilUs - lastTimeUs(solution.commands)
   const run = { seed, settings, commands, untilUs }
-  return runToGoal(lab, goal, run).goals[goal.id] !== undefined
+  return runUntilGoalOrEnd(lab, goal, run).goals[goal.id] !== undefined
 }
 
 /**

@@ -3,7 +3,7 @@ import { formatCount } from '../../kernel/plural.ts'
 import type { Claim, Lab, ResolvedRunDefinition } from '../definition/lab.ts'
 import { countLabInterleavings } from '../explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../explore/requests.ts'
-import { formatMeasureSelector } from '../language/measure-selector.ts'
+import { formatMeasureExpression } from '../language/measure-expression.ts'
 import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { computeStatistic, samplesOfMeasure, selectedStatisticOf } from '../run/measure.ts'
@@ -111,7 +111,7 @@ const describeResults = (claim: Claim, results: SeedResults, value: number | nul
     if (claim.expectedFrequency === 'never' && results.firstMatchingSeed !== null)
       parts.push(`first for seed ${results.firstMatchingSeed}`)
   }
-  if (claim.measure !== null) parts.push(`${formatMeasureSelector(claim.measure)} is ${value ?? 'not measured'}`)
+  if (claim.measure !== null) parts.push(`${formatMeasureExpression(claim.measure)} is ${value ?? 'not measured'}`)
   return parts.join(', ')
 }
 

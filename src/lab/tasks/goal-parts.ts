@@ -1,5 +1,5 @@
 import type { Goal } from '../definition/lab.ts'
-import { parseMeasureSelector, splitPlaceholders } from '../language/measure-selector.ts'
+import { parseMeasureExpression, splitPlaceholders } from '../language/measure-expression.ts'
 import { type ConditionContext, conditionHolds, goalHoldsNow } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 
@@ -22,7 +22,7 @@ const formatValue = (value: number): string =>
 const interpolateMeasures = (text: string, context: ConditionContext): string | null => {
   const parts = splitPlaceholders(text).map((part, index) => {
     if (index % 2 === 0) return part
-    const value = context.measure(parseMeasureSelector(part))
+    const value = context.measure(parseMeasureExpression(part))
     return value === null ? null : formatValue(value)
   })
   return parts.includes(null) ? null : parts.join('')

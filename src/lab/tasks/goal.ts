@@ -1,12 +1,12 @@
 import type { Goal, Lab, ResolvedRunDefinition } from '../definition/lab.ts'
 import { LabError } from '../definition/lab-error.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
-import { runToGoal } from '../run/run-lab.ts'
+import { runUntilGoalOrEnd } from '../run/run-lab.ts'
 import { attemptGoal, whyGoalIsUnreachable } from './unreachable-goal.ts'
 
 /** Simulates the run, and explains why it does not reach the goal. Returns null if it does reach the goal. */
 export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: ResolvedRunDefinition): string | null => {
-  const result = runToGoal(lab, goal, run)
+  const result = runUntilGoalOrEnd(lab, goal, run)
   if (result.goals[goal.id] !== undefined) return null
   const skipped = result.commandLog.filter(entry => entry.state === 'skipped' && !entry.isScheduledByKeyPress)
   return [explainUnmetCondition(goal.when, result), ...skipped.map(({ text, why }) => `"${text}" was skipped: ${why}`)]

@@ -1,23 +1,23 @@
-import type { Lab, Prediction } from '../definition/lab.ts'
+import type { Lab, PredictionQuestion } from '../definition/lab.ts'
 import { LabError } from '../definition/lab-error.ts'
 import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { runLab } from '../run/run-lab.ts'
 import type { RunView } from '../run/run-view.ts'
 
-const runOf = (lab: Lab, { run, options }: Prediction): RunView => {
+const runOf = (lab: Lab, { run, options }: PredictionQuestion): RunView => {
   const findings = options.flatMap(({ rightWhen }) => (rightWhen === null ? [] : findingsMentionedIn(rightWhen)))
   return runLab(lab, run, { findings, tracksGoalsAndLinearizability: false })
 }
 
-const holdsIn = (run: RunView, { rightWhen }: Prediction['options'][number]): boolean =>
+const holdsIn = (run: RunView, { rightWhen }: PredictionQuestion['options'][number]): boolean =>
   rightWhen !== null && conditionHolds(rightWhen, run)
 
 /**
  * Simulates a prediction's run, and returns the index of the option that comes true, or -1 if none does. The lab file
  * never states the right answer.
  */
-export const trueOptionIndex = (lab: Lab, prediction: Prediction): number => {
+export const trueOptionIndex = (lab: Lab, prediction: PredictionQuestion): number => {
   const run = runOf(lab, prediction)
   return prediction.options.findIndex(option => holdsIn(run, option))
 }
@@ -26,7 +26,7 @@ export const trueOptionIndex = (lab: Lab, prediction: Prediction): number => {
  * Validates a prediction in a lab file. Exactly one option must come true in its run, and that option must not be
  * tagged with a misconception. Returns the errors, if any.
  */
-export const predictionDefinitionErrors = (lab: Lab, prediction: Prediction): readonly LabError[] => {
+export const predictionDefinitionErrors = (lab: Lab, prediction: PredictionQuestion): readonly LabError[] => {
   const { id, options } = prediction
   const path = ['predictions', lab.predictions.indexOf(prediction), 'options']
   const run = runOf(lab, prediction)

@@ -1,7 +1,7 @@
 import type { FindingName } from '../../check/finding.ts'
 import type { Goal, Lab } from '../definition/lab.ts'
 import type { Condition } from '../language/condition.ts'
-import type { MeasureSelector } from '../language/measure-selector.ts'
+import type { MeasureExpression } from '../language/measure-expression.ts'
 import { isStaticNodeSet } from '../language/node-set.ts'
 import { type ConditionContext, conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { selectedStatisticOf } from '../run/measure.ts'
@@ -14,7 +14,7 @@ import { goalPartStates } from './goal-parts.ts'
 /** Findings that their detector may report and later retract, because they depend on whether a write survives. */
 const TENTATIVE_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
 /** Measures that count events, so their `sum` can only grow during a run. */
-const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
+const COUNT_MEASURES: readonly MeasureExpression['name'][] = [
   'operations',
   'ok',
   'fail',
@@ -28,10 +28,10 @@ const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
   'stale-reads',
 ]
 /** Measures that collect samples and never lower or drop one, so their `max` can only grow during a run. */
-const SAMPLED_MEASURES: readonly MeasureSelector['name'][] = ['latency', 'attempts', 'staleness']
+const SAMPLED_MEASURES: readonly MeasureExpression['name'][] = ['latency', 'attempts', 'staleness']
 
 /** Whether the measure's value can only grow as the run goes on. */
-const isMonotonic = (selector: MeasureSelector): boolean =>
+const isMonotonic = (selector: MeasureExpression): boolean =>
   selectedStatisticOf(selector) === 'sum'
     ? COUNT_MEASURES.includes(selector.name)
     : selectedStatisticOf(selector) === 'max' && SAMPLED_MEASURES.includes(selector.name)

@@ -32,7 +32,7 @@ import {
   numberOption,
   textListOption,
 } from '../options.ts'
-import { afterUs, timerSubject } from '../shared/timer.ts'
+import { timerSubject, usToDelay } from '../shared/timer.ts'
 import { type ApiCall, type ApiMessage, type ApiReply, describeApiMessage } from './messages.ts'
 
 export const apiClientOptions = defineOptions({
@@ -150,7 +150,7 @@ const spendCpu = (memory: ApiClientMemory, ns: number, nowUs: number): void => {
  */
 const scheduleFinish = (memory: ApiClientMemory, op: string, ns: number, now: number, out: Out): void => {
   spendCpu(memory, ns, now)
-  out.setTimer(`read:${op}`, afterUs(Math.max(0, Math.ceil(memory.cpuBusyUntilNs / 1000) - now)))
+  out.setTimer(`read:${op}`, usToDelay(Math.max(0, Math.ceil(memory.cpuBusyUntilNs / 1000) - now)))
 }
 
 /**

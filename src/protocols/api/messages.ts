@@ -82,20 +82,20 @@ export interface ApiReply {
  * The part of a reply that fits in one congestion window. It has a size but no content. Replies are split only on new
  * connections, to model TCP slow start.
  */
-export interface ReplyChunk {
+export interface SlowStartChunk {
   readonly t: 'chunk'
   readonly id: string
   readonly op: RequestId
   readonly bytes: number
 }
 /** Acknowledges a `SlowStartChunk`, which lets the server send more of the reply. */
-export interface ReplyChunkAck {
+export interface SlowStartChunkAck {
   readonly t: 'more'
   readonly id: string
   readonly op: RequestId
 }
 
-export type ApiMessage = HandshakeHello | HandshakeWelcome | ApiCall | ApiReply | ReplyChunk | ReplyChunkAck
+export type ApiMessage = HandshakeHello | HandshakeWelcome | ApiCall | ApiReply | SlowStartChunk | SlowStartChunkAck
 
 const formatRange = ({ from: offset, count }: ApiCall): string =>
   count === 1 ? (offset === 0 ? '' : ` #${offset + 1}`) : ` #${offset + 1}-${offset + count}`

@@ -28,7 +28,7 @@ import type { MessageInfo, NodeEvent, Outbox, Protocol } from '../../kernel/prot
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
-import { afterMs, afterUs } from '../shared/timer.ts'
+import { msToDelay, usToDelay } from '../shared/timer.ts'
 import {
   attackerLead,
   type BlockchainConfig,
@@ -151,7 +151,7 @@ const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
 const scheduleNextBlock = ({ config, drawTimerSetAtUs }: BlockchainMemory, now: number, out: Out): void => {
   const uniform = Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
   const meanUs = (config.blockMs * 1000 * 100) / config.power
-  out.setTimer('mine', afterUs(Math.round(-Math.log(uniform) * meanUs)))
+  out.setTimer('mine', usToDelay(Math.round(-Math.log(uniform) * meanUs)))
 }
 
 const onBlockMined = (state: BlockchainNodeState, now: number, out: Out): void => {
@@ -246,7 +246,7 @@ const considerPublishing = ({ disk, memory }: BlockchainNodeState, out: Out): vo
   const isConfirmed = confirmationsOf(disk.chain, attack.payment.key) >= config.confirmations
   // The merchant sees the public payment confirmed at about the same time as the attacker does. Wait briefly, so that
   // the goods are handed over before the secret fork is published.
-  if (isConfirmed && attackerLead(attack, disk.chain) > 0) out.setTimer('publish', afterMs(config.blockMs / 10))
+  if (isConfirmed && attackerLead(attack, disk.chain) > 0) out.setTimer('publish', msToDelay(config.blockMs / 10))
 }
 
 const publish = (state: BlockchainNodeState, out: Out): void => {

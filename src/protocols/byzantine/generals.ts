@@ -31,7 +31,7 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import { messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
-import { afterMs, afterUs } from '../shared/timer.ts'
+import { msToDelay, usToDelay } from '../shared/timer.ts'
 
 export const byzantineGeneralsOptions = defineOptions({
   algorithm: enumOption(['oral', 'signed'], { doc: 'How orders travel: by word of mouth, OM(m), or signed, SM(m).' }),
@@ -119,7 +119,7 @@ const scheduleNextBattle = ({ config, instance: currentBattle }: Memory, now: nu
   const [firstUs, everyUs] = [msToUs(config.atMs), msToUs(config.everyMs)]
   const number = everyUs === 0 ? 1 : Math.max(currentBattle.number + 1, Math.ceil((now - firstUs) / everyUs) + 1)
   const startUs = firstUs + (number - 1) * everyUs
-  if (number > currentBattle.number && startUs >= now) out.setTimer('dawn', afterUs(startUs - now))
+  if (number > currentBattle.number && startUs >= now) out.setTimer('dawn', usToDelay(startUs - now))
   else out.cancelTimer('dawn')
 }
 
@@ -142,7 +142,7 @@ const startBattle = (memory: Memory, now: number, out: Out): void => {
     decide(memory, config.order, out)
     return
   }
-  out.setTimer('round', afterMs(config.roundMs))
+  out.setTimer('round', msToDelay(config.roundMs))
   const { earlyMessages } = memory
   memory.earlyMessages = []
   for (const { from, message } of earlyMessages) receive(memory, from, message, out)
@@ -164,7 +164,7 @@ const endRound = (memory: Memory, out: Out): void => {
   const isLast = instance.round >= config.m
   if (!isLast && config.algorithm === 'oral') relayOrders(memory, out)
   instance.round += 1
-  if (!isLast) out.setTimer('round', afterMs(config.roundMs))
+  if (!isLast) out.setTimer('round', msToDelay(config.roundMs))
   else if (config.algorithm === 'oral') decide(memory, majorityOrder(memory, [commanderOf(memory)]), out)
   // With signed messages, retreat unless exactly one distinct order was received. With at most m traitors and no late
   // messages, all loyal lieutenants have received the same orders.

@@ -327,7 +327,13 @@ const view = ({ memory }: ClientState): NodeView => {
 }
 
 /** The general-purpose client of a store, with timeouts, retries and redirects. */
-export const storeClient: Protocol<ClientDisk, ClientMemory, ClientWireMessage, RetryTimer, Partial<ClientConfig>> = {
+export const storeClientProtocol: Protocol<
+  ClientDisk,
+  ClientMemory,
+  ClientWireMessage,
+  RetryTimer,
+  Partial<ClientConfig>
+> = {
   name: 'client',
   revision: 1,
   boot: (self, _peers, disk, partialConfig) => {

@@ -22,7 +22,7 @@ import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption }
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { describeCallOrReply, messageInfo, scalarTextOrEmpty, simulatedJsonBytes } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, afterUs } from '../shared/timer.ts'
+import { msToDelay, usToDelay } from '../shared/timer.ts'
 import {
   type ClockSample,
   clockSampleOf,
@@ -112,7 +112,7 @@ const requestTime = (memory: Memory, now: number, out: Out): void => {
   if (timeServer === '') return
   out.send(timeServer, { t: 'time?', askedUs: now, again: memory.timeRequests > 0 })
   memory.timeRequests += 1
-  if (askEveryMs > 0) out.setTimer('ask', afterMs(Math.max(1, askEveryMs)))
+  if (askEveryMs > 0) out.setTimer('ask', msToDelay(Math.max(1, askEveryMs)))
 }
 
 const updateClockCorrection = (memory: Memory, reply: TimeReply, now: number, out: Out): void => {
@@ -162,7 +162,7 @@ const commitDue = ({ disk, memory }: Store, now: number, out: Out): void => {
   }
   memory.pending = memory.pending.filter(pending => !isDue(pending))
   if (memory.pending.length === 0) return
-  out.setTimer('commit', afterUs(Math.min(...memory.pending.map(pending => pending.stampUs)) - earliest + 1))
+  out.setTimer('commit', usToDelay(Math.min(...memory.pending.map(pending => pending.stampUs)) - earliest + 1))
 }
 
 const serve = ({ disk, memory }: Store, from: NodeId, call: Call, now: number, out: Out): void => {

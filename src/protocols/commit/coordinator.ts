@@ -24,13 +24,13 @@ import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../o
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSubject } from '../shared/timer.ts'
+import { msToDelay, timerSubject } from '../shared/timer.ts'
 import {
   announceWhenDurable,
   markDiskChanged,
-  noteDecisionWhenDurable,
   releaseSyncedAnnouncements,
   type TwoPhaseCommitDiskSyncState,
+  traceDecisionWhenDurable,
   twoPhaseCommitAwaitSyncOption,
 } from './durability.ts'
 import { describeTwoPhaseCommitMessage, type TwoPhaseCommitMessage } from './messages.ts'
@@ -88,7 +88,7 @@ const startTransaction = (state: CoordinatorState, from: NodeId, call: Call, out
     return
   }
   memory.undecided[op] = { from, call, yesVoters: [] }
-  out.setTimer(`votes:${op}`, afterMs(memory.config.voteMs))
+  out.setTimer(`votes:${op}`, msToDelay(memory.config.voteMs))
   for (const participant of memory.config.participants)
     out.send(participant, { t: 'prepare', work: { op, kind, key, input } })
 }
@@ -107,7 +107,7 @@ const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: O
   out.cancelTimer(`votes:${op}`)
   disk.decisions[op] = { commits, unacknowledged: [...memory.config.participants] }
   markDiskChanged(memory, out)
-  noteDecisionWhenDurable(memory, out, op, commits)
+  traceDecisionWhenDurable(memory, out, op, commits)
   sendDecision(state, op, out)
   replyToClient(state, transaction.from, transaction.call, commits, out)
 }
@@ -118,7 +118,7 @@ const sendDecision = ({ disk, memory }: CoordinatorState, op: RequestId, out: Ou
   if (decision === undefined || decision.unacknowledged.length === 0) return
   for (const participant of decision.unacknowledged)
     announceWhenDurable(memory, out, participant, { t: 'outcome', op, commits: decision.commits })
-  out.setTimer(`repeat:${op}`, afterMs(memory.config.repeatMs))
+  out.setTimer(`repeat:${op}`, msToDelay(memory.config.repeatMs))
 }
 
 const receiveVote = (state: CoordinatorState, from: NodeId, op: RequestId, yes: boolean, out: Out): void => {

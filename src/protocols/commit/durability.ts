@@ -57,7 +57,7 @@ export const announceWhenDurable = (memory: Memory, out: Out, to: NodeId, messag
   sendWhenDurable(memory, announcementOutbox(memory, out), to, message)
 
 /** Adds the `decided` note to the trace once the decision is on disk. `commits` is false for an abort. */
-export const noteDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId, commits: boolean): void =>
+export const traceDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId, commits: boolean): void =>
   announceWhenDurable(memory, out, memory.self, { t: 'decided', op, commits })
 
 /** Call this on the `synced` event. */

@@ -15,14 +15,14 @@ import { type Call, clientRequestToCall } from '../shared/call.ts'
 import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSubject } from '../shared/timer.ts'
-import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
+import { msToDelay, timerSubject } from '../shared/timer.ts'
+import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
   announceWhenDurable,
   markDiskChanged,
-  noteDecisionWhenDurable,
   releaseSyncedAnnouncements,
   type TwoPhaseCommitDiskSyncState,
+  traceDecisionWhenDurable,
   twoPhaseCommitAwaitSyncOption,
 } from './durability.ts'
 import {
@@ -77,7 +77,7 @@ const prepare = (state: ParticipantState, coordinator: NodeId, work: TwoPhaseCom
     disk.prepared[op] = { work, coordinator }
     markDiskChanged(memory, out)
     out.note('promises', { op })
-    out.setTimer(`ask:${op}`, afterMs(memory.config.askMs))
+    out.setTimer(`ask:${op}`, msToDelay(memory.config.askMs))
   }
   announceWhenDurable(memory, out, coordinator, { t: 'vote', op, yes })
 }
@@ -91,10 +91,10 @@ const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, com
   delete disk.prepared[op]
   out.cancelTimer(`ask:${op}`)
   if (commits) {
-    executeAndNoteWrites(disk, transaction.work, out)
+    executeOnUnreplicatedStore(disk, transaction.work, out)
     disk.committed[op] = true
   }
-  noteDecisionWhenDurable(memory, out, op, commits)
+  traceDecisionWhenDurable(memory, out, op, commits)
   const unblocked = memory.blockedReads.filter(({ call }) => !isLocked(state, call.key))
   memory.blockedReads = memory.blockedReads.filter(pendingRead => !unblocked.includes(pendingRead))
   for (const pendingRead of unblocked) serveRead(state, pendingRead, out)
@@ -106,7 +106,7 @@ const serveRead = (state: ParticipantState, pendingRead: PendingRead, out: Out):
   if (!isRead(call))
     replyToCall(memory.self, out, from, call, { outcome: 'fail', reason: 'only the coordinator takes writes' })
   else if (isLocked(state, call.key)) memory.blockedReads.push(pendingRead)
-  else replyToCall(memory.self, out, from, call, { outcome: 'ok', output: executeAndNoteWrites(disk, call, out) })
+  else replyToCall(memory.self, out, from, call, { outcome: 'ok', output: executeOnUnreplicatedStore(disk, call, out) })
 }
 
 const requestDecision = ({ disk, memory }: ParticipantState, op: RequestId, out: Out): void => {
@@ -114,7 +114,7 @@ const requestDecision = ({ disk, memory }: ParticipantState, op: RequestId, out:
   if (transaction === undefined) return
   out.note('waits for the decision', { op })
   out.send(transaction.coordinator, { t: 'ask', op })
-  out.setTimer(`ask:${op}`, afterMs(memory.config.askMs))
+  out.setTimer(`ask:${op}`, msToDelay(memory.config.askMs))
 }
 
 const on = (

@@ -25,7 +25,7 @@ import {
   nodeOption,
   numberOption,
 } from '../options.ts'
-import { afterMs, timerSubject } from '../shared/timer.ts'
+import { msToDelay, timerSubject } from '../shared/timer.ts'
 import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs } from './messages.ts'
 
 export const databaseClientOptions = defineOptions({
@@ -133,7 +133,7 @@ const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>)
 
 const sendRequest = (transaction: OpenTransaction, config: Config, message: DatabaseMessage, out: Out): void => {
   out.send(transaction.server, message)
-  out.setTimer(`timeout:${transaction.request.id}`, afterMs(config.timeoutMs))
+  out.setTimer(`timeout:${transaction.request.id}`, msToDelay(config.timeoutMs))
 }
 
 const completeTransaction = (
@@ -206,7 +206,7 @@ const advance = (memory: Memory, transaction: OpenTransaction, out: Out): void =
   else {
     transaction.phase = 'working'
     out.cancelTimer(`timeout:${request.id}`)
-    out.setTimer(`work:${request.id}`, afterMs(workMs))
+    out.setTimer(`work:${request.id}`, msToDelay(workMs))
   }
 }
 

@@ -30,7 +30,7 @@ import {
 } from '../shared/admission-record.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSubject } from '../shared/timer.ts'
+import { msToDelay, timerSubject } from '../shared/timer.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
 
 export const leaseHolderOptions = defineOptions({
@@ -171,7 +171,7 @@ const acquire = (state: LeaseHolderState, job: ClientJob, now: number, out: Out)
   }
   out.cancelTimer('renew')
   out.send(memory.config.locks, { t: 'acquire', key, n: requestNumber, token: null })
-  out.setTimer('again', afterMs(memory.config.retryMs))
+  out.setTimer('again', msToDelay(memory.config.retryMs))
 }
 
 /**
@@ -208,7 +208,7 @@ const receiveGrant = (state: LeaseHolderState, m: Grant, now: number, out: Out):
   }
   activeJob.token = m.token
   activeJob.leaseExpiresUs = leaseExpiresUs
-  if (config.renewMs > 0) out.setTimer('renew', afterMs(config.renewMs))
+  if (config.renewMs > 0) out.setTimer('renew', msToDelay(config.renewMs))
   if (activeJob.job.call.kind === 'add') startStoreRequest(state, activeJob, 'reading', out)
   else startWork(state, activeJob, out)
 }
@@ -216,7 +216,7 @@ const receiveGrant = (state: LeaseHolderState, m: Grant, now: number, out: Out):
 const startWork = ({ memory }: LeaseHolderState, activeJob: ActiveJob, out: Out): void => {
   activeJob.phase = 'working'
   out.cancelTimer('again')
-  out.setTimer('work', afterMs(memory.config.workMs))
+  out.setTimer('work', msToDelay(memory.config.workMs))
 }
 
 /** Starts the read or the write of the current job, by sending it to the store under a new request number. */
@@ -249,7 +249,7 @@ const sendStoreRequest = (
       value,
       ...(kind === 'add' ? { base: readFromOp } : {}),
     })
-  out.setTimer('again', afterMs(retryMs))
+  out.setTimer('again', msToDelay(retryMs))
 }
 
 /** The value to write: for `add`, the value read plus the increment; otherwise the call's input. */
@@ -280,7 +280,7 @@ const retryOrFail = (state: LeaseHolderState, activeJob: ActiveJob, reason: stri
 const release = ({ memory }: LeaseHolderState, key: string, token: number, out: Out): void => {
   memory.pendingReleases[token] = key
   out.send(memory.config.locks, { t: 'release', key, token })
-  out.setTimer(`release:${token}`, afterMs(memory.config.retryMs))
+  out.setTimer(`release:${token}`, msToDelay(memory.config.retryMs))
 }
 
 const finish = (
@@ -367,7 +367,7 @@ const onTimer = (state: LeaseHolderState, timer: LeaseHolderTimer, now: number, 
       n: activeJob.renewal.n,
       token: activeJob.token,
     })
-    out.setTimer('renew', afterMs(config.renewMs))
+    out.setTimer('renew', msToDelay(config.renewMs))
   } else if (activeJob.phase === 'acquiring') acquire(state, activeJob.job, now, out)
   else if (activeJob.phase !== 'working') sendStoreRequest(state, activeJob, out)
 }

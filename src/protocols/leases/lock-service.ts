@@ -27,7 +27,7 @@ import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, numberOption } from '../options.ts'
-import { afterMs, timerSubject } from '../shared/timer.ts'
+import { msToDelay, timerSubject } from '../shared/timer.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
 
 export const lockServiceOptions = defineOptions({
@@ -70,7 +70,7 @@ const getOrCreateLock = ({ locks }: LockServiceDisk, key: string): Lock => {
 
 const setExpiryTimer = ({ config }: LockServiceMemory, key: string, out: Out): void => {
   if (config.termMs === 0) out.cancelTimer(`term:${key}`)
-  else out.setTimer(`term:${key}`, afterMs(config.termMs))
+  else out.setTimer(`term:${key}`, msToDelay(config.termMs))
 }
 
 const grant = (state: LockServiceState, to: NodeId, { key, n }: Acquire, now: number, out: Out): void => {

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../kernel/ids.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
-import { afterMs } from '../shared/timer.ts'
+import { msToDelay } from '../shared/timer.ts'
 import type { LogShippingMemory, LogShippingOutbox, LogShippingState } from './log-shipping-state.ts'
 import { checksumOfRecord, intactRecordBody, type LogRecord } from './records.ts'
 
@@ -20,7 +20,7 @@ export const shipRecord = (
 ): void => {
   if (config.to === '') return
   out.send(config.to, { t: 'record', record, again: isRetransmission })
-  if (config.retransmitMs > 0) out.setTimer(`again:${record.seq}`, afterMs(config.retransmitMs))
+  if (config.retransmitMs > 0) out.setTimer(`again:${record.seq}`, msToDelay(config.retransmitMs))
 }
 
 /**
@@ -77,5 +77,5 @@ export const reportSentCount = ({ disk, memory }: LogShippingState, out: LogShip
   const { to, reportTo } = memory.config
   if (to === '' || reportTo === '') return
   for (const node of [to, reportTo]) out.send(node, { t: 'sent', count: disk.sentCount })
-  out.setTimer('count', afterMs(SENT_COUNT_REPORT_INTERVAL_MS))
+  out.setTimer('count', msToDelay(SENT_COUNT_REPORT_INTERVAL_MS))
 }

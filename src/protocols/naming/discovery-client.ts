@@ -20,9 +20,9 @@ import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { valuesInNameValueList } from '../shared/name-value.ts'
+import { valuesPairedWithName } from '../shared/name-value.ts'
 import { whyIdentityProofIsInvalid } from '../shared/service-identity.ts'
-import { afterMs, timerSubject } from '../shared/timer.ts'
+import { msToDelay, timerSubject } from '../shared/timer.ts'
 import {
   currentAddresses,
   queryRegistry,
@@ -73,7 +73,7 @@ const startCall = (
     conn: null,
     sent: false,
   }
-  out.setTimer(`attempt:${id}`, afterMs(config.timeoutMs))
+  out.setTimer(`attempt:${id}`, msToDelay(config.timeoutMs))
   resolveAndConnect(state, pendingCalls[id], now, out)
 }
 
@@ -139,7 +139,7 @@ const receiveOpened = (
   if (connection === undefined || connection.open || pending === undefined) return
   const { address, nonce } = connection
   const { name, trust, verify } = config
-  const trusted = valuesInNameValueList(trust, name)
+  const trusted = valuesPairedWithName(trust, name)
   const keys = trusted.length > 0 ? trusted : [name]
   const proofError = whyIdentityProofIsInvalid(proof, { name, nonce, trustedSigners: verify ? keys : null }, out)
   if (proofError === null) {
@@ -224,7 +224,7 @@ const retryOrGiveUp = (
   }
   pending.attempts += 1
   out.note('tries another', { op: pending.call.id })
-  out.setTimer(`attempt:${pending.id}`, afterMs(config.timeoutMs))
+  out.setTimer(`attempt:${pending.id}`, msToDelay(config.timeoutMs))
   resolveAndConnect(state, pending, now, out)
 }
 

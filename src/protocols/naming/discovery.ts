@@ -1,7 +1,7 @@
 /** How `discovery-client.ts` learns a service's addresses: from its config, by lookup or by subscription. */
 
 import { msToUs } from '../../kernel/time.ts'
-import { afterMs } from '../shared/timer.ts'
+import { msToDelay } from '../shared/timer.ts'
 import type { DiscoveryClientMemory, DiscoveryClientOutbox } from './discovery-client-state.ts'
 import type { Address, DiscoveryMessageOf } from './messages.ts'
 
@@ -30,7 +30,7 @@ export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClien
   memory.isQueryPending = true
   memory.lastQueryId += 1
   if (registry !== '') out.send(registry, { t: 'query', id: memory.lastQueryId, name })
-  out.setTimer('lookup', afterMs(timeoutMs / 2))
+  out.setTimer('lookup', msToDelay(timeoutMs / 2))
 }
 
 /**
@@ -41,7 +41,7 @@ export const subscribeAtRegistry = ({ config }: DiscoveryClientMemory, out: Disc
   const { discovery, directory: registry, name } = config
   if (discovery !== 'subscription' || registry === '') return
   out.send(registry, { t: 'watch', name })
-  out.setTimer('renew', afterMs(SUBSCRIPTION_RENEWAL_MS))
+  out.setTimer('renew', msToDelay(SUBSCRIPTION_RENEWAL_MS))
 }
 
 /** Adds a note with the service's new addresses to the trace, if an address that the client knew is gone. */

@@ -18,8 +18,8 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, textOption } from '../options.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
-import { afterMs } from '../shared/timer.ts'
-import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
+import { msToDelay } from '../shared/timer.ts'
+import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import { type DiscoveryMessage, type DiscoveryMessageOf, describeDiscoveryMessage } from './messages.ts'
 
 export const serviceInstanceOptions = defineOptions({
@@ -75,7 +75,7 @@ const register = (memory: Memory, now: number, out: Out): void => {
   const { address, registers: registry } = memory.config
   if (registry === '') return
   out.send(registry, { t: 'register', name: serviceNameOf(memory), address: address || memory.self, beat: now })
-  out.setTimer('beat', afterMs(HEARTBEAT_INTERVAL_MS))
+  out.setTimer('beat', msToDelay(HEARTBEAT_INTERVAL_MS))
 }
 
 const receive = ({ disk, memory }: Instance, from: NodeId, m: DiscoveryMessage, out: Out): void => {
@@ -90,7 +90,7 @@ const receive = ({ disk, memory }: Instance, from: NodeId, m: DiscoveryMessage, 
         break
       }
       const { id: op, kind, key, input } = m.call
-      const output = executeAndNoteWrites(disk, { op, kind, key, input }, out)
+      const output = executeOnUnreplicatedStore(disk, { op, kind, key, input }, out)
       if (disk.applied === 1) out.note('first call', { op })
       out.sync()
       out.send(from, { t: 'used', conn: m.conn, op, result: { outcome: 'ok', output } })

@@ -25,8 +25,8 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeMappingOption, numberOption } from '../options.ts'
-import { parseNameValuePairs, valuesInNameValueList } from '../shared/name-value.ts'
-import { afterMs } from '../shared/timer.ts'
+import { parseNameValuePairs, valuesPairedWithName } from '../shared/name-value.ts'
+import { msToDelay } from '../shared/timer.ts'
 import {
   type Address,
   type DiscoveryMessage,
@@ -105,7 +105,7 @@ const SUBSCRIPTION_TTL_US = 60_000_000
 
 const addressesOf = ({ disk, memory }: Registry, name: string): readonly Address[] => {
   const { config, unansweredHealthChecks } = memory
-  if (config.keptBy === 'hand') return valuesInNameValueList(config.records, name) as readonly Address[]
+  if (config.keptBy === 'hand') return valuesPairedWithName(config.records, name) as readonly Address[]
   return disk.registrations
     .filter(registration => registration.name === name)
     .map(({ address }) => address)
@@ -216,7 +216,7 @@ const sendHealthChecks = ({ disk, memory }: Registry, out: Out): void => {
 
 const maintainRegistrations = (state: Registry, now: number, out: Out): void => {
   const { keptBy } = state.memory.config
-  out.setTimer('tick', afterMs(CHECK_INTERVAL_MS))
+  out.setTimer('tick', msToDelay(CHECK_INTERVAL_MS))
   if (keptBy === 'hand') return
   removeExpired(state, now, out)
   if (keptBy === 'health-checks') sendHealthChecks(state, out)
@@ -258,7 +258,7 @@ const on = (state: Registry, event: NodeEvent<DiscoveryMessage, Timer, Partial<C
       else maintainRegistrations(state, event.now, out)
       break
     case 'started':
-      out.setTimer('tick', afterMs(CHECK_INTERVAL_MS))
+      out.setTimer('tick', msToDelay(CHECK_INTERVAL_MS))
       armGossip(state.memory, out)
       break
     case 'configured':

@@ -8,12 +8,12 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { CallReply } from '../shared/call.ts'
 import { executeKvCommandWithoutDedup } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs } from '../shared/timer.ts'
-import type { AdminDomainOutbox, AdminDomainState, InboundServiceCall } from './admin-domain-state.ts'
+import { msToDelay } from '../shared/timer.ts'
+import type { AdministrativeDomainOutbox, AdministrativeDomainState, InboundServiceCall } from './admin-domain-state.ts'
 import { type PresentedCertificate, type TlsAlert, validateCertificate } from './certificate.ts'
 import { caRotationPhases, recordPeerTlsRoots } from './certificate-rotation.ts'
 import { fictionalHoursSinceStart, US_PER_FICTIONAL_HOUR } from './local-time.ts'
-import type { AdminDomainMessage, AdminDomainMessageOf } from './messages.ts'
+import type { AdministrativeDomainMessage, AdministrativeDomainMessageOf } from './messages.ts'
 
 /** How long to wait for the reply to a forwarded call, counted from the start of its TLS handshake. */
 const DOWNSTREAM_TIMEOUT_MS = 500
@@ -21,10 +21,10 @@ const DOWNSTREAM_TIMEOUT_MS = 500
 const MAX_PENDING_HANDSHAKES = 20
 
 const reply = (
-  { memory }: AdminDomainState,
+  { memory }: AdministrativeDomainState,
   { from, handshakeNumber, call }: InboundServiceCall,
   result: CallReply['result'],
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   const { op, attempt } = call
   if (handshakeNumber === null) replyToCall(memory.self, out, from, call, result)
@@ -33,21 +33,21 @@ const reply = (
 
 /** Replies to a call, and counts its outcome towards the error rate that the service displays. */
 const replyAndRecordOutcome = (
-  state: AdminDomainState,
+  state: AdministrativeDomainState,
   pendingCall: InboundServiceCall,
   result: CallReply['result'],
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   state.memory.results.push({ atUs: now, ok: result.outcome === 'ok' })
   reply(state, pendingCall, result, out)
 }
 
 const executeCall = (
-  state: AdminDomainState,
+  state: AdministrativeDomainState,
   pendingCall: InboundServiceCall,
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   const { disk } = state
   if (!isRead(pendingCall.call)) disk.applied += 1
@@ -64,7 +64,7 @@ const executeCall = (
  * default setting, which refuses all writes until a customer's support ticket gets it reverted.
  */
 const isRefusedByBreakingChange = (
-  { memory }: AdminDomainState,
+  { memory }: AdministrativeDomainState,
   { call }: InboundServiceCall,
   now: number,
 ): boolean => {
@@ -82,10 +82,10 @@ const isRefusedByBreakingChange = (
  * `next` service. A lab can also make the service refuse writes, to simulate a breaking change by its owner.
  */
 export const executeOrForwardCall = (
-  state: AdminDomainState,
+  state: AdministrativeDomainState,
   pendingCall: InboundServiceCall,
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   const { disk, memory } = state
   const { next } = memory.config
@@ -100,7 +100,7 @@ export const executeOrForwardCall = (
     out.sync()
     memory.pendingCalls[n] = pendingCall
     out.send(next, { t: 'client-hello', n, op, accepts: caRotationPhases[disk.rotation.phase].accepts })
-    out.setTimer(`wait:${n}`, afterMs(DOWNSTREAM_TIMEOUT_MS))
+    out.setTimer(`wait:${n}`, msToDelay(DOWNSTREAM_TIMEOUT_MS))
   }
 }
 
@@ -110,10 +110,10 @@ export const executeOrForwardCall = (
  * ended, or if it was not forwarded to `from`.
  */
 const removePendingCall = (
-  { memory }: AdminDomainState,
+  { memory }: AdministrativeDomainState,
   from: NodeId,
   n: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): InboundServiceCall | undefined => {
   const pendingCall = from === memory.config.next ? memory.pendingCalls[n] : undefined
   if (pendingCall === undefined) return undefined
@@ -123,10 +123,10 @@ const removePendingCall = (
 }
 
 const certificateFor = (
-  { disk, memory }: AdminDomainState,
+  { disk, memory }: AdministrativeDomainState,
   to: NodeId,
   n: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): Signed<PresentedCertificate> => {
   const root = caRotationPhases[disk.rotation.phase].presents
   const notAfterUs = root === 'old' ? memory.config.oldEndsH * US_PER_FICTIONAL_HOUR : Number.MAX_SAFE_INTEGER
@@ -138,11 +138,11 @@ const certificateFor = (
  * which root CA the peer uses, unless the peer has failed to prove its identity (`bad_certificate`).
  */
 const checkPeerCertificate = (
-  { disk, memory }: AdminDomainState,
+  { disk, memory }: AdministrativeDomainState,
   from: NodeId,
   { n, certificate }: { readonly n: number; readonly certificate: Signed<PresentedCertificate> },
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): TlsAlert | null => {
   const expected = { from, self: memory.self, n }
   const { accepts } = caRotationPhases[disk.rotation.phase]
@@ -158,11 +158,11 @@ const checkPeerCertificate = (
  * whose `n` is not above the last one is ignored.
  */
 const receiveClientHello = (
-  state: AdminDomainState,
+  state: AdministrativeDomainState,
   from: NodeId,
-  { n, op, accepts }: AdminDomainMessageOf<'client-hello'>,
+  { n, op, accepts }: AdministrativeDomainMessageOf<'client-hello'>,
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   const { disk, memory } = state
   const { last, waiting } = memory.inboundHandshakes[from] ?? { last: 0, waiting: [] }
@@ -175,11 +175,11 @@ const receiveClientHello = (
 
 /** Checks the callee's certificate. If it is valid, sends the call along with this node's own certificate. */
 const receiveServerHello = (
-  state: AdminDomainState,
+  state: AdministrativeDomainState,
   from: NodeId,
-  hello: AdminDomainMessageOf<'server-hello'>,
+  hello: AdministrativeDomainMessageOf<'server-hello'>,
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   const { memory } = state
   const { n, op, accepts } = hello
@@ -204,11 +204,11 @@ const receiveServerHello = (
 }
 
 const receiveRequest = (
-  state: AdminDomainState,
+  state: AdministrativeDomainState,
   from: NodeId,
-  m: AdminDomainMessageOf<'request'>,
+  m: AdministrativeDomainMessageOf<'request'>,
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   const { n, call } = m
   const handshakes = state.memory.inboundHandshakes[from]
@@ -220,12 +220,12 @@ const receiveRequest = (
 }
 
 /** Handles a message to one company's node: a client's call, TLS traffic from another service, or a support ticket. */
-export const receiveAtAdminDomain = (
-  state: AdminDomainState,
+export const receiveAtAdministrativeDomain = (
+  state: AdministrativeDomainState,
   from: NodeId,
-  m: AdminDomainMessage,
+  m: AdministrativeDomainMessage,
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   const { memory } = state
   switch (m.t) {
@@ -269,10 +269,10 @@ export const receiveAtAdminDomain = (
  * service may have executed it, so the outcome is unknown and the original caller gets no reply.
  */
 export const onDownstreamTimeout = (
-  { memory }: AdminDomainState,
+  { memory }: AdministrativeDomainState,
   handshakeNumber: number,
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   const pendingCall = memory.pendingCalls[handshakeNumber]
   if (pendingCall === undefined) return

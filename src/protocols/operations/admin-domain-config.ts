@@ -13,7 +13,7 @@ import {
  * the next company's. The services share a root CA that expires, so they have to rotate to a new one. Options whose
  * names end in H are in hours. Points in time are counted from the start of the run, unless the option says otherwise.
  */
-export const adminDomainOptions = defineOptions({
+export const administrativeDomainOptions = defineOptions({
   next: nodeOption({
     default: '',
     doc: 'The next organisation that a request passes through; empty for the last one.',
@@ -84,4 +84,4 @@ export const adminDomainOptions = defineOptions({
   }),
 })
 
-export type AdminDomainConfig = ConfigOf<typeof adminDomainOptions>
+export type AdministrativeDomainConfig = ConfigOf<typeof administrativeDomainOptions>

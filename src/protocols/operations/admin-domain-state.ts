@@ -7,9 +7,9 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import type { Call } from '../shared/call.ts'
 import type { UnreplicatedStore } from '../shared/unreplicated-store.ts'
-import type { AdminDomainConfig } from './admin-domain-config.ts'
+import type { AdministrativeDomainConfig } from './admin-domain-config.ts'
 import type { CaRotationProgress, TlsRootsByPeer } from './certificate-rotation.ts'
-import type { AdminDomainMessage } from './messages.ts'
+import type { AdministrativeDomainMessage } from './messages.ts'
 
 /**
  * A call that this service has received and not yet replied to. It may have forwarded the call to the next service in
@@ -26,15 +26,15 @@ export type InboundServiceCall = {
   isSentDownstream: boolean
 }
 /** What one company's service keeps on disk. */
-export type AdminDomainDisk = UnreplicatedStore & {
+export type AdministrativeDomainDisk = UnreplicatedStore & {
   rotation: CaRotationProgress
   /** Numbers the TLS handshakes that this node starts. It is on disk so that no number is reused after a crash. */
   lastHandshakeNumber: number
 }
 /** What one company's service and support desk keep in memory. */
-export type AdminDomainMemory = {
+export type AdministrativeDomainMemory = {
   readonly self: NodeId
-  config: AdminDomainConfig
+  config: AdministrativeDomainConfig
   // This node's clock reading at the latest event, for display.
   nowUs: number
   /** The calls that are being forwarded to the next service, keyed by the number of each call's TLS handshake. */
@@ -59,7 +59,7 @@ export type AdminDomainMemory = {
  *   rotation and work on support tickets.
  * - `wait:<n>` is the reply timeout of a forwarded call. `n` is the number of that call's TLS handshake.
  */
-export type AdminDomainTimer = 'hour' | `wait:${string}`
-export type AdminDomainState = ProtocolState<AdminDomainDisk, AdminDomainMemory>
+export type AdministrativeDomainTimer = 'hour' | `wait:${string}`
+export type AdministrativeDomainState = ProtocolState<AdministrativeDomainDisk, AdministrativeDomainMemory>
 /** What one company's node uses to send messages and set timers. */
-export type AdminDomainOutbox = Outbox<AdminDomainMessage, AdminDomainTimer>
+export type AdministrativeDomainOutbox = Outbox<AdministrativeDomainMessage, AdministrativeDomainTimer>

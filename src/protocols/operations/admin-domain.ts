@@ -27,15 +27,15 @@ import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
-import { afterUs, timerSubject } from '../shared/timer.ts'
-import { executeOrForwardCall, onDownstreamTimeout, receiveAtAdminDomain } from './admin-domain-calls.ts'
-import { type AdminDomainConfig, adminDomainOptions } from './admin-domain-config.ts'
+import { timerSubject, usToDelay } from '../shared/timer.ts'
+import { executeOrForwardCall, onDownstreamTimeout, receiveAtAdministrativeDomain } from './admin-domain-calls.ts'
+import { type AdministrativeDomainConfig, administrativeDomainOptions } from './admin-domain-config.ts'
 import type {
-  AdminDomainDisk,
-  AdminDomainMemory,
-  AdminDomainOutbox,
-  AdminDomainState,
-  AdminDomainTimer,
+  AdministrativeDomainDisk,
+  AdministrativeDomainMemory,
+  AdministrativeDomainOutbox,
+  AdministrativeDomainState,
+  AdministrativeDomainTimer,
 } from './admin-domain-state.ts'
 import {
   type CaRotationPhase,
@@ -43,18 +43,23 @@ import {
   dueCaRotationPhase,
   isInMaintenanceWindow,
 } from './certificate-rotation.ts'
-import { fictionalHoursSinceStart, formatLocalTime, isLocalHourBetween, US_PER_FICTIONAL_HOUR } from './local-time.ts'
-import { type AdminDomainMessage, describeAdminDomainMessage } from './messages.ts'
+import {
+  fictionalHoursSinceStart,
+  formatLocalTime,
+  isFictionalLocalHourBetween,
+  US_PER_FICTIONAL_HOUR,
+} from './local-time.ts'
+import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage } from './messages.ts'
 
 /** The local hours between which the company's support team works on customers' tickets. */
 const [WORKDAY_START_H, WORKDAY_END_H] = [9, 17]
 const DASHBOARD_WINDOW_US = 6 * US_PER_FICTIONAL_HOUR
 
 const enterRotationPhase = (
-  { disk }: AdminDomainState,
+  { disk }: AdministrativeDomainState,
   phase: CaRotationPhase,
   now: number,
-  out: AdminDomainOutbox,
+  out: AdministrativeDomainOutbox,
 ): void => {
   if (phase === disk.rotation.phase) return
   disk.rotation = { phase, enteredUs: now }
@@ -67,10 +72,10 @@ const enterRotationPhase = (
  * Simulates an hour's work on support tickets, each of which asks the company to revert its breaking change. A ticket
  * is resolved, and the change reverted, after `config.replyH` working hours.
  */
-const workOnTickets = ({ memory }: AdminDomainState, now: number, out: AdminDomainOutbox): void => {
+const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: AdministrativeDomainOutbox): void => {
   const { zoneH, replyH } = memory.config
   const middleOfLastHourUs = now - US_PER_FICTIONAL_HOUR / 2
-  if (!isLocalHourBetween(zoneH, middleOfLastHourUs, WORKDAY_START_H, WORKDAY_END_H)) return
+  if (!isFictionalLocalHourBetween(zoneH, middleOfLastHourUs, WORKDAY_START_H, WORKDAY_END_H)) return
   for (const ticket of memory.tickets) if (now - ticket.sinceUs >= US_PER_FICTIONAL_HOUR) ticket.workingHoursSpent += 1
   for (const { from, workingHoursSpent } of memory.tickets) {
     if (workingHoursSpent < replyH) continue
@@ -81,16 +86,18 @@ const workOnTickets = ({ memory }: AdminDomainState, now: number, out: AdminDoma
 }
 
 /** Sets the `hour` timer for the next full hour by this node's clock. */
-const scheduleNextHour = (now: number, out: AdminDomainOutbox): void =>
+const scheduleNextHour = (now: number, out: AdministrativeDomainOutbox): void =>
   out.setTimer(
     'hour',
-    afterUs(US_PER_FICTIONAL_HOUR - (((now % US_PER_FICTIONAL_HOUR) + US_PER_FICTIONAL_HOUR) % US_PER_FICTIONAL_HOUR)),
+    usToDelay(
+      US_PER_FICTIONAL_HOUR - (((now % US_PER_FICTIONAL_HOUR) + US_PER_FICTIONAL_HOUR) % US_PER_FICTIONAL_HOUR),
+    ),
   )
 
 const on = (
-  state: AdminDomainState,
-  event: NodeEvent<AdminDomainMessage, AdminDomainTimer, Partial<AdminDomainConfig>>,
-  out: AdminDomainOutbox,
+  state: AdministrativeDomainState,
+  event: NodeEvent<AdministrativeDomainMessage, AdministrativeDomainTimer, Partial<AdministrativeDomainConfig>>,
+  out: AdministrativeDomainOutbox,
 ): void => {
   const { disk, memory } = state
   const { now } = event
@@ -100,7 +107,7 @@ const on = (
       scheduleNextHour(now, out)
       break
     case 'message':
-      receiveAtAdminDomain(state, event.from, event.message, now, out)
+      receiveAtAdministrativeDomain(state, event.from, event.message, now, out)
       break
     case 'request':
       executeOrForwardCall(
@@ -121,7 +128,7 @@ const on = (
       scheduleNextHour(now, out)
       break
     case 'configured':
-      memory.config = adminDomainOptions.withDefaults(event.config)
+      memory.config = administrativeDomainOptions.withDefaults(event.config)
       scheduleNextHour(now, out)
       break
     case 'synced':
@@ -131,7 +138,7 @@ const on = (
   }
 }
 
-const view = ({ disk, memory }: AdminDomainState): NodeView => {
+const view = ({ disk, memory }: AdministrativeDomainState): NodeView => {
   const { config, results, nowUs, isBreakingChangeReverted, tickets } = memory
   const { newDefaultH, zoneH } = config
   const { phase } = disk.rotation
@@ -160,12 +167,12 @@ const view = ({ disk, memory }: AdminDomainState): NodeView => {
  * One company (an administrative domain), as a single node that is both its service and its support desk. It forwards
  * calls to the next company over mutual TLS, rotates its root CA on its own schedule, and resolves support tickets.
  */
-export const adminDomain: Protocol<
-  AdminDomainDisk,
-  AdminDomainMemory,
-  AdminDomainMessage,
-  AdminDomainTimer,
-  Partial<AdminDomainConfig>
+export const administrativeDomainProtocol: Protocol<
+  AdministrativeDomainDisk,
+  AdministrativeDomainMemory,
+  AdministrativeDomainMessage,
+  AdministrativeDomainTimer,
+  Partial<AdministrativeDomainConfig>
 > = {
   name: 'domain',
   revision: 2,
@@ -173,7 +180,7 @@ export const adminDomain: Protocol<
     disk: disk ?? { rotation: { phase: 'old', enteredUs: null }, lastHandshakeNumber: 0, values: {}, applied: 0 },
     memory: {
       self,
-      config: adminDomainOptions.withDefaults(config),
+      config: administrativeDomainOptions.withDefaults(config),
       nowUs: 0,
       pendingCalls: {},
       inboundHandshakes: {},
@@ -185,5 +192,5 @@ export const adminDomain: Protocol<
   }),
   on,
   view,
-  describe: describeAdminDomainMessage,
+  describe: describeAdministrativeDomainMessage,
 }

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import type { AdminDomainConfig } from './admin-domain-config.ts'
+import type { AdministrativeDomainConfig } from './admin-domain-config.ts'
 import type { RootCa } from './certificate.ts'
 import {
   fictionalHoursSinceStart,
-  isLocalHourBetween,
+  isFictionalLocalHourBetween,
   localTimeInFictionalHours,
   US_PER_FICTIONAL_HOUR,
 } from './local-time.ts'
@@ -66,15 +66,21 @@ export const recordPeerTlsRoots = (
  * Whether a service is in its maintenance window, the hours of each local day in which the company that runs it makes
  * changes.
  */
-export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: AdminDomainConfig, now: number): boolean =>
-  isLocalHourBetween(zoneH, now, windowFromH, windowToH)
+export const isInMaintenanceWindow = (
+  { zoneH, windowFromH, windowToH }: AdministrativeDomainConfig,
+  now: number,
+): boolean => isFictionalLocalHourBetween(zoneH, now, windowFromH, windowToH)
 
 /**
  * Returns the phase that a service should be in on a flag day (`plan: moment`). All services jump to the final phase at
  * the hour `momentH`, which is in UTC unless `localTime` is set. With `onlyInWindow`, a service also waits for its
  * maintenance window.
  */
-const phaseInFlagDayCutover = (config: AdminDomainConfig, phase: CaRotationPhase, now: number): CaRotationPhase => {
+const phaseInFlagDayCutover = (
+  config: AdministrativeDomainConfig,
+  phase: CaRotationPhase,
+  now: number,
+): CaRotationPhase => {
   const { localTime, zoneH, momentH, onlyInWindow } = config
   const hour = localTime ? localTimeInFictionalHours(zoneH, now) : fictionalHoursSinceStart(now)
   return hour >= momentH && (!onlyInWindow || isInMaintenanceWindow(config, now)) ? 'new' : phase
@@ -84,14 +90,14 @@ const phaseInFlagDayCutover = (config: AdminDomainConfig, phase: CaRotationPhase
  * Whether all TLS peers accept the new root CA. It is false if no peer has been heard from yet. It is also false if
  * this service calls another (`next`) and has not yet heard from that one.
  */
-const allAcceptNewRoot = ({ next }: AdminDomainConfig, peers: TlsRootsByPeer): boolean => {
+const allAcceptNewRoot = ({ next }: AdministrativeDomainConfig, peers: TlsRootsByPeer): boolean => {
   const known = Object.values(peers)
   if (known.length === 0 || (next !== '' && lookup(peers, next) === undefined)) return false
   return known.every(({ acceptedRoots }) => acceptedRoots.includes('new'))
 }
 
 /** Whether all TLS peers present certificates from the new root CA, and none has used the old for `quietH` hours. */
-const isOldRootUnused = ({ quietH }: AdminDomainConfig, peers: TlsRootsByPeer, now: number): boolean =>
+const isOldRootUnused = ({ quietH }: AdministrativeDomainConfig, peers: TlsRootsByPeer, now: number): boolean =>
   Object.values(peers).every(
     ({ presentedRoot, oldRootLastSeenUs }) =>
       presentedRoot === 'new' &&
@@ -112,7 +118,7 @@ const MIN_HOURS_BETWEEN_PHASES = 12
  * - stops accepting the old root once all peers present the new one, and none has presented the old for `quietH` hours.
  */
 const phaseInGradualRotation = (
-  config: AdminDomainConfig,
+  config: AdministrativeDomainConfig,
   rotation: CaRotationProgress,
   peers: TlsRootsByPeer,
   now: number,
@@ -135,7 +141,7 @@ const phaseInGradualRotation = (
  * selects no rotation, a switch at one agreed moment, or a gradual rotation.
  */
 export const dueCaRotationPhase = (
-  config: AdminDomainConfig,
+  config: AdministrativeDomainConfig,
   rotation: CaRotationProgress,
   peers: TlsRootsByPeer,
   now: number,

@@ -15,7 +15,7 @@ export const localTimeInFictionalHours = (utcOffsetH: number, nowUs: number): nu
 const modulo = (value: number, divisor: number): number => ((value % divisor) + divisor) % divisor
 
 /** Whether the fictional time of day in a time zone is in [`fromH`, `toH`). The range may wrap around midnight. */
-export const isLocalHourBetween = (utcOffsetH: number, nowUs: number, fromH: number, toH: number): boolean => {
+export const isFictionalLocalHourBetween = (utcOffsetH: number, nowUs: number, fromH: number, toH: number): boolean => {
   const hour = modulo(localTimeInFictionalHours(utcOffsetH, nowUs), 24)
   return fromH <= toH ? hour >= fromH && hour < toH : hour >= fromH || hour < toH
 }

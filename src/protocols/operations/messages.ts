@@ -16,7 +16,7 @@ import type { PresentedCertificate, RootCa, TlsAlert } from './certificate.ts'
  * A customer's on-call team, which is a node too, sends `ticket` to report an outage to a service's owner. The reply is
  * `resolved`.
  */
-export type AdminDomainMessage =
+export type AdministrativeDomainMessage =
   | Call
   | CallReply
   | { readonly t: 'client-hello'; readonly n: number; readonly op: RequestId; readonly accepts: readonly RootCa[] }
@@ -42,12 +42,15 @@ type CallOverTls = {
 type CallReplyOverTls = { readonly t: 'response'; readonly n: number; readonly answer: CallReply }
 
 /** The `AdministrativeDomainMessage` whose tag `t` is `Type`, such as the TLS `client-hello`. */
-export type AdminDomainMessageOf<Type extends AdminDomainMessage['t']> = Extract<AdminDomainMessage, { t: Type }>
+export type AdministrativeDomainMessageOf<Type extends AdministrativeDomainMessage['t']> = Extract<
+  AdministrativeDomainMessage,
+  { t: Type }
+>
 
 /** The assumed size of a certificate chain with its signature. */
 const CERTIFICATE_BYTES = 1500
 
-export const describeAdminDomainMessage = (m: AdminDomainMessage): MessageInfo => {
+export const describeAdministrativeDomainMessage = (m: AdministrativeDomainMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
     case 'answer':

@@ -13,14 +13,14 @@
 
 import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact, textFact } from '../../kernel/facts.ts'
-import { type NodeId, requestId } from '../../kernel/ids.ts'
+import { createRequestId, type NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { clientRequestToCall } from '../shared/call.ts'
-import { afterMs } from '../shared/timer.ts'
+import { msToDelay } from '../shared/timer.ts'
 import { MS_PER_FICTIONAL_HOUR, US_PER_FICTIONAL_HOUR } from './local-time.ts'
-import { type AdminDomainMessage, describeAdminDomainMessage } from './messages.ts'
+import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage } from './messages.ts'
 
 /** The options of the team that is on call for a service (`on-call` in lab files). */
 export const onCallTeamOptions = defineOptions({
@@ -62,7 +62,7 @@ type Memory = {
  *   support ticket.
  */
 type Timer = 'probe' | 'timeout' | 'found'
-type Out = Outbox<AdminDomainMessage, Timer>
+type Out = Outbox<AdministrativeDomainMessage, Timer>
 
 const PROBE_TIMEOUT_MS = 500
 const CONSECUTIVE_FAILURES_FOR_ALARM = 2
@@ -70,13 +70,13 @@ const CONSECUTIVE_FAILURES_FOR_ALARM = 2
 const sendProbe = (memory: Memory, out: Out): void => {
   const { self } = memory
   const { probes: probeTarget } = memory.config
-  out.setTimer('probe', afterMs(MS_PER_FICTIONAL_HOUR))
+  out.setTimer('probe', msToDelay(MS_PER_FICTIONAL_HOUR))
   if (probeTarget === '') return
   memory.probesSent += 1
   memory.isProbePending = true
-  const id = requestId(`${self}-probe` as NodeId, memory.probesSent)
+  const id = createRequestId(`${self}-probe` as NodeId, memory.probesSent)
   out.send(probeTarget, clientRequestToCall({ id, kind: 'add', key: 'probe', input: 1 }))
-  out.setTimer('timeout', afterMs(PROBE_TIMEOUT_MS))
+  out.setTimer('timeout', msToDelay(PROBE_TIMEOUT_MS))
 }
 
 const onProbeFailed = (memory: Memory, now: number, out: Out): void => {
@@ -87,7 +87,7 @@ const onProbeFailed = (memory: Memory, now: number, out: Out): void => {
   if (memory.consecutiveFailures < CONSECUTIVE_FAILURES_FOR_ALARM || memory.isAlarmOn) return
   memory.isAlarmOn = true
   out.note('alarm', { probe: probeTarget })
-  if (companyAtFault !== '') out.setTimer('found', afterMs(diagnosisH * MS_PER_FICTIONAL_HOUR))
+  if (companyAtFault !== '') out.setTimer('found', msToDelay(diagnosisH * MS_PER_FICTIONAL_HOUR))
 }
 
 const onProbeSucceeded = (memory: Memory, now: number, out: Out): void => {
@@ -100,7 +100,7 @@ const onProbeSucceeded = (memory: Memory, now: number, out: Out): void => {
   out.cancelTimer('found')
 }
 
-const receive = (memory: Memory, m: AdminDomainMessage, now: number, out: Out): void => {
+const receive = (memory: Memory, m: AdministrativeDomainMessage, now: number, out: Out): void => {
   if (m.t === 'resolved') memory.ticket = 'resolved'
   // Only the reply to the latest probe counts. A probe's operation id ends in its number.
   else if (m.t === 'answer' && memory.isProbePending && m.op.endsWith(`#${memory.probesSent}`)) {
@@ -123,13 +123,13 @@ const onTimer = (memory: Memory, timer: Timer, now: number, out: Out): void => {
 
 const on = (
   { memory }: ProtocolState<null, Memory>,
-  event: NodeEvent<AdminDomainMessage, Timer, Partial<Config>>,
+  event: NodeEvent<AdministrativeDomainMessage, Timer, Partial<Config>>,
   out: Out,
 ): void => {
   switch (event.type) {
     case 'started':
       // Offset the hourly probes, because the monitored services change their certificates and settings on the hour.
-      out.setTimer('probe', afterMs(0.6 * MS_PER_FICTIONAL_HOUR))
+      out.setTimer('probe', msToDelay(0.6 * MS_PER_FICTIONAL_HOUR))
       break
     case 'message':
       receive(memory, event.message, event.now, out)
@@ -167,7 +167,7 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
 }
 
 /** A service's on-call team, which probes the service every hour, raises the alarm and files support tickets. */
-export const onCallTeamProtocol: Protocol<null, Memory, AdminDomainMessage, Timer, Partial<Config>> = {
+export const onCallTeamProtocol: Protocol<null, Memory, AdministrativeDomainMessage, Timer, Partial<Config>> = {
   name: 'on-call',
   revision: 2,
   boot: (self, _peers, _disk, config) => ({
@@ -186,5 +186,5 @@ export const onCallTeamProtocol: Protocol<null, Memory, AdminDomainMessage, Time
   }),
   on,
   view,
-  describe: describeAdminDomainMessage,
+  describe: describeAdministrativeDomainMessage,
 }

@@ -1,5 +1,5 @@
 import type { Signed } from '../../kernel/signature.ts'
-import { afterMs } from '../shared/timer.ts'
+import { msToDelay } from '../shared/timer.ts'
 import {
   digestOfRequest,
   type PbftNewView,
@@ -149,7 +149,7 @@ const advanceViewChange = (state: PbftState, out: PbftOutbox): void => {
  */
 export const armViewChangeTimer = ({ disk, memory }: PbftState, out: PbftOutbox): void => {
   memory.isViewChangeTimerRunning = true
-  out.setTimer('progress', afterMs(memory.config.timeoutMs * (1 << Math.min(disk.viewChangesWithoutProgress, 6))))
+  out.setTimer('progress', msToDelay(memory.config.timeoutMs * (1 << Math.min(disk.viewChangesWithoutProgress, 6))))
 }
 
 type Proposal = { readonly n: number; readonly request: Signed<PbftRequest> | null }

@@ -1,5 +1,5 @@
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { afterMs } from '../shared/timer.ts'
+import { msToDelay } from '../shared/timer.ts'
 import { compareEpochs, type Epoch } from './messages.ts'
 import { cancelAsyncFallbackTimer, startLeading } from './primary.ts'
 import { configuredPrimary, type PrimaryBackupOutbox, type PrimaryBackupState, successionOrder } from './state.ts'
@@ -26,7 +26,7 @@ const successionRank = ({ disk, memory }: PrimaryBackupState): number | null => 
 export const armFailoverTimer = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const rank = successionRank(state)
   if (rank === null) out.cancelTimer('elect')
-  else out.setTimer('elect', afterMs(state.memory.config.electMs * (1 + rank)))
+  else out.setTimer('elect', msToDelay(state.memory.config.electMs * (1 + rank)))
 }
 
 /**

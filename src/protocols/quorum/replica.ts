@@ -9,7 +9,7 @@ import {
   versionsOfKeys,
 } from '../shared/anti-entropy.ts'
 import { formatDot, isSameDot } from '../shared/causal-context.ts'
-import { afterMs } from '../shared/timer.ts'
+import { msToDelay } from '../shared/timer.ts'
 import { itemDigest, mergeVersionedItems, type VersionedItem } from '../shared/versioned-item.ts'
 import {
   handoffIdOf,
@@ -116,7 +116,7 @@ export const receiveReplicaReadRequest = (
 const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
   if (memory.isHandoffTimerSet || disk.hints.length === 0) return
   memory.isHandoffTimerSet = true
-  out.setTimer('handoff', afterMs(HINTED_HANDOFF_RETRY_MS))
+  out.setTimer('handoff', msToDelay(HINTED_HANDOFF_RETRY_MS))
 }
 
 /**

@@ -4,7 +4,7 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { handleCallsQueuedForLeader, redirectPendingReads } from './clients.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { propose, sendHeartbeats } from './leader.ts'
-import { isCandidateLogUpToDate, lastLogIndex, lastLogTerm, sendRaftWhenDurable } from './log.ts'
+import { isCandidateLogUpToDate, lastLogIndex, lastLogTerm, sendRaftMessageWhenDurable } from './log.ts'
 import type { RequestVote, RequestVoteReply } from './messages.ts'
 import { createFollowerProgress } from './progress.ts'
 import { majoritySize, type RaftOutbox, type RaftState } from './state.ts'
@@ -102,7 +102,7 @@ const startElection = (state: RaftState, now: number, out: RaftOutbox): void => 
   armElectionTimer(state, out)
   out.note('starts an election', { term: disk.currentTerm })
   for (const peer of memory.peers)
-    sendRaftWhenDurable(state, out, peer, createRequestVote(state, disk.currentTerm, false))
+    sendRaftMessageWhenDurable(state, out, peer, createRequestVote(state, disk.currentTerm, false))
   if (majoritySize(memory) === 1) becomeLeader(state, now, out)
 }
 
@@ -167,7 +167,7 @@ export const receiveRequestVote = (
     memory.diskSync.dirty = true
   }
   if (voteGranted && memory.role !== 'leader') armElectionTimer(state, out)
-  sendRaftWhenDurable(state, out, from, reply(voteGranted))
+  sendRaftMessageWhenDurable(state, out, from, reply(voteGranted))
 }
 
 /**

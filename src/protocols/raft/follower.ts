@@ -9,7 +9,7 @@ import {
   discardThrough,
   firstIndexWithSameTermAs,
   lastLogIndex,
-  sendRaftWhenDurable,
+  sendRaftMessageWhenDurable,
   termAt,
   truncateFrom,
 } from './log.ts'
@@ -71,7 +71,7 @@ export const receiveAppendEntries = (
   followLeader(state, m.leaderId, now, out)
   // Figure 2, step 2: reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm (5.3).
   if (prevLogIndex > lastLogIndex(disk)) {
-    sendRaftWhenDurable(state, out, from, { ...baseReply, conflictIndex: lastLogIndex(disk) + 1 })
+    sendRaftMessageWhenDurable(state, out, from, { ...baseReply, conflictIndex: lastLogIndex(disk) + 1 })
     return
   }
   const localTerm = termAt(disk, prevLogIndex)
@@ -80,7 +80,7 @@ export const receiveAppendEntries = (
   const isDiscarded = prevLogIndex < disk.lastDiscardedIndex
   if (localTerm !== m.prevLogTerm && !isDiscarded && memory.config.breakRule !== 'skip-prev-check') {
     const conflictIndex = firstIndexWithSameTermAs(disk, prevLogIndex)
-    sendRaftWhenDurable(state, out, from, { ...baseReply, conflictTerm: localTerm ?? null, conflictIndex })
+    sendRaftMessageWhenDurable(state, out, from, { ...baseReply, conflictTerm: localTerm ?? null, conflictIndex })
     return
   }
   storeEntries(state, m, out)
@@ -91,7 +91,7 @@ export const receiveAppendEntries = (
     memory.commitIndex = commit
     applyCommitted(state, out)
   }
-  sendRaftWhenDurable(state, out, from, { ...baseReply, success: true, index: lastNew })
+  sendRaftMessageWhenDurable(state, out, from, { ...baseReply, success: true, index: lastNew })
 }
 
 const storeEntries = (state: RaftState, { entries, prevLogIndex }: AppendEntries, out: RaftOutbox): void => {
@@ -143,7 +143,7 @@ export const receiveSnapshot = (
     installSnapshot(state, m)
     out.note('installs a snapshot', { index: lastIncludedIndex })
   }
-  sendRaftWhenDurable(state, out, from, reply)
+  sendRaftMessageWhenDurable(state, out, from, reply)
 }
 
 const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm, data }: InstallSnapshot): void => {

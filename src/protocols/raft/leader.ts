@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { KvCommand } from '../shared/kv-machine.ts'
-import { afterMs } from '../shared/timer.ts'
+import { msToDelay } from '../shared/timer.ts'
 import { applyCommitted } from './apply.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { formatEntriesForCard } from './format-log.ts'
@@ -134,7 +134,7 @@ export const propose = (state: RaftState, command: KvCommand | null, now: number
  * leaders: "send initial empty AppendEntries RPCs (heartbeat) to each server; repeat during idle periods".
  */
 export const sendHeartbeats = (state: RaftState, now: number, out: RaftOutbox): void => {
-  out.setTimer('heartbeat', afterMs(state.memory.config.heartbeatMs))
+  out.setTimer('heartbeat', msToDelay(state.memory.config.heartbeatMs))
   broadcastAppendEntries(state, now, out)
 }
 

@@ -53,7 +53,12 @@ export const appendEntry = ({ disk, memory }: RaftState, entry: RaftEntry): void
  * Sends a message once the disk is synced. Raft paper, Figure 2: persistent state is "updated on stable storage before
  * responding to RPCs". The injected bug `ack-before-sync` skips the wait.
  */
-export const sendRaftWhenDurable = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, message: RaftMessage): void => {
+export const sendRaftMessageWhenDurable = (
+  { memory }: RaftState,
+  out: RaftOutbox,
+  to: NodeId,
+  message: RaftMessage,
+): void => {
   if (memory.config.breakRule === 'ack-before-sync') out.send(to, message)
   else sendWhenDurable(memory, out, to, message)
 }

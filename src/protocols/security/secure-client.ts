@@ -34,9 +34,9 @@ import {
   numberOption,
   textOption,
 } from '../options.ts'
-import { valuesInNameValueList } from '../shared/name-value.ts'
+import { valuesPairedWithName } from '../shared/name-value.ts'
 import { whyIdentityProofIsInvalid } from '../shared/service-identity.ts'
-import { afterMs, timerSubject } from '../shared/timer.ts'
+import { msToDelay, timerSubject } from '../shared/timer.ts'
 import {
   type AccessToken,
   type CertificateMessage,
@@ -138,14 +138,14 @@ const sendRequest = (
 const startOperation = ({ disk, memory }: Client, request: ClientRequest, now: number, out: Out): void => {
   const { server, name: serviceName, routes, encryption, timeoutMs } = memory.config
   const { id: op, key } = request
-  const [addressForKey] = valuesInNameValueList(routes, key)
+  const [addressForKey] = valuesPairedWithName(routes, key)
   const address = (addressForKey ?? server) as NodeId
   const service = (addressForKey ?? (serviceName || server)) as NodeId
   const nonce = ++disk.lastNonce
   out.sync()
   const pending: Pending = { request, address, service, nonce, stampUs: now, isSent: false, encryptedFor: null }
   memory.pending[op] = pending
-  out.setTimer(`timeout:${op}`, afterMs(timeoutMs))
+  out.setTimer(`timeout:${op}`, msToDelay(timeoutMs))
   if (encryption === 'connection') out.send(address, { t: 'hello', conn: op, name: service, nonce })
   else sendRequest(memory, pending, encryption === 'box' ? service : null, null, out)
 }

@@ -39,7 +39,7 @@ import {
 } from '../options.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { parseNameValuePairs } from '../shared/name-value.ts'
-import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
+import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
   type AccessToken,
   describeSecureMessage,
@@ -230,7 +230,7 @@ const expireNonces = ({ disk, memory }: Server, now: number): void => {
  */
 const executeRequest = ({ disk, memory }: Server, request: PlainRequest, now: number, out: Out): Json => {
   const { issuesFor } = memory.config
-  if (issuesFor === '') return executeAndNoteWrites(disk, request, out)
+  if (issuesFor === '') return executeOnUnreplicatedStore(disk, request, out)
   return out.sign({ user: request.as, to: issuesFor, untilUs: now + TOKEN_LIFETIME_US } satisfies AccessToken)
 }
 

@@ -3,7 +3,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
-import { afterMs } from '../shared/timer.ts'
+import { msToDelay } from '../shared/timer.ts'
 
 /**
  * Options for a load balancer's pool of backends. Health checks remove a backend after two consecutive misses and
@@ -178,7 +178,7 @@ export const recordRequestOutcome = (
   if (ejectAfter === 0 || status.ejected || status.failures < ejectAfter) return
   status.ejected = true
   out.note(NOTE_TEXTS.suspect, { node: backend })
-  out.setTimer(`back:${backend}`, afterMs(ejectMs))
+  out.setTimer(`back:${backend}`, msToDelay(ejectMs))
 }
 
 /** Ends a backend's ejection. It gets requests again if it is healthy, but a single failure ejects it again. */

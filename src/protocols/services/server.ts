@@ -28,8 +28,8 @@ import { type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { cacheResponse, findCachedResult, type KvMachineState } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSubject } from '../shared/timer.ts'
-import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
+import { msToDelay, timerSubject } from '../shared/timer.ts'
+import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
   createWorkQueue,
   enqueueJob,
@@ -109,7 +109,7 @@ const expectedSeqOf = ({ disk }: ServerState, client: NodeId): number =>
   Object.hasOwn(disk.expectedSeq, client) ? (disk.expectedSeq[client] ?? 1) : 1
 
 const armKeyExpiry = ({ memory }: ServerState, client: string, seq: number, out: Out): void => {
-  if (memory.config.keyTtlMs > 0) out.setTimer(`forget:${client}#${seq}`, afterMs(memory.config.keyTtlMs))
+  if (memory.config.keyTtlMs > 0) out.setTimer(`forget:${client}#${seq}`, msToDelay(memory.config.keyTtlMs))
 }
 
 /** Expires an idempotency key, such as `alice#3`. A later retry with that key looks like a new request. */
@@ -125,7 +125,7 @@ const executeAndReply = (state: ServerState, job: WorkQueueJob, out: Out): void 
   const { disk } = state
   const { call } = job
   const { session: idempotencyKey } = call
-  const output = executeAndNoteWrites(disk, call, out)
+  const output = executeOnUnreplicatedStore(disk, call, out)
   if (idempotencyKey !== null) {
     const { client, seq } = idempotencyKey
     cacheResponse(disk, idempotencyKey, output, MAX_CACHED_REPLIES)
@@ -179,7 +179,7 @@ const executeInOrder = (
   // Keep only the latest attempt of an operation, because that is the one the client is waiting for.
   heldBack[session.client] = [...(heldBack[session.client] ?? []).filter(({ call }) => call.op !== op), job]
   if (config.gapMs > 0 && heldBack[session.client]?.length === 1)
-    out.setTimer(`gap:${session.client}`, afterMs(config.gapMs))
+    out.setTimer(`gap:${session.client}`, msToDelay(config.gapMs))
 }
 
 /** Executes the client's calls that arrived early and are now next in sequence. */
@@ -194,7 +194,7 @@ const executeHeldBack = (state: ServerState, client: NodeId, out: Out): void => 
   }
   if (heldBack[client]?.length === 0) delete heldBack[client]
   out.cancelTimer(`gap:${client}`)
-  if (heldBack[client] !== undefined && config.gapMs > 0) out.setTimer(`gap:${client}`, afterMs(config.gapMs))
+  if (heldBack[client] !== undefined && config.gapMs > 0) out.setTimer(`gap:${client}`, msToDelay(config.gapMs))
 }
 
 /** Gives up on a missing sequence number, and continues with the lowest one that has arrived. */

@@ -47,7 +47,7 @@ import {
   tryAcquireBreakerPermit,
 } from '../shared/retry-policy.ts'
 import { ringOrderForKey } from '../shared/ring.ts'
-import { afterMs, timerSubject } from '../shared/timer.ts'
+import { msToDelay, timerSubject } from '../shared/timer.ts'
 import {
   createWorkQueue,
   enqueueJob,
@@ -129,7 +129,7 @@ const callDependencies = (
   memory.omittedDependencies = []
   for (const dependency of called)
     out.send(dependency, { t: 'call', op, attempt: progress.firstAttemptNumber, kind, key, input, session })
-  if (called.length > 0) out.setTimer(`extras:${worker}`, afterMs(timeoutMs))
+  if (called.length > 0) out.setTimer(`extras:${worker}`, msToDelay(timeoutMs))
   if (skipped.length > 0) giveUpOnDependencies(memory, worker, progress, skipped, now, out)
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import { canonicalJson, copyJson, isSameJson, type Json, toKvModelValue } from '../../kernel/json.ts'
+import { canonicalJson, copyJson, isSameJson, type Json, toKvString } from '../../kernel/json.ts'
 import type { Call, IdempotencyKey } from './call.ts'
 
 /**
@@ -163,7 +163,7 @@ export const executeKvCommandWithoutDedup = (
     }
     case 'append': {
       const old = readValue(machine, key)
-      set(key, toKvModelValue(old) + toKvModelValue(input))
+      set(key, toKvString(old) + toKvString(input))
       return null
     }
     case 'add':

@@ -13,5 +13,5 @@ export const parseNameValuePairs = (entries: readonly string[]): readonly (reado
   entries.map(parsePair)
 
 /** The values of all `name=value` entries with this name. */
-export const valuesInNameValueList = (entries: readonly string[], name: string): readonly string[] =>
+export const valuesPairedWithName = (entries: readonly string[], name: string): readonly string[] =>
   parseNameValuePairs(entries).flatMap(([entryName, value]) => (entryName === name ? [value] : []))

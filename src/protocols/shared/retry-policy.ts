@@ -22,7 +22,7 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import { backOffTimeout, createRttEstimator, type RttEstimator, recordRoundTrip } from './rtt-estimator.ts'
-import { afterUs } from './timer.ts'
+import { usToDelay } from './timer.ts'
 
 export const retryOptions = defineOptions({
   timeoutMs: numberOption({
@@ -141,7 +141,7 @@ export const startAttemptTimer = (
   out: Timers,
 ): InFlightAttempt => {
   const timeoutUs = config.timeout === 'adaptive' ? retry.rtt.rtoUs : msToUs(config.timeoutMs)
-  out.setTimer(`timeout:${name}`, afterUs(timeoutUs))
+  out.setTimer(`timeout:${name}`, usToDelay(timeoutUs))
   return { number, to, sentUs: now, timeoutUs }
 }
 

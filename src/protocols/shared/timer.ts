@@ -2,10 +2,10 @@ import type { TimerRange } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
 
 /** A timer delay of exactly `us` microseconds on the node's own clock, as a range with equal bounds. */
-export const afterUs = (us: number): TimerRange => ({ minUs: us, maxUs: us })
+export const usToDelay = (us: number): TimerRange => ({ minUs: us, maxUs: us })
 
 /** A timer delay of exactly `ms` milliseconds on the node's own clock, as a range with equal bounds. */
-export const afterMs = (ms: number): TimerRange => afterUs(msToUs(ms))
+export const msToDelay = (ms: number): TimerRange => usToDelay(msToUs(ms))
 
 /**
  * Which request, key or peer a timer named `kind:subject` is for: `alice#3` for `timeout:alice#3`. A name without a

@@ -16,7 +16,7 @@ export type UnreplicatedStore = {
  * Executes a read or write, and returns its output. Each write is reported in an `applied` note. Checking for
  * duplicates and syncing the disk are left to the caller.
  */
-export const executeAndNoteWrites = (
+export const executeOnUnreplicatedStore = (
   store: UnreplicatedStore,
   command: Pick<Call, 'op' | 'kind' | 'key' | 'input'>,
   out: Pick<Outbox<never, never>, 'note'>,

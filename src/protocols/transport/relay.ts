@@ -19,7 +19,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { messageInfo } from '../shared/call-message.ts'
-import { afterMs } from '../shared/timer.ts'
+import { msToDelay } from '../shared/timer.ts'
 
 /**
  * How often a node sends each peer an OSPF-style hello, which shows the peer that the link from this node still works.
@@ -97,7 +97,7 @@ const sendHellos = (
   updateOwnAnnouncement(routing, now)
   for (const peer of routing.peers)
     out.send(peer, { t: 'relay-hello', hearings: copyAnnouncements(routing.announcements) })
-  out.setTimer('relay-hello', afterMs(HELLO_INTERVAL_MS))
+  out.setTimer('relay-hello', msToDelay(HELLO_INTERVAL_MS))
 }
 
 /** Merges a peer's announcements. Returns whether any link changed, so that the news can be passed on at once. */

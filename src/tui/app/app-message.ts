@@ -6,11 +6,11 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { QuestionRef } from '../../course/quiz/quiz-topic.ts'
 import type { ScheduledQuestion } from '../../course/review/due.ts'
-import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
+import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
-import type { SeedSweepResults } from '../../lab/sweep/lab-runs.ts'
+import type { LabSweepResults } from '../../lab/sweep/lab-runs.ts'
 import type { ExistingSolutionPromptState } from '../existing-solution/existing-solution.ts'
 import type { LoadedQuestion } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
@@ -85,7 +85,7 @@ export type AppMessage =
       readonly lessons: readonly { readonly lesson: Lesson; readonly lab: Lab }[]
     }
   /** The results so far of a seed sweep, which repeats the sandbox's run with many seeds. */
-  | { readonly type: 'sweep-progress'; readonly runs: SeedSweepResults }
+  | { readonly type: 'sweep-progress'; readonly runs: LabSweepResults }
   /** Reports how far the sandbox has got in its search for a run with a given finding, such as a stale read. */
   | { readonly type: 'finding-search-progress'; readonly soFar: FindingSearchProgress }
   | { readonly type: 'gallery-run-opened'; readonly demo: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
@@ -106,7 +106,7 @@ export type AppMessage =
    */
   | { readonly type: 'judging-progress'; readonly judgingSetup: JudgingSetup; readonly attempt: ExerciseAttempt }
   /** The learner has added a fault, and the run has been recorded again. `text` is the source code that ran. */
-  | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: ExerciseReplay }
+  | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: JudgedRecording }
   | { readonly type: 'notice'; readonly sentence: string | null }
 
 export type AppMessageOf<Type extends AppMessage['type']> = Extract<AppMessage, { readonly type: Type }>

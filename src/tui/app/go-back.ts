@@ -1,6 +1,6 @@
 import { editState } from '../edit-state.ts'
-import { showsFullWidthText } from '../exercise/exercise-state.ts'
-import { isOnLastMainOrOptionalPage } from '../lesson/lesson-state.ts'
+import { showsTextInsteadOfReplay } from '../exercise/exercise-state.ts'
+import { isAtEndOfMainPathOrLesson } from '../lesson/lesson-state.ts'
 import { pauseStageRunKeepingAutoPause } from '../stage/stage-run.ts'
 import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
@@ -9,7 +9,7 @@ export const handlesEscape = (screen: AppScreen): boolean => {
   switch (screen.kind) {
     case 'exercise':
       // With the starter code, an exercise opens on its instructions, so there is no earlier mode to return to.
-      return showsFullWidthText(screen.state) && !(screen.state.mode === 'task' && screen.state.attempt.isStarter)
+      return showsTextInsteadOfReplay(screen.state) && !(screen.state.mode === 'task' && screen.state.attempt.isStarter)
     case 'incident':
       return screen.state.phase.kind !== 'evidence' && screen.state.phase.kind !== 'debrief-cause'
     // These two decide for themselves whether to close something first, or to return `leaves: 'back'`.
@@ -38,7 +38,7 @@ export const goBack = (model: AppModel): AppModel => {
       const { state } = screen
       const isRoute = state.lesson.route !== undefined
       // A route goes on after a lesson's last page, to its next lesson or its quiz.
-      const hasMoreToRead = isRoute || !isOnLastMainOrOptionalPage(state)
+      const hasMoreToRead = isRoute || !isAtEndOfMainPathOrLesson(state)
       draft.lastLesson = hasMoreToRead ? { ...state, run: pauseStageRunKeepingAutoPause(state.run) } : null
       if (isRoute) draft.notice = 'You left the route. In it, backspace goes back a page.'
       else if (hasMoreToRead && state.page > 0) draft.notice = 'You left the lesson. In it, backspace goes back a page.'

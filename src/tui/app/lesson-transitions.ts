@@ -4,7 +4,7 @@ import type { ExerciseTransition } from '../exercise/exercise-keys.ts'
 import { lessonToOpenAfter } from '../home/next-lesson.ts'
 import { offeredOptionalPages, SKIP_OPTIONAL_PAGES_MENU_VALUE } from '../home/optional-pages.ts'
 import { inheritedRunWithGoalsSolved } from '../lesson/expected-run.ts'
-import type { LessonTransition } from '../lesson/lesson-keys.ts'
+import type { LessonScreenTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf, initialLessonStateAt, resumePageIndex } from '../lesson/lesson-state.ts'
 import { progressEventForCurrentPage } from '../lesson/turn-page.ts'
@@ -26,7 +26,7 @@ const withSavedInput = (state: LessonState, model: AppModel): LessonState =>
  * Applies the result of a lesson's key or tick handler. Beyond `applyScreenTransition`, it can open an incident, change
  * the workshop's state, or move past the lesson's first or last page.
  */
-export const applyLessonTransition = (model: AppModel, transition: LessonTransition): AppUpdateResult => {
+export const applyLessonTransition = (model: AppModel, transition: LessonScreenTransition): AppUpdateResult => {
   if (transition.incident !== undefined) return [openIncident(model, transition.incident), []]
   const state = withSavedInput(transition.state, model)
   const [next, effects] = applyScreenTransition(withWorkshopChanges(model, transition.workshop ?? {}), 'lesson', {
@@ -40,7 +40,7 @@ export const applyLessonTransition = (model: AppModel, transition: LessonTransit
 const navigateOutOfLesson = (
   model: AppModel,
   state: LessonState,
-  { goesForwardFromLastPage, goesBackFromFirstPage }: LessonTransition,
+  { goesForwardFromLastPage, goesBackFromFirstPage }: LessonScreenTransition,
 ): AppUpdateResult => {
   const route = findRoute(model.course, state.lesson.route)
   if (route !== undefined && (goesForwardFromLastPage || goesBackFromFirstPage))

@@ -1,5 +1,5 @@
 import type { JudgingSetup } from '../../exercise/judging-setup.ts'
-import type { SeedSweep } from '../../lab/sweep/lab-runs.ts'
+import type { LabSweepRequest } from '../../lab/sweep/lab-runs.ts'
 import type { AtlasComparisonScreenState, AtlasSystemScreenState } from '../atlas/atlas-state.ts'
 import { editState } from '../edit-state.ts'
 import { type ExerciseState, isExerciseReplayPlaying } from '../exercise/exercise-state.ts'
@@ -170,7 +170,7 @@ export const stageRunOfScreen = (screen: AppScreen): StageRun | undefined =>
  */
 export type BackgroundWork =
   | { readonly kind: 'judge'; readonly job: JudgingSetup }
-  | { readonly kind: 'sweep'; readonly job: SeedSweep }
+  | { readonly kind: 'sweep'; readonly job: LabSweepRequest }
   | { readonly kind: 'search'; readonly job: FindingSearchJob }
 
 const workOf = (screen: AppScreen): readonly BackgroundWork[] => {

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
-import type { SeedSweep, SeedSweepResults } from '../../lab/sweep/lab-runs.ts'
+import type { LabSweepRequest, LabSweepResults } from '../../lab/sweep/lab-runs.ts'
 import type { UserSettings } from '../../progress/settings.ts'
 import { keyActionOf } from '../keymap.ts'
 import type { FindingSearchJob, FindingSearchProgress } from '../sandbox/finding-search.ts'
@@ -34,7 +34,7 @@ export interface AppPorts {
    */
   exportRun(effect: Extract<AppEffect, { type: 'export-run' }>): Promise<string>
   /** Repeats a run with many seeds in the background, and repeatedly yields the results so far. */
-  sweep(job: SeedSweep, signal: AbortSignal): AsyncIterable<SeedSweepResults>
+  sweep(job: LabSweepRequest, signal: AbortSignal): AsyncIterable<LabSweepResults>
   /**
    * Searches for a run that shows `job.finding`, and repeatedly yields its progress. It first varies the seed of the
    * sandbox's current run, and then tries combinations of faults.

@@ -2,7 +2,7 @@ import { onAtlasSystemKey, onComparisonKey } from '../atlas/atlas-keys.ts'
 import { onExerciseKey } from '../exercise/exercise-keys.ts'
 import { tickExercise } from '../exercise/exercise-state.ts'
 import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts'
-import { furtherReadingScrollAfterKey } from '../home/further-reading-screen.tsx'
+import { helpTextScrollOffsetAfterKey } from '../home/further-reading-screen.tsx'
 import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { keyHintsToOpenExercises } from '../lesson/exercise-offer.ts'
@@ -21,7 +21,7 @@ import { paneTopRowAllowingForNotice } from '../screen/screen.tsx'
 import { onShareKey } from '../share/share-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
 import type { TerminalKey } from '../terminal/key.ts'
-import { isDestinationPrefix, onGoToKey } from '../workshop/go-to.ts'
+import { isPrefixOfPageOrExerciseNumber, onGoToKey } from '../workshop/go-to.ts'
 import { onWorkshopKey, pasteUnlockCode } from '../workshop/workshop-keys.ts'
 import type { AppMessage, AppMessageOf, AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
@@ -220,7 +220,7 @@ const passKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): A
     case 'quiz':
       return applyScreenTransition(model, screen.kind, onTopicQuizKey(screen.state, key, model))
     case 'help': {
-      const scrolledRows = furtherReadingScrollAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
+      const scrolledRows = helpTextScrollOffsetAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
       return [replaceCurrentScreen({ ...model, focus: 'prose' }, { ...screen, scrolledRows }), []]
     }
     default:
@@ -243,7 +243,7 @@ const onPaste = (model: AppModel, text: string): AppUpdateResult => {
   const screen = currentScreen(model)
   if (screen.kind === 'search')
     return [onSearchInput(model, screen, { type: 'key', id: '', text: sanitize(text).replaceAll('\n', ' ') }), []]
-  if (screen.kind === 'go-to' && isDestinationPrefix(text.trim()))
+  if (screen.kind === 'go-to' && isPrefixOfPageOrExerciseNumber(text.trim()))
     return applyScreenTransition(model, screen.kind, { state: text.trim() })
   return screen.kind === 'lesson'
     ? applyLessonTransition(model, pasteUnlockCode(screen.state, text, model))

@@ -7,7 +7,7 @@ import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { AtlasComparisonScreenState, PresetExperiments } from './atlas-state.ts'
-import { drawExperimentMap, experimentRequestCell, experimentResponseCell, REQUEST_CELL_WIDTH } from './results.ts'
+import { drawExperimentMap, experimentRequestCell, experimentResponseCell, PHASE_AND_REQUEST_WIDTH } from './results.ts'
 
 const centreLine = (text: Line, width: number): Line => [
   { text: ' '.repeat(Math.max(0, Math.floor((width - lineWidth(text)) / 2))) },
@@ -44,7 +44,7 @@ const drawComparison = (
       theme,
       GAP_COLUMNS,
     )
-  const responseColumns = Math.floor((width - REQUEST_CELL_WIDTH - 2) / 2)
+  const responseColumns = Math.floor((width - PHASE_AND_REQUEST_WIDTH - 2) / 2)
   const responseCell = (side: PresetExperiments, index: number): Line =>
     fitToWidth(centreLine([experimentResponseCell(resultAt(side, index))], responseColumns), responseColumns, theme)
   const table = leftAndRight[0].partitioned.rows.map(

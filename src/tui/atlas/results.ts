@@ -11,7 +11,7 @@ import type { Theme } from '../theme.ts'
 const PHASE_TEXT_WIDTH = 7
 const REQUEST_TEXT_WIDTH = 18
 /** The width, in characters, of the table cell that shows an experiment's phase and then its request. */
-export const REQUEST_CELL_WIDTH = PHASE_TEXT_WIDTH + REQUEST_TEXT_WIDTH
+export const PHASE_AND_REQUEST_WIDTH = PHASE_TEXT_WIDTH + REQUEST_TEXT_WIDTH
 
 /**
  * The table cell that shows a client's request and the phase of the atlas experiment, such as `cut` or `healed`. A

@@ -4,8 +4,8 @@ import {
   ATLAS_MODEL_CAVEATS,
   type AtlasSystem,
   explainPacelcClasses,
+  HOW_REAL_SYSTEMS_WERE_TESTED,
   OVERLAPPING_REQUESTS_CAVEAT,
-  REAL_SERVER_METHOD_TEXT,
   realServerComparisonHeading,
 } from '../../course/atlas/system.ts'
 import { type ProseBlock, paragraphBlock } from '../../course/lesson/prose.ts'
@@ -112,7 +112,7 @@ const panelsOf = (
       rowsPanel(presetRows(experiments, layout, theme, true)),
       ...paragraphs(experiments.preset.says, explainPacelcClasses([experiments.preset])),
     ]
-  if (page === 'comparedWith') return section('How it was compared', REAL_SERVER_METHOD_TEXT)
+  if (page === 'comparedWith') return section('How it was compared', HOW_REAL_SYSTEMS_WERE_TESTED)
   if (page === 'leftOut') return section('In every model', ATLAS_MODEL_CAVEATS, OVERLAPPING_REQUESTS_CAVEAT)
   if (page === 'failure')
     return [...section('Source', failure.source), ...section('Sources of the other pages', ...sources)]

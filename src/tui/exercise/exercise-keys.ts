@@ -10,10 +10,10 @@ import {
   currentExerciseTips,
   type ExerciseState,
   hasPassedExercise,
-  showsFullWidthText,
+  showsTextInsteadOfReplay,
   startReplay,
 } from './exercise-state.ts'
-import { fullWidthExerciseLines } from './full-width-text.ts'
+import { linesShownInsteadOfReplay } from './full-width-text.ts'
 import {
   isAtReplayEnd,
   playbackAtReplayEnd,
@@ -53,7 +53,7 @@ const onFullWidthTextKey = (
   context: ScreenContext,
 ): ExerciseTransition => {
   const { rows } = layoutOf(context.size)
-  const maxScroll = Math.max(0, fullWidthExerciseLines(state, context).length - rows)
+  const maxScroll = Math.max(0, linesShownInsteadOfReplay(state, context).length - rows)
   const leave: ExerciseTransition = { ...switchMode(state, 'run'), focus: state.mode === 'step' ? 'stage' : 'prose' }
   const scrollBy = (by: number): ExerciseTransition => ({
     state: { ...state, scrolledRows: Math.max(0, Math.min(maxScroll, state.scrolledRows + by)) },
@@ -130,7 +130,7 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
     case 'next-exercise-or-activity':
       return openNextExerciseOfProject(state, context) ?? { state, advancesInPlan: true }
   }
-  if (showsFullWidthText(state)) return onFullWidthTextKey(state, key, context)
+  if (showsTextInsteadOfReplay(state)) return onFullWidthTextKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return switchMode(state, 'solution')
   return playback === null ? { state } : onReplayKey(state, playback, key)
 }

@@ -1,10 +1,10 @@
 import type { Exercise } from '../../course/exercises/exercise.ts'
-import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
+import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import { type Line, line, plainText, truncateLine } from '../line.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf, type Pane } from '../screen/layout.ts'
 import { drawMap } from '../stage/map.ts'
-import { mapPanel } from '../stage/map-panel.ts'
+import { clusterMapPanel } from '../stage/map-panel.ts'
 import type { MapView } from '../stage/map-view.ts'
 import type { Panel } from '../stage/panel.ts'
 import { cardTextWidth, layOutMap } from '../stage/place-cards.ts'
@@ -12,7 +12,7 @@ import type { Playback } from '../stage/playback.ts'
 import { drawPanelStack, panelStackHeightRange } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { codePanel } from './code-panel.ts'
-import { type ExerciseState, showsFullWidthText } from './exercise-state.ts'
+import { type ExerciseState, showsTextInsteadOfReplay } from './exercise-state.ts'
 import { inspectedListPanel } from './list-panel.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
 import { storyPanelOfReplay } from './replay-story.ts'
@@ -57,7 +57,7 @@ const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => 
   const needed = Math.max(minRows, rowsOfCards + 1)
   const height = Math.min(isRoomy ? needed + EXTRA_ROWS_OF_ROOMY_MAP : needed, Math.ceil(rows / 2))
   return {
-    ...mapPanel(view, height),
+    ...clusterMapPanel(view, height),
     allocationOrder: 1,
     heightRange: () => ({ min: height, max: height }),
     draw: (width, _, theme) => drawMapWithTruncatedCards(view, width, height, theme),
@@ -79,7 +79,7 @@ type StatePanelKind = 'list' | 'map' | 'variables'
  */
 const statePanelGroupsOf = (
   { panel }: Exercise,
-  replay: ExerciseReplay,
+  replay: JudgedRecording,
   { rows }: Layout,
 ): readonly (readonly StatePanelKind[])[] => {
   if (!hasMachineStateToShow(replay)) return [['map']]
@@ -103,7 +103,7 @@ export const tabKeyDestinationInExercise = (
   state: ExerciseState,
   { size, focus }: Pick<ScreenContext, 'size' | 'focus'>,
 ): ExerciseTabDestination | null => {
-  if (state.playback === null || showsFullWidthText(state)) return null
+  if (state.playback === null || showsTextInsteadOfReplay(state)) return null
   const { exercise } = state.judgingSetup
   const layout = layoutOf(size)
   const groups = statePanelGroupsOf(exercise, state.playback.replay, layout)

@@ -1,7 +1,7 @@
 import { CODE_ERROR_PSEUDO_RULE, exerciseTipsFor } from '../../course/exercises/exercise.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
-import { type ExerciseReplay, PENDING_VERDICT } from '../../exercise/judge/verdict.ts'
+import { type JudgedRecording, PENDING_VERDICT } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import { type Playback, tickPlayback } from '../stage/playback.ts'
 import { playbackAtReplayEnd, playReplayFrom, type ReplayCursor, replayPlaybackDriver } from './replay-cursor.ts'
@@ -72,21 +72,21 @@ export const currentExerciseTips = (state: ExerciseState): readonly string[] =>
   exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : (state.playback?.replay.rule ?? null))
 
 /** Whether the instructions, a replay step's details or the reference solution fill the screen. */
-export const showsFullWidthText = ({ mode }: ExerciseState): boolean =>
+export const showsTextInsteadOfReplay = ({ mode }: ExerciseState): boolean =>
   mode === 'task' || mode === 'step' || mode === 'solution'
 
 export const isExerciseReplayPlaying = (state: ExerciseState): boolean =>
-  !showsFullWidthText(state) && state.playback?.playing === true
+  !showsTextInsteadOfReplay(state) && state.playback?.playing === true
 
 /** A pass counts only if the judge is set to try at least the exercise's own number of runs. `--runs` can set fewer. */
-export const triesAllRequiredRuns = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
+export const hasEnoughRunsToPass = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
 
 /**
  * Whether the learner has passed the exercise, either earlier or with the current file. The current file counts only if
  * it was judged on at least `Exercise.runs` runs.
  */
 export const hasPassedExercise = ({ judgingSetup, attempt }: ExerciseState, { exercises }: Progress): boolean =>
-  (attempt.verdict.status === 'passed' && triesAllRequiredRuns(judgingSetup)) ||
+  (attempt.verdict.status === 'passed' && hasEnoughRunsToPass(judgingSetup)) ||
   exercises.get(judgingSetup.exercise.id)?.passed === true
 
 export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseState => ({
@@ -135,7 +135,7 @@ export const onExerciseAttemptUpdated = (state: ExerciseState, attempt: Exercise
 export const playReplayWithAddedFault = (
   state: ExerciseState,
   sourceCode: string,
-  replay: ExerciseReplay,
+  replay: JudgedRecording,
 ): ExerciseState => {
   if (sourceCode !== state.attempt.text || state.playback === null) return state
   const faultUs = (replay.scenario.faults.at(-1)?.atMs ?? 0) * 1000
@@ -159,6 +159,6 @@ export const progressEventsOfAttempt = (
   const recorded = progress.exercises.get(exercise.id)
   if (verdict.status === 'judging' || verdict.status === 'unusable' || isStarter || recorded?.passed) return []
   const rule = verdict.status === 'passed' ? null : (verdict.replays[0]?.rule ?? CODE_ERROR_PSEUDO_RULE)
-  const shouldRecord = rule === null ? triesAllRequiredRuns(judgingSetup) : rule !== recorded?.stoppedBy
+  const shouldRecord = rule === null ? hasEnoughRunsToPass(judgingSetup) : rule !== recorded?.stoppedBy
   return shouldRecord ? [{ kind: 'exercise-judged', exercise: exercise.id, rule }] : []
 }

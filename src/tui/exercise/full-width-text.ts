@@ -66,7 +66,7 @@ const adviceIfStuck = ({ id, continues }: Exercise, exercises: readonly Exercise
  * The instructions, a replay step's details, or the reference solution with its explanation, depending on `mode`. Call
  * it only if `showsTextInsteadOfReplay` is true.
  */
-export const fullWidthExerciseLines = (
+export const linesShownInsteadOfReplay = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,
   { size, course }: ScreenContext,
 ): Line[] => {

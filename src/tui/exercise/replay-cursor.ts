@@ -1,14 +1,14 @@
-import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
-import type { RecordedClusterState, RecordedMessage, ReplayStep } from '../../exercise/run/recording.ts'
+import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
+import type { RecordedClusterState, RecordedPacketFlight, ReplayStep } from '../../exercise/run/recording.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { type Playback, type PlaybackDriver, pausePlayback, startPlayback } from '../stage/playback.ts'
 
 /**
- * A position in a `ExerciseReplay`, with the flags that affect how the story up to that position is told. A replay is a
- * list of steps, each of which is an event with one sentence in the story.
+ * A position in a `JudgedRecording`, with the flags that affect how the story up to that position is told. A replay is
+ * a list of steps, each of which is an event with one sentence in the story.
  */
 export interface ReplayCursor {
-  readonly replay: ExerciseReplay
+  readonly replay: JudgedRecording
   /**
    * The index of the latest step that has happened, even if the story hides that step. Several steps can have the same
    * time.
@@ -33,8 +33,9 @@ const IDLE_EDGE_US = 1e6
 /**
  * A step is visible unless the summary hides it. The story shows only visible steps, and the cursor stops only there.
  */
-export const visibleStepIndexesOf = memoizeLast(({ steps }: ExerciseReplay, showsSummary: boolean): readonly number[] =>
-  steps.flatMap(({ summaryText }, index) => (showsSummary && summaryText === null ? [] : index)),
+export const visibleStepIndexesOf = memoizeLast(
+  ({ steps }: JudgedRecording, showsSummary: boolean): readonly number[] =>
+    steps.flatMap(({ summaryText }, index) => (showsSummary && summaryText === null ? [] : index)),
 )
 
 /** The cursor's index into `visibleStepIndexesOf`, or -1 before the first visible step. */
@@ -57,7 +58,11 @@ export const latestVisibleStep = (
 export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >= replay.steps.length - 1
 
 /** The messages in flight at the cursor's time, except those that are lost or currently hidden. */
-export const recordedMessagesInFlight = ({ replay, nowUs, showsSummary }: ReplayCursor): readonly RecordedMessage[] =>
+export const recordedMessagesInFlight = ({
+  replay,
+  nowUs,
+  showsSummary,
+}: ReplayCursor): readonly RecordedPacketFlight[] =>
   replay.messages.filter(
     ({ sentUs, arrivesUs, isHiddenInSummary }) =>
       sentUs <= nowUs && nowUs < (arrivesUs ?? 0) && !(showsSummary && isHiddenInSummary),
@@ -68,14 +73,14 @@ export const recordedMessagesInFlight = ({ replay, nowUs, showsSummary }: Replay
  * state can change between two steps, and several steps can have the same time.
  */
 export const clusterStateAt = (
-  replay: ExerciseReplay,
+  replay: JudgedRecording,
   step: number,
   nowUs = replay.steps[step]?.atUs ?? 0,
 ): RecordedClusterState =>
   replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= step + 1)!
 
 const cursorAt = (
-  replay: ExerciseReplay,
+  replay: JudgedRecording,
   showsSummary: boolean,
   position: number,
   hasSteppedBack = false,
@@ -122,7 +127,11 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
 }
 
 /** Starts playback at the last visible step at or before `step`. At the end of the replay, it stays paused. */
-export const playReplayFrom = (replay: ExerciseReplay, step: number, showsSummary: boolean): Playback<ReplayCursor> => {
+export const playReplayFrom = (
+  replay: JudgedRecording,
+  step: number,
+  showsSummary: boolean,
+): Playback<ReplayCursor> => {
   const position = visibleStepIndexesOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
   const cursor = cursorAt(replay, showsSummary, position)
   return isAtReplayEnd(cursor)
@@ -130,5 +139,5 @@ export const playReplayFrom = (replay: ExerciseReplay, step: number, showsSummar
     : startPlayback(replayPlaybackDriver, cursor)
 }
 
-export const playbackAtReplayEnd = (replay: ExerciseReplay, showsSummary: boolean): Playback<ReplayCursor> =>
+export const playbackAtReplayEnd = (replay: JudgedRecording, showsSummary: boolean): Playback<ReplayCursor> =>
   playReplayFrom(replay, replay.steps.length - 1, showsSummary)

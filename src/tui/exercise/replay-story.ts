@@ -1,6 +1,6 @@
-import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
+import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import { type SummaryRow, summaryRowsOf } from '../../exercise/replay/summary-rows.ts'
-import { formatReplayStep, type RecordedClusterState, type RecordedMessage } from '../../exercise/run/recording.ts'
+import { formatReplayStep, type RecordedClusterState, type RecordedPacketFlight } from '../../exercise/run/recording.ts'
 import { messageId, nodeId } from '../../kernel/ids.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
@@ -36,7 +36,7 @@ const RESERVED_COLUMNS = 16
 const SCREEN_READER_BLOCK_LINES = 50
 
 /** A recorded message's arrow in the sequence diagram. Fields that a recording lacks get placeholder values. */
-const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedMessage, stepIndex: number): StoryArrow => {
+const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedPacketFlight, stepIndex: number): StoryArrow => {
   const [from, to] = [nodeId(ends.from), nodeId(ends.to)]
   const info = { label, word: label, purpose: 'request', bytes: 0, costUs: 0 } as const
   return createStoryArrow(
@@ -68,7 +68,7 @@ const STORY_KIND_BY_STEP_KIND = {
  * step.
  */
 const storyLinesOf = memoizeLast(
-  (replay: ExerciseReplay, showsSummary: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
+  (replay: JudgedRecording, showsSummary: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
     const narrated: readonly SummaryRow[] = showsSummary
       ? summaryRowsOf(replay)
       : replay.steps.map((entry, stepIndex) => ({ ...entry, stepIndex }))

@@ -1,9 +1,9 @@
 import { formatNodeId } from '../../check/format.ts'
 import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
-import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
+import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import { takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import type { CutLinkDirection, MapMessage, MapView } from '../stage/map-view.ts'
+import type { DirectedCutLink, MapView, MessageOnMap } from '../stage/map-view.ts'
 import { formatLinkDelay } from '../stage/network-of-run.ts'
 import { computeCutMarkers, type SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { exerciseCardLines } from './list-panel.ts'
@@ -13,7 +13,7 @@ import { clusterStateAt, latestVisibleStep, type ReplayCursor, recordedMessagesI
 const NOT_SELECTABLE = { selected: false, letter: null }
 
 /** The machines that take part in a run: every server, and each client that sends or receives a message. */
-const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: ExerciseReplay) => {
+const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: JudgedRecording) => {
   const active = new Set(
     [...messages, ...steps.flatMap(({ arrow: message }) => message ?? [])].flatMap(({ from, to }) => [from, to]),
   )
@@ -27,12 +27,12 @@ const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: Exe
     }))
 })
 
-const connects = ({ from, to }: CutLinkDirection, a: string, b: string): boolean =>
+const connects = ({ from, to }: DirectedCutLink, a: string, b: string): boolean =>
   (from === a && to === b) || (from === b && to === a)
 
 /** The links to draw on the map: one for each pair of machines that exchange a message in the run. */
 const usedLinksOf = memoizeLast(
-  ({ machines, links, latencyMs }: Exercise, { messages }: ExerciseReplay): MapView['uncutLinks'] => {
+  ({ machines, links, latencyMs }: Exercise, { messages }: JudgedRecording): MapView['uncutLinks'] => {
     // Clients come first, because the map expects a client to be the `from` end of its link.
     const ids = Object.keys(machines).sort((a, b) => Number(machines[b]?.client) - Number(machines[a]?.client))
     return ids.flatMap((from, index) =>
@@ -48,7 +48,7 @@ const usedLinksOf = memoizeLast(
 
 /** A replay's sequence diagram, with a lane for each machine that takes part, from left to right as on the map. */
 export const sequenceDiagramOfReplay = memoizeLast(
-  (exercise: Exercise, replay: ExerciseReplay): SequenceDiagramView => {
+  (exercise: Exercise, replay: JudgedRecording): SequenceDiagramView => {
     const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
     const servers = lanes.filter(({ client }) => !client).map(({ id }) => id)
     return {
@@ -62,7 +62,7 @@ export const sequenceDiagramOfReplay = memoizeLast(
  * The messages to draw on the map. These are the messages in flight and, if it was lost, the current step's message. A
  * lost message is drawn halfway along its link.
  */
-const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): readonly MapMessage[] => {
+const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): readonly MessageOnMap[] => {
   const { nowUs } = cursor
   const current = latestVisibleStep(cursor)?.arrow
   const inFlight = recordedMessagesInFlight(cursor)

@@ -1,6 +1,6 @@
 import { formatNodeId } from '../../check/format.ts'
 import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
-import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
+import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import { formatValueSnapshot, formatValueSnapshotToFit } from '../../exercise/replay/format-snapshot.ts'
 import type { RecordedClusterState } from '../../exercise/run/recording.ts'
 import type { Shape } from '../../lab/panels/picture.ts'
@@ -143,7 +143,7 @@ const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean
  * Chooses one layout of the panel for all steps of a replay. The machines are shown side by side if there is room. The
  * height is estimated from a few evenly spaced states.
  */
-const layoutOf = memoizeLast((exercise: Exercise, replay: ExerciseReplay, width: number, maxRows: number) => {
+const layoutOf = memoizeLast((exercise: Exercise, replay: JudgedRecording, width: number, maxRows: number) => {
   const all = machinesRunningLearnerCode(exercise)
   const snapshots = [...new Set(replay.clusterStates.map(({ machineStates }) => machineStates))]
   const samples = snapshots.filter(
@@ -168,7 +168,7 @@ const layoutOf = memoizeLast((exercise: Exercise, replay: ExerciseReplay, width:
 const fittedPicture = memoizeLast(
   (
     exercise: Exercise,
-    replay: ExerciseReplay,
+    replay: JudgedRecording,
     activeMachine: string,
     [width, maxRows]: readonly [number, number],
     now: MachineStates,
@@ -189,7 +189,7 @@ const fittedPicture = memoizeLast(
  * a problem with `machine.inspect`.
  */
 export const hasMachineStateToShow = memoizeLast(
-  ({ clusterStates, inspectProblem }: ExerciseReplay): boolean =>
+  ({ clusterStates, inspectProblem }: JudgedRecording): boolean =>
     inspectProblem !== null ||
     clusterStates.some(({ machineStates }) =>
       Object.values(machineStates).some(({ variables, disk }) => Object.keys(variables).length + disk.length > 0),

@@ -2,7 +2,7 @@ import { inspect } from 'node:util'
 import { replaceUnprintable } from '../../check/format.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { formatValueSnapshot } from '../../exercise/replay/format-snapshot.ts'
-import { formatReplayStep, type RecordedMessageBody } from '../../exercise/run/recording.ts'
+import { formatReplayStep, type RecordedPacketBody } from '../../exercise/run/recording.ts'
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { blankLine, type Line, line } from '../line.ts'
@@ -15,7 +15,7 @@ import { machineStateRows, stateCellLabels } from './state-rows.ts'
 
 const NO_INSPECT_LIMITS = { depth: null, maxArrayLength: null, maxStringLength: null }
 
-const bodyLines = ({ title, json, fullLength }: RecordedMessageBody, columns: number): Line[] => {
+const bodyLines = ({ title, json, fullLength }: RecordedPacketBody, columns: number): Line[] => {
   const isComplete = json.length === fullLength
   const text = isComplete ? inspect(JSON.parse(json), { ...NO_INSPECT_LIMITS, breakLength: columns - 2 }) : json
   const truncationNotice = `The recording only has room for these ${json.length} of its ${formatWithCommas(fullLength)} characters.`

@@ -7,7 +7,7 @@ import { WrappedText } from '../prose/prose.tsx'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
-import { currentExerciseTips, type ExerciseState, triesAllRequiredRuns } from './exercise-state.ts'
+import { currentExerciseTips, type ExerciseState, hasEnoughRunsToPass } from './exercise-state.ts'
 import { inlineCodeSpans } from './full-width-text.ts'
 
 interface Props {
@@ -86,7 +86,7 @@ const remarkOf = (state: ExerciseState): readonly [Style, string] => {
   if (codeError !== null) return ['bad', formatCodeError({ ...codeError, file: basename(codeError.file) })]
   if (playback?.replay.rule) return ['plain', `In this run: ${playback.replay.steps.at(-1)?.text.replace(/\.?$/, '.')}`]
   if (verdict.status !== 'passed') return ['plain', '']
-  if (!triesAllRequiredRuns(judgingSetup))
+  if (!hasEnoughRunsToPass(judgingSetup))
     return ['unknown', 'That is too few to count. Open the exercise without --runs.']
   return ['plain', 'That is good evidence, though not a proof. Press enter to compare your code with ours.']
 }

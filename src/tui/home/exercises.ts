@@ -27,7 +27,7 @@ export const initiallyHighlightedExerciseId = ({ course: { exercises }, progress
   (exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0])?.id ?? ''
 
 /** The home screen's "Exercises" entry, as a list of one. The list is empty if the course has no exercises. */
-export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenContext): DescribedMenuEntries => {
+export const homeEntriesForExercises = ({ course: { exercises }, progress }: ScreenContext): DescribedMenuEntries => {
   const passed = exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length
   const label = passed === 0 ? 'Exercises' : `Exercises: ${passed} of ${exercises.length} passed`
   const about =
@@ -39,7 +39,10 @@ export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenC
  * The home screen's entries for coding projects, one each. A project is a series of exercises on one file. Its entry
  * opens the first exercise that has not been passed or, if all have, the last.
  */
-export const codingProjectHomeEntries = ({ course: { exercises }, progress }: ScreenContext): DescribedMenuEntries =>
+export const homeEntriesForCodingProjects = ({
+  course: { exercises },
+  progress,
+}: ScreenContext): DescribedMenuEntries =>
   exercises.flatMap(({ project, continues }) => {
     if (project === undefined || continues !== undefined) return []
     const projectExercises = exercises.filter(exercise => exercise.project === project)

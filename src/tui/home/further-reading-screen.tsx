@@ -40,7 +40,7 @@ const openTextWindowOf = (
  * Returns the new scroll offset, after a key press, of the text opened from the help menu: a page's further reading or
  * its lesson's sources. Returns 0 if no such text is open.
  */
-export const furtherReadingScrollAfterKey = (
+export const helpTextScrollOffsetAfterKey = (
   helpMenu: HelpMenuState,
   state: LessonState | null,
   { id }: PressedKey,

@@ -5,17 +5,17 @@ import { routeToContinue } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
-import { reviewHomeEntries } from '../review/review.ts'
-import { recapHomeEntries } from '../review/track-recap.ts'
+import { homeEntriesForReview } from '../review/review.ts'
+import { homeEntriesForTrackRecap } from '../review/track-recap.ts'
 import { describeRoute, menuEntriesOfRoutes } from '../route/route-entries.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
-import { codingProjectHomeEntries, exerciseHomeEntries } from './exercises.ts'
+import { homeEntriesForCodingProjects, homeEntriesForExercises } from './exercises.ts'
 import { lessonToContinue } from './next-lesson.ts'
 import { lessonProgressGlyph, roundUpToFiveMinutes } from './progress-marks.ts'
-import { puzzleHomeEntries } from './puzzles.ts'
+import { homeEntriesForPuzzles } from './puzzles.ts'
 
 const describeLesson = ({ about, minutes }: LessonSummary): string =>
   `${about} About ${formatCount(minutes, 'minute')}.`
@@ -136,17 +136,17 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
   const entriesOf = (track: Track): DescribedMenuEntries => [
     trackEntry(context, track),
     ...(track.id === expandedId
-      ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...recapHomeEntries(context, track)]
+      ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...homeEntriesForTrackRecap(context, track)]
       : []),
   ]
   const activities = [
     QUIZ_ENTRY,
-    ...exerciseHomeEntries(context),
-    ...codingProjectHomeEntries(context),
+    ...homeEntriesForExercises(context),
+    ...homeEntriesForCodingProjects(context),
     todayEntry(context),
     ...FIXED_ACTIVITY_ENTRIES,
   ].filter(({ value }) => value !== 'gallery' || gallery.length > 0)
-  const next = [...continueEntries(context), ...reviewHomeEntries(context), ...puzzleHomeEntries(context)]
+  const next = [...continueEntries(context), ...homeEntriesForReview(context), ...homeEntriesForPuzzles(context)]
   const top = [next, menuEntriesOfRoutes(context)].filter(group => group.length > 0)
   const menuWithActivities = (visible: DescribedMenuEntries): DescribedMenuEntries =>
     joinGroups(...top, tracks.flatMap(entriesOf), visible)

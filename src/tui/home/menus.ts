@@ -14,7 +14,7 @@ import { exerciseMenuEntries } from './exercises.ts'
 import { homeEntries } from './home-entries.ts'
 import { optionalPageMenuEntries } from './optional-pages.ts'
 import { puzzleMenuEntries } from './puzzles.ts'
-import { createSearchIndex, findSearchHits, menuValueOfSearchItem, type SearchItem } from './search.ts'
+import { type CourseSearchItem, createSearchIndex, findSearchHits, menuValueOfSearchItem } from './search.ts'
 
 /**
  * The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. A menu is named after what
@@ -64,7 +64,7 @@ const searchResultsOf = (
   context: ScreenContext,
   query: string,
   { lesson }: UnderlyingScreen,
-): readonly SearchItem[] => {
+): readonly CourseSearchItem[] => {
   const blocks = lesson === null ? [] : currentPageOf(lesson).blocks
   const linkedIds = [...proseLinkTargetsOf(blocks), ...proseLinkTargetsOf(blocks, 'system')]
   return findSearchHits(

@@ -25,7 +25,7 @@ export const puzzleMenuEntries = (context: ScreenContext): DescribedMenuEntries 
   }))
 
 /** The home screen entry that leads to the menu of puzzles, or no entry while that menu would be empty. */
-export const puzzleHomeEntries = (context: ScreenContext): DescribedMenuEntries => {
+export const homeEntriesForPuzzles = (context: ScreenContext): DescribedMenuEntries => {
   const all = unlockedPuzzles(context)
   if (all.length === 0) return []
   const solved = all.filter(({ puzzleMoves }) => puzzleMoves !== null)

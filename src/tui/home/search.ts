@@ -4,23 +4,23 @@ import type { GlossaryRow } from '../glossary/glossary-rows.ts'
 import { formatKeyboardKey, keymap } from '../keymap.ts'
 
 /** Something that the `/` search can find. A `system` is in the atlas, and a `page` is a lesson's optional page. */
-export type SearchItem = { readonly title: string; readonly description: string } & (
+export type CourseSearchItem = { readonly title: string; readonly description: string } & (
   | { readonly kind: 'lesson' | 'glossary' | 'system'; readonly id: string }
   | { readonly kind: 'page'; readonly lessonId: string; readonly position: number }
   | { readonly kind: 'shortcut' }
 )
 
 /** The words that identify an item among those of its kind. */
-const identityOf = (item: SearchItem): string => {
+const identityOf = (item: CourseSearchItem): string => {
   if (item.kind === 'page') return `${item.lessonId} ${item.position}`
   return item.kind === 'shortcut' ? item.title : item.id
 }
 
 /** The value of an item's menu entry, such as `page cap/cp-or-ap 9`. `onMenuChosen` takes it apart again. */
-export const menuValueOfSearchItem = (item: SearchItem): string => `${item.kind} ${identityOf(item)}`
+export const menuValueOfSearchItem = (item: CourseSearchItem): string => `${item.kind} ${identityOf(item)}`
 
 /** One item for each key in the keymap, listing what the key does on the different screens. */
-const keyBindingItems = (): readonly SearchItem[] => {
+const keyBindingItems = (): readonly CourseSearchItem[] => {
   const meanings = new Map<string, Set<string>>()
   for (const { keys, description } of keymap) {
     const title = keys.map(formatKeyboardKey).join(' ')
@@ -38,17 +38,17 @@ export const createSearchIndex = (
   course: CourseIndex,
   glossary: readonly GlossaryRow[],
   atlas: readonly AtlasSystem[],
-): readonly SearchItem[] => [
+): readonly CourseSearchItem[] => [
   ...allLessons(course).map(
-    (lesson): SearchItem => ({ kind: 'lesson', id: lesson.id, title: lesson.title, description: lesson.about }),
+    (lesson): CourseSearchItem => ({ kind: 'lesson', id: lesson.id, title: lesson.title, description: lesson.about }),
   ),
-  ...atlas.map(({ id, name, about }): SearchItem => ({ kind: 'system', id, title: name, description: about })),
+  ...atlas.map(({ id, name, about }): CourseSearchItem => ({ kind: 'system', id, title: name, description: about })),
   ...glossary.map(
-    (entry): SearchItem => ({ kind: 'glossary', id: entry.id, title: entry.term, description: entry.says }),
+    (entry): CourseSearchItem => ({ kind: 'glossary', id: entry.id, title: entry.term, description: entry.says }),
   ),
   ...allLessons(course).flatMap(lesson =>
     lesson.optionalPages.map(
-      ({ title, position }): SearchItem => ({
+      ({ title, position }): CourseSearchItem => ({
         kind: 'page',
         lessonId: lesson.id,
         position,
@@ -60,7 +60,7 @@ export const createSearchIndex = (
   ...keyBindingItems(),
 ]
 
-const rankOf = (item: SearchItem, words: readonly string[]): number => {
+const rankOf = (item: CourseSearchItem, words: readonly string[]): number => {
   const title = item.title.toLowerCase()
   const text = `${title} ${item.kind === 'shortcut' ? '' : identityOf(item)} ${item.description.toLowerCase()}`
   if (!words.every(word => text.includes(word))) return Number.POSITIVE_INFINITY
@@ -73,10 +73,10 @@ const rankOf = (item: SearchItem, words: readonly string[]): number => {
  * match in the title come first. An empty query returns the items in `preferredIds`, followed by the lessons.
  */
 export const findSearchHits = (
-  searchIndex: readonly SearchItem[],
+  searchIndex: readonly CourseSearchItem[],
   query: string,
   preferredIds: readonly string[] = [],
-): readonly SearchItem[] => {
+): readonly CourseSearchItem[] => {
   const words = query
     .toLowerCase()
     .split(/\s+/)

@@ -1,10 +1,10 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
-import { namesInShowList } from '../../course/lesson/show-list.ts'
+import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
 import { plainText } from '../line.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { drawStage, layOutStage } from '../stage/stage.ts'
-import { type StageRun, withSession } from '../stage/stage-run.ts'
+import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 import { sessionWithGoalSolved } from './expected-run.ts'
 import { createPredictionRun, currentPageOf, type LessonState } from './lesson-state.ts'
@@ -16,7 +16,8 @@ const theme = createTheme({ colour: false, unicode: true })
 /** How far to run a page with no goal, prediction or puzzle before its stage is checked. A lab may run for hours. */
 const MAX_PLAYED_US = 30_000_000
 
-const advanceRunTo = (run: StageRun, untilUs: number): StageRun => withSession(run, run.session.advanceTo(untilUs))
+const advanceRunTo = (run: StageRun, untilUs: number): StageRun =>
+  stageRunWithSession(run, run.session.advanceTo(untilUs))
 
 /**
  * The runs with which a page can end:
@@ -27,12 +28,12 @@ const advanceRunTo = (run: StageRun, untilUs: number): StageRun => withSession(r
  */
 const finalRuns = ({ task, lab, run }: LessonState): readonly StageRun[] => {
   const fresh = { ...run, story: [] }
-  if (task.kind === 'goal') return task.goals.map(goal => withSession(fresh, sessionWithGoalSolved(lab, goal)))
+  if (task.kind === 'goal') return task.goals.map(goal => stageRunWithSession(fresh, sessionWithGoalSolved(lab, goal)))
   if (task.kind === 'predict')
     return [advanceRunTo(createPredictionRun(lab, task.prediction, false), task.prediction.run.untilUs)]
   if (task.kind === 'answer') return []
   if (task.kind !== 'puzzle') return [advanceRunTo(run, Math.min(lab.untilUs, run.session.nowUs + MAX_PLAYED_US))]
-  if (task.puzzle.kind === 'break') return [withSession(fresh, sessionWithGoalSolved(task.lab, task.puzzle))]
+  if (task.puzzle.kind === 'break') return [stageRunWithSession(fresh, sessionWithGoalSolved(task.lab, task.puzzle))]
   const { settings } = task.puzzle.solution
   const tried = simulateScenariosAndSelectOne(task, settings)
   return tried.scenarioResults.map(({ run: finishedRun }, scenarioIndex) =>
@@ -44,7 +45,7 @@ const fitError = (run: StageRun, { showList }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout
   const slots = layOutStage(run, layout, { showList })
   const all = layOutStage(run, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { showList })
-  const names = namesInShowList(showList, 'panel').map(name => `panel=${name}`)
+  const names = shownNamesOfKind(showList, 'panel').map(name => `panel=${name}`)
   const needs = all.map(({ panel }) => ({
     label: panel.section === 'panel' ? names.shift() : panel.section,
     min: panel.heightRange(width).min,
@@ -77,7 +78,7 @@ const isStageLinkTarget = (name: string, run: StageRun, { showList }: Page): boo
     ...Object.keys({ ...names.groups, ...definition.colours, ...definition.zones }),
   ])
   // A panel calls `colourOf` for every name that it draws, so use that callback to collect the names.
-  for (const panel of namesInShowList(showList, 'panel'))
+  for (const panel of shownNamesOfKind(showList, 'panel'))
     session.picture(panel, { setupEndUs, colourOf: requested => void known.add(requested) })
   const normalise = (text: string): string => ` ${text.replace(/[^\p{L}\d]+/gu, ' ').trim()} `
   return (
@@ -97,7 +98,7 @@ export const findStageProblems = (
   state: LessonState,
 ): readonly { readonly problem: string; readonly line: number }[] => {
   const page = currentPageOf(state)
-  const hasPanel = namesInShowList(page.showList, 'panel').length > 0
+  const hasPanel = shownNamesOfKind(page.showList, 'panel').length > 0
   const stageLinks = proseLinkTargetsOf([...page.blocks, ...page.more], 'highlight')
   if (state.task.kind === 'questions' || (!hasPanel && stageLinks.length === 0)) return []
   const runs = [state.run, ...finalRuns(state)]

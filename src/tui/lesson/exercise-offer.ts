@@ -1,9 +1,9 @@
 import type { ExerciseSummary } from '../../course/exercises/exercise.ts'
-import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../exercise/judging-setup.ts'
+import { DEFAULT_WORKSPACE_NAME } from '../../exercise/judging-setup.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { currentPageOf, isOnLastMainOrOptionalPage, type LessonState } from './lesson-state.ts'
+import { currentPageOf, isAtEndOfMainPathOrLesson, type LessonState } from './lesson-state.ts'
 
 type ExerciseKeyHint = KeyHint & { readonly id: string }
 
@@ -18,7 +18,7 @@ export const keyHintsToOpenExercises = (
   { course, progress, hasExplicitExerciseFolder }: ScreenContext,
 ): readonly ExerciseKeyHint[] => {
   const { lesson, task } = state
-  if (!isOnLastMainOrOptionalPage(state) || (task.kind === 'questions' && task.quiz !== null)) return []
+  if (!isAtEndOfMainPathOrLesson(state) || (task.kind === 'questions' && task.quiz !== null)) return []
   const ofLesson = course.exercises.filter(({ after }) => after === lesson.id)
   const firstUnsolvedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
     exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
@@ -27,7 +27,7 @@ export const keyHintsToOpenExercises = (
     currentPageOf(state).offeredKeys.some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
   const exercise = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => !project))
   const projectExercise = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => project))
-  const where = ` (writes to ${hasExplicitExerciseFolder ? 'your --dir' : `${DEFAULT_SOLUTIONS_FOLDER_NAME}/`})`
+  const where = ` (writes to ${hasExplicitExerciseFolder ? 'your --dir' : `${DEFAULT_WORKSPACE_NAME}/`})`
   return [
     exercise && { id: exercise.id, key: keyFor('e'), label: `coding exercise${where}` },
     projectExercise && {

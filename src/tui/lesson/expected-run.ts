@@ -3,7 +3,7 @@ import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Goal, Lab } from '../../lab/definition/lab.ts'
 import { LabSession } from '../../lab/session/session.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
-import { type StageRun, withSession } from '../stage/stage-run.ts'
+import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
 import { inheritsRun, initialLessonStateAt } from './lesson-state.ts'
 
 /**
@@ -31,5 +31,7 @@ export const inheritedRunWithGoalsSolved = (lesson: Lesson, lab: Lab, page: numb
     inheritedRunWithGoalsSolved(lesson, lab, page - 1),
   )
   const goal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
-  return goal === undefined ? before.run : withSession({ ...before.run, story: [] }, sessionWithGoalSolved(lab, goal))
+  return goal === undefined
+    ? before.run
+    : stageRunWithSession({ ...before.run, story: [] }, sessionWithGoalSolved(lab, goal))
 }

@@ -15,7 +15,7 @@ export const correctionOfMissedPrediction = ({ task }: LessonState): string | nu
  * The text that tells the learner why the page's goal was reached, or why their prediction was wrong.
  * Null if there is none, or if the page's text already explains the wrong prediction in much the same words.
  */
-export const authorFeedbackOf = (state: LessonState): string | null => {
+export const taskExplanationOf = (state: LessonState): string | null => {
   const { task, run } = state
   if (task.kind === 'goal')
     return task.goals.findLast(goal => isGoalReached(goal, run.session))?.successExplanation ?? null

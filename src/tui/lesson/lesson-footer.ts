@@ -12,7 +12,7 @@ import { layoutOf } from '../screen/layout.ts'
 import { hasLiveContent } from '../stage/requested-sections.ts'
 import { type TabDestination, tabHints, tabKeyDestination } from '../stage/tab-cycle.ts'
 import { shortLabelOfWhatFollows, type WhatFollowsLabel } from '../workshop/plan-order.ts'
-import { currentPageOf, isFirstPage, isOnLastMainOrOptionalPage, type LessonState } from './lesson-state.ts'
+import { currentPageOf, isAtEndOfMainPathOrLesson, isFirstPage, type LessonState } from './lesson-state.ts'
 import type { PuzzleTaskState } from './puzzle-state.ts'
 
 /**
@@ -106,7 +106,7 @@ const enterLabelsOf = (
   afterLesson: WhatFollowsLabel | null,
 ): { readonly label: string; readonly short: string } => {
   const isAsking = state.task.kind === 'questions' && state.task.quiz !== null
-  if (isOnLastMainOrOptionalPage(state) && !isAsking)
+  if (isAtEndOfMainPathOrLesson(state) && !isAsking)
     return afterLesson === null
       ? { label: HOME_LABEL, short: HOME_LABEL }
       : { label: `next: ${afterLesson.label}`, short: shortLabelOfWhatFollows(context, afterLesson) }

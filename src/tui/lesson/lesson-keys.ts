@@ -12,7 +12,7 @@ import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { onCurrentQuestionKey } from '../quiz/quiz-keys.ts'
 import { advanceQuiz, confirmsAnswerSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
-import { applyRunControlAction, type LabKeyResult, onLabKey } from '../stage/lab-keys.ts'
+import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
 import {
   createStageRun,
   isAutoPaused,
@@ -28,7 +28,7 @@ import { goalTipText, unreachedGoalNotice } from './tips.ts'
 import { type PageTurnResult, turnPage } from './turn-page.ts'
 
 /** The lesson screen's response to a key press or a timer tick. */
-export interface LessonTransition extends PageTurnResult {
+export interface LessonScreenTransition extends PageTurnResult {
   /** Changes to apply to the app's workshop state. */
   readonly workshop?: Partial<WorkshopState>
   /** The id of an incident for the app to open. */
@@ -62,7 +62,7 @@ const areGoalsUnreachable = ({ task }: LessonState, run: RunView): boolean => {
  * Handles a change in the run. If the run has just reached a goal, the goal is recorded and playback pauses so that the
  * learner can see why. Playback also pauses at the moment when all remaining goals become unreachable.
  */
-const onRunChanged = (state: LessonState, run: StageRun, notice?: string): LessonTransition => {
+const onRunChanged = (state: LessonState, run: StageRun, notice?: string): LessonScreenTransition => {
   const next: LessonState = { ...state, run }
   const noticeField = notice === undefined ? {} : { notice }
   const { task } = state
@@ -108,7 +108,7 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
  * Advances the lesson by `elapsedMs` of real time. When a prediction's run ends, the lesson turns to the page with the
  * answer.
  */
-export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonTransition => {
+export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonScreenTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
   const wereUnreachable = areGoalsUnreachable(state, state.run.session)
   const run = tickStageRun(state.run, elapsedMs, view => !wereUnreachable && areGoalsUnreachable(state, view))
@@ -143,7 +143,7 @@ const skipWarningOf = (state: LessonState): string | null => {
   return isUnfinished ? SKIP_WARNINGS[task.kind] : null
 }
 
-const warnOrSkip = (state: LessonState, warning: string, progress: Progress): LessonTransition =>
+const warnOrSkip = (state: LessonState, warning: string, progress: Progress): LessonScreenTransition =>
   state.hasWarnedAboutSkipping
     ? turnPage(state, 1, progress)
     : { state: { ...state, hasWarnedAboutSkipping: true }, notice: warning }
@@ -155,7 +155,7 @@ const withoutSkipWarning = (state: LessonState): LessonState => ({ ...state, has
  * Moves to the next question or page. If the page's goal, prediction, puzzle or incidents are unfinished, the first
  * call only warns, and the next one skips them.
  */
-export const advanceLesson = (state: LessonState, progress: Progress): LessonTransition => {
+export const advanceLesson = (state: LessonState, progress: Progress): LessonScreenTransition => {
   const { task } = state
   if (task.kind === 'questions' && task.quiz !== null) {
     const { results } = task.quiz
@@ -175,7 +175,7 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
  * `onLessonProgressSaved`). Workshops vote before and after a discussion: with `voteRound`, the answer is such a vote,
  * and replaces any earlier one.
  */
-export const answerPrediction = (state: LessonState, digit: number, voteRound?: number): LessonTransition => {
+export const answerPrediction = (state: LessonState, digit: number, voteRound?: number): LessonScreenTransition => {
   const { task, lesson } = state
   const isVote = voteRound !== undefined
   if (task.kind !== 'predict' || (task.chosenIndex !== null && !isVote)) return { state }
@@ -195,7 +195,7 @@ export const answerPrediction = (state: LessonState, digit: number, voteRound?: 
   return { state: withTaskChanges(state, task, { chosenIndex, ...vote }), events: [event] }
 }
 
-const answerQuestion = (state: LessonState, key: string, progress: Progress): LessonTransition => {
+const answerQuestion = (state: LessonState, key: string, progress: Progress): LessonScreenTransition => {
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null) return { state }
   const { quiz, events } = onCurrentQuestionKey(task.quiz, key, lesson.id, progress)
@@ -213,7 +213,11 @@ const answerQuestion = (state: LessonState, key: string, progress: Progress): Le
  * Handles a key on a page of questions. Such a page hides the run, so no key acts on the run. The questions can be
  * skipped only in a lesson that is already finished.
  */
-const onQuestionsPageKey = (state: LessonState, { id, action }: PressedKey, progress: Progress): LessonTransition => {
+const onQuestionsPageKey = (
+  state: LessonState,
+  { id, action }: PressedKey,
+  progress: Progress,
+): LessonScreenTransition => {
   const { task } = state
   if (task.kind !== 'questions') return { state }
   const isAsking = task.quiz !== null && task.quiz.feedback === null
@@ -232,7 +236,7 @@ const onQuestionsPageKey = (state: LessonState, { id, action }: PressedKey, prog
 }
 
 /** Shows the next, stronger tip. After the last tip it plays the goal's solution. */
-const showNextTip = (state: LessonState): LessonTransition => {
+const showNextTip = (state: LessonState): LessonScreenTransition => {
   const { task, lesson, lab } = state
   if (task.kind !== 'goal') return { state, notice: 'This page has no goal, so there is no tip.' }
   const goal = firstOpenGoal(state)
@@ -251,14 +255,14 @@ const showNextTip = (state: LessonState): LessonTransition => {
   return { state: { ...state, run: playStageRun(run) }, events: [tipUsed] }
 }
 
-const applyLabKeyResult = (state: LessonState, transition: LabKeyResult): LessonTransition =>
+const applyRunAfterKeyPress = (state: LessonState, transition: RunAfterKeyPress): LessonScreenTransition =>
   onRunChanged(withoutSkipWarning(state), transition.run, transition.notice)
 
 /**
  * Handles a key in a lesson, according to the page's task. `tab` (the `next-mode` action) is ignored here, because the
  * app handles it before calling this function.
  */
-export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonTransition => {
+export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonScreenTransition => {
   const { action } = key
   const { task } = state
   if (task.kind === 'questions') return onQuestionsPageKey(state, key, progress)
@@ -271,7 +275,7 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (action === 'next-mode') return { state }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
-  if (action !== undefined) return applyLabKeyResult(state, applyRunControlAction(state.run, action))
+  if (action !== undefined) return applyRunAfterKeyPress(state, applyRunControlAction(state.run, action))
   const letter = offeredKeyFor(state, key.id)
   if (task.kind === 'puzzle') return onPuzzleLabKeyOrDigit({ ...withoutSkipWarning(state), task }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLabKey(state, letter)
@@ -285,8 +289,8 @@ const offeredKeyFor = (state: LessonState, id: string): string | undefined =>
   [id, id.toUpperCase()].find(letter => currentPageOf(state).offeredKeys.includes(letter))
 
 /** Presses a key that the lab defines, even one that the page does not list (the help menu offers those). */
-export const pressLessonLabKey = (state: LessonState, letter: string): LessonTransition =>
-  applyLabKeyResult(state, onLabKey(state.run, letter))
+export const pressLessonLabKey = (state: LessonState, letter: string): LessonScreenTransition =>
+  applyRunAfterKeyPress(state, onLabKey(state.run, letter))
 
 /**
  * Plays the run that the page's prediction is about. Call it once the learner's choice has been saved, or when a

@@ -24,7 +24,7 @@ import { RouteProgressIndicator } from '../route/route-progress-indicator.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf, type Size } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { sequenceDiagramOfRun } from '../stage/diagrams-of-run.ts'
+import { sequenceDiagramLanesOfRun } from '../stage/diagrams-of-run.ts'
 import { storyViewOf } from '../stage/stage.ts'
 import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
@@ -33,7 +33,7 @@ import { footerToExplainAnswers, instructorNotice } from '../workshop/projector.
 import { hintsDuringVote } from '../workshop/vote.ts'
 import { wrapText } from '../wrap-text.ts'
 import { keyHintsToOpenExercises } from './exercise-offer.ts'
-import { authorFeedbackOf, correctionOfMissedPrediction } from './explanation.ts'
+import { correctionOfMissedPrediction, taskExplanationOf } from './explanation.ts'
 import { scrollWindowOfFullWidthPage } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
 import { drawPageRun } from './lesson-stage.ts'
@@ -203,7 +203,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const tip = tipText ? `Tip: ${tipText}` : null
   const indicator = <LessonProgressIndicator context={context} state={state} />
   const workshopHints = hintsDuringVote(task, role) ?? (role === 'instructor' ? footerToExplainAnswers(task) : null)
-  const [rightAnswer, explanation] = [correctionOfMissedPrediction(state), authorFeedbackOf(state)]
+  const [rightAnswer, explanation] = [correctionOfMissedPrediction(state), taskExplanationOf(state)]
   // On a tall screen the footer is too far from the prose to be noticed. So a prediction's right answer and the
   // explanation, which normally go in the footer, go directly below the prose.
   const below = layout.isTall ? [rightAnswer, explanation].filter(text => text !== null) : []
@@ -229,7 +229,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   if (state.stageMode === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
     const rows = drawStoryWithSequenceDiagram(
       storyViewOf(run),
-      sequenceDiagramOfRun(run),
+      sequenceDiagramLanesOfRun(run),
       size.columns - 2,
       layout.rows,
       theme,

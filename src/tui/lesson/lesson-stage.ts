@@ -1,6 +1,6 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
-import { namesInShowList } from '../../course/lesson/show-list.ts'
+import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
 import { storyLinesOfScheduledCommands } from '../../lab/story/narrate-run.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
@@ -34,7 +34,7 @@ export const drawPageRun = (
   // The prediction's run has not started yet. The story lists what the clients will do, without revealing the outcome.
   const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
   const canUseShowList =
-    lines.length === 0 || showList.includes('lanes') || namesInShowList(showList, 'panel').length > 0
+    lines.length === 0 || showList.includes('lanes') || shownNamesOfKind(showList, 'panel').length > 0
   const story = {
     ...storyViewOf(run, lines.length === 0 ? 'what happens next?' : 'what will happen'),
     lines,

@@ -2,11 +2,11 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { questionsOnPage } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { toRunnableLab } from '../../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../course/loading/lab-evaluator.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
-import type { Goal, KnobSettings, Lab, Prediction } from '../../lab/definition/lab.ts'
+import type { Goal, KnobSettings, Lab, PredictionQuestion } from '../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
@@ -17,13 +17,13 @@ import { editState } from '../edit-state.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { toGradableQuestions } from '../quiz/gradable-question.ts'
-import { type AnswerResult, type QuestionSequenceState, startQuiz } from '../quiz/quiz-state.ts'
+import { type AnsweredQuestion, type QuestionSequenceState, startQuiz } from '../quiz/quiz-state.ts'
 import {
   createStageRun,
   pauseStageRunKeepingAutoPause,
   type StageRun,
   setupEndUsOf,
-  withSession,
+  stageRunWithSession,
 } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
 import { describeRelevantKnobs, faultsToPreview } from './prediction-setup.ts'
@@ -48,7 +48,7 @@ export type PageTaskState =
   /** A prediction to make. The learner's answer is saved before the run that reveals the outcome starts. */
   | {
       readonly kind: 'predict'
-      readonly prediction: Prediction
+      readonly prediction: PredictionQuestion
       /** Describes the knob settings that matter for the prediction. Null if none do (see `describeRelevantKnobs`). */
       readonly knobSummary: string | null
       /** The indexes of the prediction's options, in the order in which they are displayed. */
@@ -67,7 +67,7 @@ export type PageTaskState =
   /** The page that reveals a prediction's answer. Both indexes are into `prediction.options`. */
   | {
       readonly kind: 'answer'
-      readonly prediction: Prediction
+      readonly prediction: PredictionQuestion
       /** Null if the learner skipped the prediction. */
       readonly chosenIndex: number | null
       readonly correctIndex: number
@@ -78,7 +78,7 @@ export type PageTaskState =
       /** Whether these are the lesson's optional questions rather than its main ones. */
       readonly optional?: boolean
       readonly quiz: QuestionSequenceState | null
-      readonly results: readonly AnswerResult[]
+      readonly results: readonly AnsweredQuestion[]
     }
 
 /** The state of the lesson screen, which shows one page at a time. */
@@ -115,7 +115,7 @@ export const withTaskChanges = <T extends PageTaskState>(
   })
 
 /** True on two pages: the last of the main path, and the last of the optional ones. `skipped` pages do not count. */
-export const isOnLastMainOrOptionalPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
+export const isAtEndOfMainPathOrLesson = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(page + 1).every(({ skipped, optional }) => skipped || (optional && !lesson.pages[page]?.optional))
 
 /** Whether no page comes before this one, apart from those that a workshop or a route leaves out (`skipped`). */
@@ -135,17 +135,22 @@ export const currentPageOf = ({ lesson, page }: Pick<LessonState, 'lesson' | 'pa
 export const chosenOptionOf = ({
   prediction,
   chosenIndex,
-}: Extract<PageTaskState, { readonly kind: 'predict' | 'answer' }>): Prediction['options'][number] | undefined =>
-  chosenIndex === null ? undefined : prediction.options[chosenIndex]
+}: Extract<PageTaskState, { readonly kind: 'predict' | 'answer' }>):
+  | PredictionQuestion['options'][number]
+  | undefined => (chosenIndex === null ? undefined : prediction.options[chosenIndex])
 
-const predictionOf = (lab: Lab, id: string): Prediction => {
+const predictionOf = (lab: Lab, id: string): PredictionQuestion => {
   const found = lab.predictions.find(prediction => prediction.id === id)
   if (found === undefined) throw new Error(`the lab ${lab.id} has no prediction ${id}`)
   return found
 }
 
 /** The option that the learner last chose, on any visit. Null if they never answered, or the option was removed. */
-export const lastChosenOptionIndex = (prediction: Prediction, lesson: string, progress: Progress): number | null => {
+export const savedPredictionOptionIndex = (
+  prediction: PredictionQuestion,
+  lesson: string,
+  progress: Progress,
+): number | null => {
   const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.option
   const index = indexOfStoredId(prediction.options, latest)
   return index < 0 ? null : index
@@ -157,7 +162,10 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
     case 'read':
       return task
     case 'puzzle':
-      return initialPuzzleTaskState(toRunnableLab(lesson.puzzle ?? lesson.lab), lessonProgress(progress, lesson.id))
+      return initialPuzzleTaskState(
+        resolveLabWithBuiltIns(lesson.puzzle ?? lesson.lab),
+        lessonProgress(progress, lesson.id),
+      )
     case 'incidents':
       return { ...task, solved: task.incidents.filter(id => savedIncidentShareText(progress, id) !== undefined) }
     case 'goal': {
@@ -180,7 +188,7 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
     }
     case 'answer': {
       const prediction = predictionOf(lab, task.prediction)
-      const chosenIndex = lastChosenOptionIndex(prediction, lesson.id, progress)
+      const chosenIndex = savedPredictionOptionIndex(prediction, lesson.id, progress)
       return { kind: 'answer', prediction, chosenIndex, correctIndex: trueOptionIndex(lab, prediction) }
     }
     case 'questions':
@@ -193,11 +201,11 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
 }
 
 /** The commands of a prediction's run that the learner watches. Those before `setupEndUsOf` take effect unseen. */
-export const predictionCommandsAfterSetup = (lab: Lab, { run }: Prediction): readonly ScheduledCommand[] =>
+export const predictionCommandsAfterSetup = (lab: Lab, { run }: PredictionQuestion): readonly ScheduledCommand[] =>
   run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= setupEndUsOf(lab))
 
 /** Creates the run that a prediction is about, ready to be played from its beginning. */
-export const createPredictionRun = (lab: Lab, { run }: Prediction, showsBackgroundTraffic: boolean): StageRun =>
+export const createPredictionRun = (lab: Lab, { run }: PredictionQuestion, showsBackgroundTraffic: boolean): StageRun =>
   createStageRun(
     lab,
     { settings: run.settings, seed: run.seed, commands: run.commands, untilUs: run.untilUs },
@@ -262,8 +270,10 @@ const openingRunOf = (page: Page, task: PageTaskState, lab: Lab, before: StageRu
     const { run: declaredRun } = task.prediction
     const canReuseRun = before?.session.ended && areShallowEqual(before.session.commands, declaredRun.commands)
     const run = canReuseRun ? before : createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
-    const finished = withSession(run, run.session.advanceTo(declaredRun.untilUs))
-    return pauseStageRunKeepingAutoPause(withSession(finished, seekToCondition(finished.session, page.jumpToCondition)))
+    const finished = stageRunWithSession(run, run.session.advanceTo(declaredRun.untilUs))
+    return pauseStageRunKeepingAutoPause(
+      stageRunWithSession(finished, seekToCondition(finished.session, page.jumpToCondition)),
+    )
   }
   if (page.startScript === null && before !== null)
     return { ...pauseStageRunKeepingAutoPause(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
@@ -273,8 +283,8 @@ const openingRunOf = (page: Page, task: PageTaskState, lab: Lab, before: StageRu
     return isWritingInitialData(run)
       ? createStageRun(lab, setup, page.showsBackgroundTraffic, initialDataWrittenAtUs(run))
       : run
-  const finished = withSession(run, run.session.advanceTo(lab.untilUs))
-  return withSession(finished, seekToCondition(finished.session, page.jumpToCondition))
+  const finished = stageRunWithSession(run, run.session.advanceTo(lab.untilUs))
+  return stageRunWithSession(finished, seekToCondition(finished.session, page.jumpToCondition))
 }
 
 /** Whether the previous page is a puzzle. A puzzle has its own lab, so the page after it cannot continue its run. */

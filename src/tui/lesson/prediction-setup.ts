@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Page } from '../../course/lesson/page.ts'
 import { inlinesOfBlock } from '../../course/lesson/prose.ts'
 import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
-import type { Knob, KnobSettings, Lab, Prediction } from '../../lab/definition/lab.ts'
+import type { Knob, KnobSettings, Lab, PredictionQuestion } from '../../lab/definition/lab.ts'
 import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
@@ -47,7 +47,7 @@ const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlierPages: readonl
  */
 export const describeRelevantKnobs = (
   lab: Lab,
-  prediction: Prediction,
+  prediction: PredictionQuestion,
   earlierPages: readonly Page[],
 ): string | null => {
   const { run } = prediction

@@ -15,14 +15,14 @@ import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import type { KeyAction } from '../keymap.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { applyRunControlAction, type LabKeyResult, onLabKey } from '../stage/lab-keys.ts'
+import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
 import {
   createStageRun,
   isAutoPaused,
   pauseStageRun,
   playStageRun,
+  stageRunWithSession,
   tickStageRun,
-  withSession,
 } from '../stage/stage-run.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import {
@@ -99,7 +99,7 @@ const showExplanation = (state: PuzzleLessonState): PuzzleLessonState => {
   const moment =
     explanation.decisiveMoment &&
     replayUntilCondition(session, explanation.decisiveMoment, session.nowUs + task.lab.untilUs)
-  return { ...state, task: { ...task, isShowingExplanation: true }, run: withSession(run, moment ?? session) }
+  return { ...state, task: { ...task, isShowingExplanation: true }, run: stageRunWithSession(run, moment ?? session) }
 }
 
 const isAtDecisiveMoment = ({ pendingDecisiveMoment }: PuzzleTaskState, run: RunView): boolean =>
@@ -154,7 +154,7 @@ const checkScenarioPlayback = (state: PuzzleLessonState): PuzzleTransition => {
   }
 }
 
-const checkPuzzleRun = (state: PuzzleLessonState, { run, notice }: LabKeyResult): PuzzleTransition => ({
+const checkPuzzleRun = (state: PuzzleLessonState, { run, notice }: RunAfterKeyPress): PuzzleTransition => ({
   ...(notice !== undefined && { notice }),
   ...(state.task.puzzle.kind === 'hold' ? checkScenarioPlayback : checkBreakAttempt)({ ...state, run }),
 })
@@ -241,7 +241,7 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
       state: {
         ...state,
         task: { ...task, isShowingExplanation: false },
-        run: pauseStageRun(withSession(run, session.undo().seek({ us }))),
+        run: pauseStageRun(stageRunWithSession(run, session.undo().seek({ us }))),
       },
     }
   }
@@ -288,6 +288,9 @@ export const tickPuzzle = (state: PuzzleLessonState, elapsedMs: number): PuzzleT
     return checkPuzzleRun(state, { run })
   // Playback found nothing more to show and stopped before the scenario's end, so jump ahead to the result.
   return checkPuzzleRun(state, {
-    run: withSession(run, run.session.advanceTo(finishedScenarioRun.nowUs, { isAt: (_, view) => isOver(view) })),
+    run: stageRunWithSession(
+      run,
+      run.session.advanceTo(finishedScenarioRun.nowUs, { isAt: (_, view) => isOver(view) }),
+    ),
   })
 }

@@ -40,16 +40,16 @@ const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 /**
  * The phrases with which a `GoalAdvice` tells its reader to play the run. Learners and instructors get different ones.
  */
-export interface PlayPrompts {
+export interface LetItRunWording {
   /** Such as "Let it run". */
   readonly play: string
   /** Such as "Let it run until". The line of the story to wait for is appended. */
   readonly playUntil: string
 }
 
-const LEARNER_PLAY_PROMPTS: PlayPrompts = { play: 'Let it run', playUntil: 'Let it run until' }
+const LEARNER_WORDING: LetItRunWording = { play: 'Let it run', playUntil: 'Let it run until' }
 
-const formatAdvice = (advice: GoalAdvice, { play, playUntil }: PlayPrompts): string => {
+const formatAdvice = (advice: GoalAdvice, { play, playUntil }: LetItRunWording): string => {
   switch (advice.do) {
     case 'set-knob':
       return `Press ${advice.key}${REPEAT_PHRASES[advice.times] ?? ` ${advice.times} times`}.`
@@ -167,7 +167,7 @@ export const describeGoalAdvice = (
   goal: Goal,
   session: LabSession,
   offeredKeys: readonly string[],
-  prompts: PlayPrompts = LEARNER_PLAY_PROMPTS,
+  prompts: LetItRunWording = LEARNER_WORDING,
 ): string | null => {
   const advice = adviceForGoal(goal, session, offeredKeys)
   return advice === null ? null : formatAdvice(advice, prompts)

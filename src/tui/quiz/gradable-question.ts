@@ -1,7 +1,7 @@
 import type { QuestionFigure } from '../../course/generated/generated-question.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { QuizQuestion, SelfContainedQuestion } from '../../course/quiz/quiz-question.ts'
-import type { Lab, Prediction } from '../../lab/definition/lab.ts'
+import type { Lab, PredictionQuestion } from '../../lab/definition/lab.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 
 /**
@@ -12,7 +12,7 @@ export type GradableQuestion = SelfContainedQuestion & {
   readonly figure?: QuestionFigure
   readonly isGenerated?: boolean
   /** The prediction that this question was made from. Both have their options in the same order. */
-  readonly sourcePrediction?: Prediction
+  readonly sourcePrediction?: PredictionQuestion
   /** Whether to show the options without blank rows between them, to save room. */
   readonly isCompact?: boolean
 }

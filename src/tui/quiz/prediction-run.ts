@@ -1,6 +1,6 @@
 import { editState } from '../edit-state.ts'
 import { createPredictionRun, currentPageOf, withTaskChanges } from '../lesson/lesson-state.ts'
-import { playStageRun, tickStageRun, withSession } from '../stage/stage-run.ts'
+import { playStageRun, stageRunWithSession, tickStageRun } from '../stage/stage-run.ts'
 import type { TopicQuizState } from './topic-quiz.ts'
 
 /** Plays the prediction's run from its start, beside the question. Does nothing if the question is not a prediction. */
@@ -30,7 +30,7 @@ export const tickQuizPredictionRun = (state: TopicQuizState, elapsedMs: number):
   const next = tickStageRun(predictionPage.run, elapsedMs)
   const run = next.playing
     ? next
-    : withSession(next, next.session.advanceTo(predictionPage.task.prediction.run.untilUs))
+    : stageRunWithSession(next, next.session.advanceTo(predictionPage.task.prediction.run.untilUs))
   return editState(state, draft => {
     if (draft.predictionPage) draft.predictionPage.run = run
   })

@@ -27,7 +27,7 @@ interface QuizSoFar {
    * - `retry`, for a second try at the mistakes.
    */
   readonly id?: string
-  readonly results: readonly AnswerResult[]
+  readonly results: readonly AnsweredQuestion[]
 }
 
 /**
@@ -43,7 +43,7 @@ export interface QuestionSequenceState extends QuizSoFar {
 }
 
 /** A question, whether the learner got it right, and how sure they were. */
-export interface AnswerResult {
+export interface AnsweredQuestion {
   readonly question: GradableQuestion
   readonly right: boolean
   readonly certainty: Certainty
@@ -83,7 +83,7 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
 }
 
 /** The quiz with the question at `questionIndex` open and still unanswered. Undefined past the last question. */
-export const goToQuestion = (quiz: QuizSoFar, questionIndex: number): QuestionSequenceState | undefined => {
+export const questionSequenceAt = (quiz: QuizSoFar, questionIndex: number): QuestionSequenceState | undefined => {
   const question = quiz.questions[questionIndex]
   if (question === undefined) return undefined
   const input = createAnswerInput(answerFormatOf(question), optionOrderOf(question, quiz.timesAsked[questionIndex]))
@@ -95,7 +95,7 @@ export const startQuiz = (
   questions: readonly GradableQuestion[],
   options: Partial<Pick<QuestionSequenceState, 'id' | 'timesAsked'>> = {},
 ): QuestionSequenceState | undefined =>
-  goToQuestion({ questions, timesAsked: questions.map(() => 0), isResumed: false, results: [], ...options }, 0)
+  questionSequenceAt({ questions, timesAsked: questions.map(() => 0), isResumed: false, results: [], ...options }, 0)
 
 /** How many times the learner has answered this question of the lesson with the id `lesson`. */
 export const countQuestionAttempts = (progress: Progress, lesson: string, { id }: GradableQuestion): number =>
@@ -127,4 +127,4 @@ export const withGradedAnswer = (quiz: QuestionSequenceState): QuestionSequenceS
 
 /** Moves to the next question. Undefined after the last one. */
 export const advanceQuiz = (quiz: QuestionSequenceState): QuestionSequenceState | undefined =>
-  goToQuestion(quiz, quiz.questionIndex + 1)
+  questionSequenceAt(quiz, quiz.questionIndex + 1)

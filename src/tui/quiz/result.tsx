@@ -10,17 +10,17 @@ import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
 import type { GradableQuestion } from './gradable-question.ts'
 import { headingWithBlocksThatFit, joinWithBlankRows } from './line-blocks.ts'
-import type { AnswerResult } from './quiz-state.ts'
+import type { AnsweredQuestion } from './quiz-state.ts'
 
-export const wronglyAnsweredQuestions = (results: readonly AnswerResult[]): readonly GradableQuestion[] =>
+export const wronglyAnsweredQuestions = (results: readonly AnsweredQuestion[]): readonly GradableQuestion[] =>
   results.flatMap(({ question, right }) => (right ? [] : [question]))
 
 /** How many answers were right, as in "3 of 4". */
-export const formatScore = (results: readonly Pick<AnswerResult, 'right'>[]): string =>
+export const formatScore = (results: readonly Pick<AnsweredQuestion, 'right'>[]): string =>
   `${results.filter(({ right }) => right).length} of ${results.length}`
 
 /** Shows how many answers were right, in all and among those marked as sure. */
-export const QuizScoreBox = ({ results }: { readonly results: readonly AnswerResult[] }): ReactNode => {
+export const QuizScoreBox = ({ results }: { readonly results: readonly AnsweredQuestion[] }): ReactNode => {
   const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
   return (
     <Box flexDirection="column" rowGap={1}>
@@ -69,7 +69,7 @@ export const drawCorrectlyAnsweredQuestions = (
  * questions instead.
  */
 export const drawLessonQuizResult = (
-  results: readonly AnswerResult[],
+  results: readonly AnsweredQuestion[],
   { stageColumns: columns, rows }: Layout,
   theme: Theme,
 ): readonly Line[] => {

@@ -4,8 +4,8 @@ import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { withTaskChanges } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { AnswerResult } from './quiz-state.ts'
-import { countQuestionAttempts, goToQuestion } from './quiz-state.ts'
+import type { AnsweredQuestion } from './quiz-state.ts'
+import { countQuestionAttempts, questionSequenceAt } from './quiz-state.ts'
 
 /**
  * Applies the learner's saved answers to a lesson's quiz that has just opened. The quiz resumes where they left off,
@@ -27,12 +27,12 @@ export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { rol
   const isRedone =
     latestAnswers.length === questions.length && lessonProgress(progress, lesson.id).status === 'finished'
   const earlierAnswers = isRedone || id === RETRY_QUIZ_ID || role === 'instructor' ? [] : latestAnswers
-  const results: AnswerResult[] = []
+  const results: AnsweredQuestion[] = []
   for (const question of questions) {
     const answer = earlierAnswers.find(candidate => candidate.item === question.id)
     if (answer === undefined) break
     results.push({ question, right: answer.right, certainty: answer.certainty })
   }
-  const quiz = goToQuestion({ ...task.quiz, isResumed: true, timesAsked, results }, results.length) ?? null
+  const quiz = questionSequenceAt({ ...task.quiz, isResumed: true, timesAsked, results }, results.length) ?? null
   return withTaskChanges(state, task, { quiz, results })
 }

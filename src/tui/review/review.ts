@@ -30,7 +30,7 @@ export const effectsToScheduleReview = (context: ScreenContext): readonly AppEff
  * entry appears even before the review schedule has been computed, so that the menu does not shift after the first
  * frame.
  */
-export const reviewHomeEntries = (context: ScreenContext): DescribedMenuEntries => {
+export const homeEntriesForReview = (context: ScreenContext): DescribedMenuEntries => {
   const { schedule, nowMs } = context
   if (!hasAnythingToReview(context)) return []
   const entry = { value: 'review', label: 'Review', about: SPACED_REVIEW_TOPIC.about }

@@ -38,7 +38,7 @@ export const findTrackToRecap = (context: ScreenContext, lesson: string): Track 
   })
 
 /** The home screen's entry for a track's recap. Empty until the learner has answered a question in the track. */
-export const recapHomeEntries = (context: ScreenContext, track: Track): DescribedMenuEntries =>
+export const homeEntriesForTrackRecap = (context: ScreenContext, track: Track): DescribedMenuEntries =>
   hasAnswers(context, track)
     ? [
         {

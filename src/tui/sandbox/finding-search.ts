@@ -6,9 +6,9 @@ import type { RunInputs } from '../../lab/run/run-state.ts'
 import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
-import type { SeedSweep } from '../../lab/sweep/lab-runs.ts'
+import type { LabSweepRequest } from '../../lab/sweep/lab-runs.ts'
 import { isKnobCommand } from '../stage/lab-keys.ts'
-import { type StageRun, withSession } from '../stage/stage-run.ts'
+import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
 import { createSweepMode } from './sweep.ts'
 
 /**
@@ -17,7 +17,7 @@ import { createSweepMode } from './sweep.ts'
  */
 export interface FindingSearchJob {
   /** The search's first phase, which tries the current run with other seeds. */
-  readonly seedSweep: SeedSweep
+  readonly seedSweep: LabSweepRequest
   /**
    * Whether client requests were made up for `seedSweep`, because the learner has sent none. Such a run is shrunk to
    * the commands that the finding needs, whoever gave them. A run with the learner's own requests is kept whole.
@@ -42,7 +42,7 @@ export type FindingSearchProgress =
 /**
  * The sandbox's mode while the learner chooses from a paged menu which finding to look for, or while the search runs.
  */
-export type SandboxSearchMode =
+export type SandboxSearchState =
   | { readonly kind: 'finding-menu'; readonly page: number }
   | { readonly kind: 'searching'; readonly job: FindingSearchJob; readonly status: string }
 
@@ -81,8 +81,8 @@ export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | n
   const found = extended.findings.find(isWanted)
   if (found === undefined) return null
   // Visit the later moment first, so that its story lines stay visible after the rewind.
-  const withFullStory = withSession(run, extended)
-  return withSession(withFullStory, extended.seek({ eventCount: found.atIndex + 1 }))
+  const withFullStory = stageRunWithSession(run, extended)
+  return stageRunWithSession(withFullStory, extended.seek({ eventCount: found.atIndex + 1 }))
 }
 
 /**
@@ -123,7 +123,7 @@ const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSwee
 }
 
 /** Handles a digit in the menu of findings: 0 turns the page, and any other starts the search for that finding. */
-export const onFindingMenuDigit = (page: number, digit: number, session: LabSession): SandboxSearchMode => {
+export const onFindingMenuDigit = (page: number, digit: number, session: LabSession): SandboxSearchState => {
   if (digit === 0) return { kind: 'finding-menu', page: page + 1 }
   const finding = findingsOnMenuPage(page)[digit - 1]
   if (finding === undefined) return { kind: 'finding-menu', page }

@@ -10,10 +10,10 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { Layout } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { applyRunControlAction, type LabKeyResult, onLabKey } from '../stage/lab-keys.ts'
+import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
 import { hitTestStage } from '../stage/stage.ts'
-import { pauseStageRunKeepingAutoPause, playStageRun, type StageRun, withSession } from '../stage/stage-run.ts'
-import type { SandboxSearchMode } from './finding-search.ts'
+import { pauseStageRunKeepingAutoPause, playStageRun, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import type { SandboxSearchState } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
@@ -38,7 +38,7 @@ const change = (
   notice,
 })
 
-const applyLabKeyResult = (state: SandboxState, { run, notice }: LabKeyResult): SandboxTransition =>
+const applyRunAfterKeyPress = (state: SandboxState, { run, notice }: RunAfterKeyPress): SandboxTransition =>
   change(state, { run, selection: validSelection(state.selection, run) }, notice)
 
 /** Drops a selection that no longer exists, such as a message that has arrived. */
@@ -49,7 +49,7 @@ const validSelection = (selection: SelectableMapItem | null, run: StageRun): Sel
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
   const transition = onLabKey(state.run, letter)
   const plays = countWaitingCommandsFromKeyPresses(transition.run) > countWaitingCommandsFromKeyPresses(state.run)
-  return applyLabKeyResult(state, plays ? { ...transition, run: playStageRun(transition.run, true) } : transition)
+  return applyRunAfterKeyPress(state, plays ? { ...transition, run: playStageRun(transition.run, true) } : transition)
 }
 
 /** Selects the next or previous item in the list of all machines, messages and links, wrapping around at its ends. */
@@ -74,7 +74,7 @@ const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
   const { run } = state
   const choice = currentCommandMenuPage(state).choices[digit - 1]
   if (choice === undefined) return { state }
-  return change(state, { selection: null, run: withSession(run, run.session.issueCommand(choice.command)) })
+  return change(state, { selection: null, run: stageRunWithSession(run, run.session.issueCommand(choice.command)) })
 }
 
 /**
@@ -124,7 +124,7 @@ const onSelectionKey = (state: SandboxState, { id, action }: PressedKey): Sandbo
 
 const onFindingSearchKey = (
   state: SandboxState,
-  search: SandboxSearchMode,
+  search: SandboxSearchState,
   { id, action }: PressedKey,
 ): SandboxTransition => {
   if (action === 'search-for-finding' || action === 'leave') return change(state, { mode: NORMAL_SANDBOX_MODE })
@@ -201,11 +201,11 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   if (action === 'toggle-causes') return change(state, { isStoryCausallyFiltered: !state.isStoryCausallyFiltered })
   if (action === 'leave-out-latest-fault') return leaveOutCommand(state, defaultCommandToLeaveOut(state.run.session))
   if (action === 'restart')
-    return applyLabKeyResult({ ...state, counterfactual: null }, applyRunControlAction(state.run, action))
+    return applyRunAfterKeyPress({ ...state, counterfactual: null }, applyRunControlAction(state.run, action))
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
   return action === undefined
     ? pressSandboxLabKey(state, id)
-    : applyLabKeyResult(state, applyRunControlAction(state.run, action))
+    : applyRunAfterKeyPress(state, applyRunControlAction(state.run, action))
 }
 
 const idOf = (selection: Exclude<SelectableMapItem, { type: 'link' }>): string =>

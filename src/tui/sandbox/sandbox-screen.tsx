@@ -14,7 +14,7 @@ import type { KeyHint } from '../screen/keys.tsx'
 import type { Size } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { sequenceDiagramOfRun } from '../stage/diagrams-of-run.ts'
+import { sequenceDiagramLanesOfRun } from '../stage/diagrams-of-run.ts'
 import { drawStage, storyViewOf, useDrawableRun } from '../stage/stage.ts'
 import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { StoryView } from '../stage/story-rows.ts'
@@ -22,7 +22,7 @@ import { tabHints } from '../stage/tab-cycle.ts'
 import { PaintedRows } from '../terminal/rows.tsx'
 import { drawSandboxControls, sandboxFooterKeyHints } from './controls.ts'
 import { DemoProse } from './demo-prose.tsx'
-import { labelsOnFindingMenuPage, type SandboxSearchMode } from './finding-search.ts'
+import { labelsOnFindingMenuPage, type SandboxSearchState } from './finding-search.ts'
 import { sandboxStageOptions, tabKeyDestinationInSandbox } from './sandbox-stage.ts'
 import { COMMANDS_PER_MENU_PAGE, currentCommandMenuPage, type SandboxState } from './sandbox-state.ts'
 import { drawSweep } from './sweep.ts'
@@ -142,7 +142,7 @@ const toolKeyHints = ({ run, isStoryCausallyFiltered }: SandboxState): readonly 
 ]
 
 /** Shows either the menu of findings to search for, such as a stale read, or the progress of the search. */
-const FindingSearchPane = ({ search }: { readonly search: SandboxSearchMode }): ReactNode => (
+const FindingSearchPane = ({ search }: { readonly search: SandboxSearchState }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
     {search.kind === 'finding-menu' ? (
       <>
@@ -200,7 +200,13 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     const fullStory = storyViewOf(visible)
     const story = isStoryCausallyFiltered ? filterByCausality(fullStory, session) : fullStory
     if (isFullWidth)
-      return drawStoryWithSequenceDiagram(story, sequenceDiagramOfRun(visible), size.columns - 2, layout.rows, theme)
+      return drawStoryWithSequenceDiagram(
+        story,
+        sequenceDiagramLanesOfRun(visible),
+        size.columns - 2,
+        layout.rows,
+        theme,
+      )
     return drawStage(visible, layout, theme, {
       story,
       ...sandboxStageOptions(visible, { stageMode, selection, mode, isStoryCausallyFiltered }, layout),

@@ -3,7 +3,7 @@ import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
-import { isStillPanel } from '../stage/requested-sections.ts'
+import { isStillPicturePanel } from '../stage/requested-sections.ts'
 import { heightOfMapPanel, type StageOptions } from '../stage/stage.ts'
 import type { DrawableRun } from '../stage/stage-run.ts'
 import { entriesShownInStageMode, type TabDestination, tabKeyDestination } from '../stage/tab-cycle.ts'
@@ -21,7 +21,7 @@ const MIN_STORY_ROWS = 9
  * without such a panel gets the map and the story.
  */
 const showListOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
-  const panel = [...lab.panels.keys()].find(name => !isStillPanel(lab, name))
+  const panel = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
   if (panel === undefined) return DEFAULT_SHOW_LIST
   return isTall ? ['map', `panel=${panel}`, 'story'] : [`panel=${panel}`, 'story']
 }

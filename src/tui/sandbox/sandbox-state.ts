@@ -10,13 +10,13 @@ import {
   pauseStageRun,
   playStageRun,
   type StageRun,
+  stageRunWithSession,
   tickStageRun,
   tickStageRunWithoutAutoPause,
-  withSession,
 } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
-import type { SandboxSearchMode } from './finding-search.ts'
-import type { SandboxSweepMode } from './sweep.ts'
+import type { SandboxSearchState } from './finding-search.ts'
+import type { SandboxSweepState } from './sweep.ts'
 
 /** Describes a demo: a ready-made run from the atlas or `netsplit gallery` that plays by itself in the sandbox. */
 export interface SandboxDemo {
@@ -35,8 +35,8 @@ export interface SandboxDemo {
 export type SandboxMode =
   | { readonly kind: 'normal' }
   | { readonly kind: 'letters' }
-  | SandboxSweepMode
-  | SandboxSearchMode
+  | SandboxSweepState
+  | SandboxSearchState
 
 /** The mode in which keys act on the run. */
 export const NORMAL_SANDBOX_MODE: SandboxMode = { kind: 'normal' }
@@ -61,7 +61,7 @@ export interface SandboxState {
 }
 
 const advanceToTime = (run: StageRun, atUs: number | null): StageRun =>
-  atUs === null ? run : withSession(run, run.session.advanceTo(atUs))
+  atUs === null ? run : stageRunWithSession(run, run.session.advanceTo(atUs))
 
 /** A sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
 export const initialSandboxState = (lab: Lab, inputs: RunInputs, atUs: number | null = null): SandboxState => ({

@@ -3,12 +3,12 @@ import { formatQuantity } from '../../lab/panels/format-quantity.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import {
+  type LabSweepRequest,
+  type LabSweepResults,
   latencyPercentilesOf,
   nonLinearizableProportion,
   type ProportionOfRuns,
   proportionsOfFindings,
-  type SeedSweep,
-  type SeedSweepResults,
 } from '../../lab/sweep/lab-runs.ts'
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -18,11 +18,11 @@ import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
 /** The sandbox's state while its stage shows the charts of a sweep: the same run repeated with many seeds. */
-export interface SandboxSweepMode {
+export interface SandboxSweepState {
   readonly kind: 'sweep'
-  readonly sweep: SeedSweep
+  readonly sweep: LabSweepRequest
   /** The combined results of the seeds that have been run so far; null until the first batch is done. */
-  readonly results: SeedSweepResults | null
+  readonly results: LabSweepResults | null
 }
 
 const SWEEP_RUN_COUNT = 1000
@@ -38,7 +38,7 @@ export const createSweepMode = ({
   initialSettings: settings,
   commands,
   nowUs,
-}: LabSession): SandboxSweepMode => ({
+}: LabSession): SandboxSweepState => ({
   kind: 'sweep',
   sweep: { lab, inputs: { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }, count: SWEEP_RUN_COUNT },
   results: null,
@@ -49,18 +49,18 @@ const percent = (share: number): number => Math.round(share * 100)
 const barOf = (label: string, { runs, p, lo, hi }: ProportionOfRuns): readonly ChartBar[] =>
   runs === 0 ? [] : [{ label, value: p, valueText: `${percent(lo)} to ${percent(hi)} %` }]
 
-const findingBars = (runs: SeedSweepResults, violatesConsistency: boolean): readonly ChartBar[] =>
+const findingBars = (runs: LabSweepResults, violatesConsistency: boolean): readonly ChartBar[] =>
   proportionsOfFindings(runs)
     .filter(found => found.breaksPromise === violatesConsistency)
     .flatMap(found => barOf(FINDING_PHRASES[found.finding], found))
 
-const violationBars = (runs: SeedSweepResults): readonly ChartBar[] => {
+const violationBars = (runs: LabSweepResults): readonly ChartBar[] => {
   const violations = nonLinearizableProportion(runs)
   const bars = [...(violations === null ? [] : barOf('not linearizable', violations)), ...findingBars(runs, true)]
   return bars.length > 0 ? bars : [{ label: 'none found', value: 0, valueText: '' }]
 }
 
-const latencyBars = ({ readMs, writeMs }: SeedSweepResults): readonly ChartBar[] =>
+const latencyBars = ({ readMs, writeMs }: LabSweepResults): readonly ChartBar[] =>
   Object.entries({ reads: latencyPercentilesOf(readMs), writes: latencyPercentilesOf(writeMs) }).flatMap(
     ([name, latency]) =>
       latency === null
@@ -71,14 +71,14 @@ const latencyBars = ({ readMs, writeMs }: SeedSweepResults): readonly ChartBar[]
           ],
   )
 
-const chartsOf = (runs: SeedSweepResults | null): readonly ChartView[] => [
+const chartsOf = (runs: LabSweepResults | null): readonly ChartView[] => [
   { title: 'broken promises', bars: runs === null ? [] : violationBars(runs), max: 1 },
   { title: 'allowed even with strong consistency', bars: runs === null ? [] : findingBars(runs, false), max: 1 },
   { title: 'how long requests took', bars: runs === null ? [] : latencyBars(runs) },
 ]
 
 /** Warns about the command that was skipped most often, because skipped commands make the percentages misleading. */
-const warningOf = (runs: SeedSweepResults | null): string | null => {
+const warningOf = (runs: LabSweepResults | null): string | null => {
   const [worst] = Object.entries(runs?.skippedCommands ?? {}).sort(([, a], [, b]) => b.runs - a.runs)
   if (worst === undefined) return null
   const [command, { runs: count, why }] = worst
@@ -105,7 +105,7 @@ const fitCharts = (charts: readonly ChartView[], rows: number): readonly ChartVi
  * and the request latencies. The charts update while the sweep runs.
  */
 export const drawSweep = (
-  { sweep, results }: SandboxSweepMode,
+  { sweep, results }: SandboxSweepState,
   { rows, stageColumns }: Layout,
   theme: Theme,
 ): readonly Line[] => {

@@ -6,7 +6,7 @@ import type { ScheduledQuestion } from '../../course/review/due.ts'
 import type { UserSettings } from '../../progress/settings.ts'
 import type { Theme } from '../theme.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
-import type { Pane, ScreenSize } from './layout.ts'
+import type { Pane, Viewport } from './layout.ts'
 
 /** A lab as the sandbox's menu lists it. */
 export interface SandboxMenuLab {
@@ -20,7 +20,7 @@ export interface SandboxMenuLab {
 export interface ScreenContext {
   /** The wall-clock time of the latest `AppMessage`, such as a key press, in ms since the Unix epoch. */
   readonly nowMs: number
-  readonly size: ScreenSize
+  readonly size: Viewport
   readonly theme: Theme
   readonly course: CourseIndex
   readonly labs: readonly SandboxMenuLab[]

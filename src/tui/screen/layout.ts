@@ -5,7 +5,7 @@ export interface Size {
 }
 
 /** The room that a whole screen is laid out in: the terminal's size, and whether it is projected. */
-export interface ScreenSize extends Size {
+export interface Viewport extends Size {
   /** Whether the screen is on a workshop's projector, which shows one pane at a time however much room there is. */
   readonly isProjected?: boolean
 }
@@ -56,7 +56,7 @@ export const stageStartColumn = ({ proseColumns }: Layout): number => MARGIN_COL
  * The layout for a terminal size. The prose and the stage are side by side if the terminal is at least 80x23, which is
  * what tmux leaves of an 80x24 terminal. With fewer than 24 rows, there is no blank row under the title.
  */
-export const layoutOf = ({ columns, rows, isProjected }: ScreenSize): Layout => {
+export const layoutOf = ({ columns, rows, isProjected }: Viewport): Layout => {
   const paneTopRow = rows < 24 ? 1 : 2
   const body = rows - paneTopRow - FOOTER_ROWS
   if (isProjected || columns < 80 || rows < 23) {

@@ -6,15 +6,15 @@ import { alignLeftAndRight, blankLine, line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForShowList } from '../stage/logs.ts'
-import { isStillPanel } from '../stage/requested-sections.ts'
+import { isStillPicturePanel } from '../stage/requested-sections.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
 import {
   createStageRun,
   pauseStageRun,
   playStageRun,
   type StageRun,
+  stageRunWithSession,
   tickStageRunWithoutAutoPause,
-  withSession,
 } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 
@@ -47,7 +47,7 @@ const NORMAL_SPEED_MS = 20_000
 const MAX_DURATION_MS = 40_000
 
 const defaultShowList = (lab: Lab): readonly ShowEntry[] => {
-  const first = [...lab.panels.keys()].find(name => !isStillPanel(lab, name))
+  const first = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
   return first === undefined ? DEFAULT_SHOW_LIST : [`panel=${first}`, 'story']
 }
 
@@ -84,7 +84,7 @@ export const recordScreencast = (
     frames.push({ atMs, rows: rowsOf(run) })
     run = tickStageRunWithoutAutoPause(run, FRAME_MS)
   }
-  const last = withSession(run, run.session.advanceTo(untilUs))
+  const last = stageRunWithSession(run, run.session.advanceTo(untilUs))
   return [...frames, { atMs, rows: rowsOf(pauseStageRun(last)) }]
 }
 

@@ -38,7 +38,7 @@ const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWit
  *
  * Only the animated formats, `svg` and `cast`, use `showList`. If it is empty, `recordScreencast` chooses what to draw.
  */
-export const simulateAndFormatRun = (
+export const exportRunForSharing = (
   lab: Lab,
   code: RunCodeInputs,
   format: ShareFormat,

@@ -1,6 +1,6 @@
 import { sum } from '../../kernel/sum.ts'
 import type { LabChart } from '../../lab/definition/lab.ts'
-import type { MeasureSelector } from '../../lab/language/measure-selector.ts'
+import type { MeasureExpression } from '../../lab/language/measure-expression.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { PARTIAL_BLOCKS } from '../glyphs.ts'
@@ -35,7 +35,7 @@ export interface ChartView {
 }
 
 const tableOfRun = (session: LabSession, table: NonNullable<LabChart['table']>): Table => {
-  const cell = (selector: MeasureSelector, column: number): string => {
+  const cell = (selector: MeasureExpression, column: number): string => {
     const value = session.measure(selector)
     return value === null ? '' : formatQuantity(value, table.columns[column]?.unit ?? 'count')
   }

@@ -41,7 +41,7 @@ const sequenceDiagramOf = memoizeLast(
  * The lanes of the diagram beside the story, one for each server and client. Its arrows come from the story's lines.
  * For `show: lanes`, see `spaceTimeViewOfRun`.
  */
-export const sequenceDiagramOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
+export const sequenceDiagramLanesOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
   sequenceDiagramOf(session.lab, session.servers, session.clients)
 
 /**
@@ -49,7 +49,7 @@ export const sequenceDiagramOfRun = ({ session }: DrawableRun): SequenceDiagramV
  * watching, because a prediction can ask about them.
  */
 export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
-  lanes: sequenceDiagramOfRun(run).lanes.map(lane => {
+  lanes: sequenceDiagramLanesOfRun(run).lanes.map(lane => {
     const { siblings } = run.session.details(lane.id as NodeId)
     return siblings === undefined ? lane : { ...lane, storedValues: siblings.length === 0 ? ['nothing'] : siblings }
   }),

@@ -11,17 +11,17 @@ import {
   playStageRun,
   restartStageRun,
   type StageRun,
+  stageRunWithSession,
   willActWithoutInput,
-  withSession,
 } from './stage-run.ts'
 
 /** The run after a key that the lab defines, or a run control such as undo, and any notice for the learner. */
-export interface LabKeyResult {
+export interface RunAfterKeyPress {
   readonly run: StageRun
   readonly notice?: string
 }
 
-const withRestartNotice = (run: StageRun, message: string): LabKeyResult => ({
+const withRestartNotice = (run: StageRun, message: string): RunAfterKeyPress => ({
   run,
   notice: willActWithoutInput(run) ? `${message} Press space to run it.` : message,
 })
@@ -30,18 +30,18 @@ const withRestartNotice = (run: StageRun, message: string): LabKeyResult => ({
  * Handles an action that means the same in every lab: play or pause, the arrows, undo, redo, restart, and
  * showing or hiding background traffic. Any other action changes nothing. A lab's own letters go to `onLabKey`.
  */
-export const applyRunControlAction = (run: StageRun, action: KeyAction): LabKeyResult => {
+export const applyRunControlAction = (run: StageRun, action: KeyAction): RunAfterKeyPress => {
   const { session } = run
   if (action === 'toggle-playback' && session.ended)
     return { run, notice: 'This run is over. Step back with ←, or start it again with !.' }
   switch (action) {
     case 'undo':
       return session.canUndo
-        ? { run: pauseStageRun(withSession(run, session.undo())) }
+        ? { run: pauseStageRun(stageRunWithSession(run, session.undo())) }
         : { run, notice: 'There is nothing to undo.' }
     case 'redo':
       return session.canRedo
-        ? { run: pauseStageRun(withSession(run, session.redo())) }
+        ? { run: pauseStageRun(stageRunWithSession(run, session.redo())) }
         : { run, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
     case 'restart':
       return withRestartNotice(restartStageRun(run, session.settings), 'The run starts again with the same settings.')
@@ -65,7 +65,7 @@ const RESTART_NOTICE = 'The run starts again with this setting.'
  * Sets a knob to its next value and restarts the run. This is needed for knobs that cannot change mid-run, such as
  * those that add nodes, and for knobs that the lab marks with `forcesRestartOnKeyPress`.
  */
-const cycleKnobAndRestart = (run: StageRun, name: string): LabKeyResult => {
+const cycleKnobAndRestart = (run: StageRun, name: string): RunAfterKeyPress => {
   const { session } = run
   const knob = session.lab.knobs.find(candidate => candidate.name === name)
   const next = knob && nextKnobValue(knob, session.settings[name])
@@ -83,7 +83,7 @@ const cycleKnobAndRestart = (run: StageRun, name: string): LabKeyResult => {
  * the learner paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the letter's
  * commands as concurrent with the latest event.
  */
-export const onLabKey = (run: StageRun, letter: string): LabKeyResult => {
+export const onLabKey = (run: StageRun, letter: string): RunAfterKeyPress => {
   const { session } = run
   const knob = session.lab.knobs.find(candidate => candidate.key === letter)
   if (knob !== undefined && restartsRunWhenPressed(knob)) return cycleKnobAndRestart(run, knob.name)
@@ -93,7 +93,7 @@ export const onLabKey = (run: StageRun, letter: string): LabKeyResult => {
     return { run, notice: `"${key.label}" only works with other switch settings.` }
   const next = session.advanceTo(session.nowUs + 1).press(letter)
   const entry = next.commandLog.at(-1)
-  const moved = withSession(run, next)
+  const moved = stageRunWithSession(run, next)
   const pressed = run.playing || run.autoPaused ? playStageRun(moved, true) : moved
   return entry?.state === 'skipped' && entry.why !== null
     ? { run: pressed, notice: `Nothing happened: ${entry.why.replace(/\.$/, '')}.` }

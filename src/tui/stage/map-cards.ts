@@ -5,7 +5,7 @@ import { wrapText } from '../wrap-text.ts'
 import { directionOf } from './directions.ts'
 import type { CellBox, Point } from './free-space.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
-import type { MapCard, MapClient, MapView } from './map-view.ts'
+import type { ClientOnMap, MapCard, MapView } from './map-view.ts'
 import { cardTextWidth } from './place-cards.ts'
 
 /**
@@ -99,7 +99,7 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox
 /** Draws a client's name and status text on the map. `statusAt` is undefined if there is no room for the status. */
 export const drawMapClient = (
   context: MapDrawContext,
-  client: MapClient,
+  client: ClientOnMap,
   nameAt: Point,
   statusAt: Point | undefined,
 ): void => {

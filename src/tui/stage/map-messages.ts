@@ -6,11 +6,11 @@ import { undirectedLinkIdOf } from './link-bundles.ts'
 import type { PlacedLink } from './link-paths.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
 import { interiorIndexesByDistanceFrom, isClearOfLinks, placesForLabel } from './map-links.ts'
-import type { MapMessage } from './map-view.ts'
+import type { MessageOnMap } from './map-view.ts'
 
 /** A message that was drawn on the map, with the cell of its arrowhead. */
 export interface DrawnMessage {
-  readonly message: MapMessage
+  readonly message: MessageOnMap
   readonly placedLink: PlacedLink
   readonly head: Point
 }
@@ -22,14 +22,14 @@ const MAX_LABELLED_MESSAGES = 24
  */
 const CROWDED_MAP_MESSAGES = MAX_LABELLED_MESSAGES
 
-const styleOf = ({ state, selected, letter }: MapMessage): Style =>
+const styleOf = ({ state, selected, letter }: MessageOnMap): Style =>
   state === 'lost' ? 'bad' : selected || letter !== null ? 'accent' : 'strong'
 
 /**
  * Draws a message's arrowhead on its link, in the free cell that best matches how far it has travelled. A message lost
  * to a partition is drawn on the line that marks the partition. Returns the cell, or undefined if nothing was drawn.
  */
-const drawArrowhead = (context: MapDrawContext, message: MapMessage, placedLink: PlacedLink): Point | undefined => {
+const drawArrowhead = (context: MapDrawContext, message: MessageOnMap, placedLink: PlacedLink): Point | undefined => {
   const { canvas, space, wall, theme, view } = context
   const path = placedLink.from === message.from ? placedLink.path : placedLink.path.toReversed()
   if (path.length === 0) return undefined

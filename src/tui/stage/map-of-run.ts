@@ -1,6 +1,6 @@
 import { formatNodeId } from '../../check/format.ts'
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { namesInShowList } from '../../course/lesson/show-list.ts'
+import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
@@ -18,7 +18,7 @@ import { wallClockUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { cardLinesOf, cleanCardLines, createValueLabeller, fillCardTemplate, maxCardLines } from './map-card-text.ts'
-import type { LinkEnds, MapCard, MapClient, MapMessage, MapView } from './map-view.ts'
+import type { ClientOnMap, LinkEnds, MapCard, MapView, MessageOnMap } from './map-view.ts'
 import { networkLinksOfRun } from './network-of-run.ts'
 import { currentStoryLineIndex, type DrawableRun, setupEndUsOf } from './stage-run.ts'
 
@@ -137,7 +137,7 @@ const mapClientOf = (
   id: NodeId,
   selectionState: MapSelectionState,
   cardTemplates: Lab['cards'],
-): MapClient => {
+): ClientOnMap => {
   const { lab } = session
   const node = lab.nodes.find(candidate => candidate.id === id)
   const op = latestRequestOf(session, id)
@@ -177,7 +177,7 @@ const mapClientsOf = (
   session: LabSession,
   selectionState: MapSelectionState,
   cardTemplates: Lab['cards'],
-): readonly MapClient[] => {
+): readonly ClientOnMap[] => {
   const representatives = session.clients.filter(id => representativeOf(session, id) === id)
   return representatives.map(first => {
     const crowd = session.clients.filter(id => representativeOf(session, id) === first)
@@ -211,7 +211,7 @@ const messageLabelOf = ({ lab }: LabSession, { word, purpose }: MessageInfo): st
 /** A lost message stays on the map until the story has advanced by this many lines. */
 const LOST_MESSAGE_STORY_LINES = 2
 
-const lostMessagesOf = (run: DrawableRun): readonly MapMessage[] => {
+const lostMessagesOf = (run: DrawableRun): readonly MessageOnMap[] => {
   const current = currentStoryLineIndex(run)
   return run.story
     .slice(Math.max(0, current + 1 - LOST_MESSAGE_STORY_LINES), current + 1)
@@ -228,12 +228,12 @@ const lostMessagesOf = (run: DrawableRun): readonly MapMessage[] => {
     }))
 }
 
-const messagesOf = (run: DrawableRun, selectionState: MapSelectionState): readonly MapMessage[] => {
+const messagesOf = (run: DrawableRun, selectionState: MapSelectionState): readonly MessageOnMap[] => {
   const { session, showsBackgroundTraffic } = run
   const { nowUs } = session
   const travelling = session.messagesInFlight
     .filter(({ message }) => showsBackgroundTraffic || !isBackgroundTraffic(message.info))
-    .map(({ message, arrivesUs }): MapMessage => {
+    .map(({ message, arrivesUs }): MessageOnMap => {
       const latencyUs = arrivesUs === null ? 0 : arrivesUs - message.sentUs
       return {
         id: message.id,
@@ -274,7 +274,7 @@ export const buildMapViewOfRun = (
 ): MapView => {
   const { session } = run
   const { lab, servers } = session
-  const [cardSet] = namesInShowList(showList, 'cards')
+  const [cardSet] = shownNamesOfKind(showList, 'cards')
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
   const { uncutLinks, cuts } = networkLinksOfRun(session, run.showsBackgroundTraffic)

@@ -59,7 +59,7 @@ interface MapMinimum {
 }
 
 /** The map as a panel. It exceeds `maxRows` only for a legend below the map, or to fit `minCardLines`. */
-export const mapPanel = (
+export const clusterMapPanel = (
   view: MapView,
   maxRows: number,
   { minCardLines = 1, minPanelRows }: MapMinimum = {},

@@ -24,7 +24,7 @@ export interface MapCard {
 }
 
 /** A client of the cluster, drawn as a name with a status below it. */
-export interface MapClient {
+export interface ClientOnMap {
   readonly id: string
   readonly name: string
   readonly spot: MapPosition
@@ -42,7 +42,7 @@ export interface MapClient {
 }
 
 /** A message on the map. It is drawn as an arrowhead that moves along its link, with a label nearby. */
-export interface MapMessage {
+export interface MessageOnMap {
   readonly id: string
   readonly from: string
   readonly to: string
@@ -64,7 +64,7 @@ export interface LinkEnds {
 }
 
 /** A link that is cut from `from` to `to`. A cut in both directions is two of these. */
-export interface CutLinkDirection extends LinkEnds {
+export interface DirectedCutLink extends LinkEnds {
   /**
    * Whether the two nodes neither usually talk to each other nor have recent traffic. The map omits such a cut, unless
    * it has no other cut or partition to show.
@@ -93,9 +93,9 @@ interface SelectableLink extends LinkEnds {
 /** Everything that the map of the cluster shows at one moment, before it is laid out. */
 export interface MapView {
   readonly cards: readonly MapCard[]
-  readonly clients: readonly MapClient[]
-  readonly messages: readonly MapMessage[]
-  readonly cuts: readonly CutLinkDirection[]
+  readonly clients: readonly ClientOnMap[]
+  readonly messages: readonly MessageOnMap[]
+  readonly cuts: readonly DirectedCutLink[]
   readonly uncutLinks: readonly UncutLink[]
   readonly selectableLinks: readonly SelectableLink[]
   /** Geographical labels, such as cities, spread along the upper edge from left to right. */

@@ -8,7 +8,7 @@ import { drawBoxBorder, drawMapCard, drawMapClient } from './map-cards.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
 import { drawMapLinks, labelLinkDelays, markCutLinks, markSelectableLinks } from './map-links.ts'
 import { type DrawnMessage, drawMapMessages } from './map-messages.ts'
-import type { MapClient, MapView } from './map-view.ts'
+import type { ClientOnMap, MapView } from './map-view.ts'
 import { CLIENT_BOX_SIZE, layOutMap, type MapPlacement } from './place-cards.ts'
 import { findPartitionWall } from './walls.ts'
 
@@ -25,7 +25,7 @@ const captionsOf = ({ placeNames }: MapView, { size, frames }: MapPlacement) => 
   })),
 ]
 
-const withSelectionMark = (client: MapClient, { glyph }: Theme): MapClient =>
+const withSelectionMark = (client: ClientOnMap, { glyph }: Theme): ClientOnMap =>
   client.letter !== null || client.selected
     ? { ...client, name: `${client.letter ?? glyph.pointer} ${client.name}` }
     : client
@@ -34,7 +34,7 @@ const withSelectionMark = (client: MapClient, { glyph }: Theme): MapClient =>
  * Places a client's `statusText` below its name, or as near as possible. A short text reserves extra width, so that
  * links are not rerouted when it changes.
  */
-const placeStatus = ({ statusText }: MapClient, name: CellBox, space: FreeSpace): CellBox | undefined => {
+const placeStatus = ({ statusText }: ClientOnMap, name: CellBox, space: FreeSpace): CellBox | undefined => {
   const wanted = oneRowBox({ x: name.x, y: name.y + 1 }, stringWidth(statusText))
   return (
     space.takeFirst([oneRowBox(wanted, Math.max(wanted.width, CLIENT_BOX_SIZE.width - 1))]) ?? space.takeNear(wanted)

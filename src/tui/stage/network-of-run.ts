@@ -9,7 +9,7 @@ import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { DurationDistributionMs } from '../../sim/spec.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { undirectedLinkIdOf } from './link-bundles.ts'
-import type { CutLinkDirection, MapView, UncutLink } from './map-view.ts'
+import type { DirectedCutLink, MapView, UncutLink } from './map-view.ts'
 
 type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
 
@@ -130,7 +130,7 @@ export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic
     return hasSent(a, b) || hasSent(b, a)
   }
   const uncutLinks: UncutLink[] = []
-  const cuts: CutLinkDirection[] = []
+  const cuts: DirectedCutLink[] = []
   const add = (from: NodeId, to: NodeId, isLasting: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
     const hasRecentTraffic = activePairs.has(undirectedLinkIdOf({ from, to }))

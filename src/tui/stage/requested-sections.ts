@@ -1,5 +1,5 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { namesInShowList } from '../../course/lesson/show-list.ts'
+import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
@@ -16,7 +16,7 @@ type ExtraSection = 'panel' | 'lanes' | 'tradeoff' | 'bars'
 export type StageSection = 'map' | 'story' | ExtraSection
 
 /** Whether the section is neither the map nor the story. */
-export const isDiagramOrChart = (section: StageSection): section is ExtraSection =>
+export const isExtraSection = (section: StageSection): section is ExtraSection =>
   section !== 'map' && section !== 'story'
 
 const sectionOf = (entry: ShowEntry): StageSection | undefined => {
@@ -55,7 +55,7 @@ export const mandatorySections = (showList: readonly ShowEntry[]): readonly Stag
 }
 
 /** Whether the lab's panel of this name is a still picture, which does not depend on the run. */
-export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
+export const isStillPicturePanel = ({ definition }: Lab, panel: string): boolean =>
   definition.panels?.[panel]?.kind === 'still'
 
 /**
@@ -64,4 +64,4 @@ export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
  */
 export const hasLiveContent = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||
-  namesInShowList(showList, 'panel').some(name => !isStillPanel(lab, name))
+  shownNamesOfKind(showList, 'panel').some(name => !isStillPicturePanel(lab, name))

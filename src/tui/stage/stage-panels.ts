@@ -1,19 +1,19 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { namesInShowList } from '../../course/lesson/show-list.ts'
+import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { PanelPageContext } from '../../lab/panels/data-source.ts'
 import type { Layout } from '../screen/layout.ts'
 import { chartsOfRun, chartsPanel } from './charts.ts'
-import { sequenceDiagramOfRun, spaceTimeViewOfRun } from './diagrams-of-run.ts'
+import { sequenceDiagramLanesOfRun, spaceTimeViewOfRun } from './diagrams-of-run.ts'
 import { buildMapViewOfRun, type MapSelectionState } from './map-of-run.ts'
-import { mapPanel } from './map-panel.ts'
+import { clusterMapPanel } from './map-panel.ts'
 import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { panelFromPicture } from './picture-panel.ts'
 import {
   hasLiveContent,
-  isDiagramOrChart,
+  isExtraSection,
   mandatorySections,
   requestedSections,
   type StageSection,
@@ -23,7 +23,7 @@ import { spaceTimePanel } from './space-time-diagram.ts'
 import type { DrawableRun } from './stage-run.ts'
 import { MIN_STORY_ROWS, storyPanel } from './story-panel.ts'
 import type { StoryView } from './story-rows.ts'
-import { tradeoffPanel, tradeoffPointsOfRun } from './tradeoff.ts'
+import { tradeoffChartPanel, tradeoffPointsOfRun } from './tradeoff.ts'
 
 /** What the stage's panels are built from: a run, and the options for showing it. */
 export interface StageContext {
@@ -48,7 +48,7 @@ export interface PanelWithSection extends Panel {
 
 const asksFor = ({ showList }: StageContext, section: StageSection): boolean =>
   requestedSections(showList).includes(section)
-const hasExtraSection = ({ showList }: StageContext): boolean => requestedSections(showList).some(isDiagramOrChart)
+const hasExtraSection = ({ showList }: StageContext): boolean => requestedSections(showList).some(isExtraSection)
 
 /** The map's usual height, which it has in an 80x24 terminal. Lab authors write their cards' texts to fit it. */
 const DEFAULT_MAP_ROWS = 11
@@ -97,23 +97,25 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
     const view = buildMapViewOfRun(context.run, context.selectionState, context.showList, context.highlightedNames)
     // A map that only fills spare rows is worth showing only if two lines of text fit on each card.
     const minCardLines = asksFor(context, 'map') ? 1 : 2
-    return [mapPanel(view, maxMapRows(context, view), { minCardLines, minPanelRows: singlePaneMinMapRows(context) })]
+    return [
+      clusterMapPanel(view, maxMapRows(context, view), { minCardLines, minPanelRows: singlePaneMinMapRows(context) }),
+    ]
   },
   panel: context =>
-    namesInShowList(context.showList, 'panel')
+    shownNamesOfKind(context.showList, 'panel')
       .flatMap(name => context.run.session.picture(name, pageContextOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, panelFromPicture(picture))),
   lanes: ({ run }) => [spaceTimePanel(spaceTimeViewOfRun(run))],
-  tradeoff: ({ run }) => [tradeoffPanel(tradeoffPointsOfRun(run.session))],
+  tradeoff: ({ run }) => [tradeoffChartPanel(tradeoffPointsOfRun(run.session))],
   bars: context => {
     const { session } = context.run
-    const charts = chartsOfRun(session, namesInShowList(context.showList, 'chart'))
+    const charts = chartsOfRun(session, shownNamesOfKind(context.showList, 'chart'))
     return [silentWhilePlaying(context, chartsPanel(charts, `now ${formatUsAsSeconds(session.nowUs)} s`))]
   },
   story: context => {
     const { run, story, layout } = context
     if (context.showList.includes('logs')) return [storyPanel(story, null)]
-    const diagram = sequenceDiagramOfRun(run)
+    const diagram = sequenceDiagramLanesOfRun(run)
     const isAlone = SECTIONS_IN_ORDER.every(section => section === 'story' || !asksFor(context, section))
     const hasRoom =
       layout.isWide && minSequenceDiagramWidth(diagram.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')

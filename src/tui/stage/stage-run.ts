@@ -128,7 +128,7 @@ const openSession = (
  * A copy of the run with a new `session`, and the story of that session. After a mere rewind (the same commands), the
  * longer story is kept, so that the stage can show the later lines dimmed.
  */
-export const withSession = <Run extends StageRunData>(run: Run, session: LabSession): Run => {
+export const stageRunWithSession = <Run extends StageRunData>(run: Run, session: LabSession): Run => {
   const story = storyAfterSetup(session, run.setupEndUs)
   const isRewound = run.story.length > story.length && areShallowEqual(run.session.commands, session.commands)
   return { ...run, session, story: isRewound || areShallowEqual(run.story, story) ? run.story : story }
@@ -202,7 +202,7 @@ const advance = (
   })
   const isAtVisibleEvent =
     next.event !== session.event && next.event !== null && isEventVisibleOnMap(next.event, showsBackgroundTraffic)
-  return { run: withSession(run, next), isAtVisibleEvent }
+  return { run: stageRunWithSession(run, next), isAtVisibleEvent }
 }
 
 /**
@@ -240,14 +240,14 @@ export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageR
       isAt: isVisible,
     })
     const hasArrived = next.ended || (next.event !== null && isVisible(next.event))
-    return pauseStageRun(hasArrived ? withSession(run, next) : run)
+    return pauseStageRun(hasArrived ? stageRunWithSession(run, next) : run)
   }
   // Of the events that show on the map or in the story, the latest is on the screen now. Go to the one before it.
   const [, previousEventIndex = -1] = [...run.session.trace.filter(isVisible), ...run.session.story]
     .map(({ index }) => index)
     .filter((index, at, all) => all.indexOf(index) === at)
     .sort((a, b) => b - a)
-  return pauseStageRun(withSession(run, seekPastEvent(run.session, previousEventIndex)))
+  return pauseStageRun(stageRunWithSession(run, seekPastEvent(run.session, previousEventIndex)))
 }
 
 /**
@@ -269,7 +269,7 @@ const stepStoryLine = (run: StageRunData, direction: 1 | -1): StageRunData => {
     direction === 1
       ? story.find(({ index }) => index > currentEventIndex)
       : story.findLast(({ index }) => index < currentEventIndex)
-  return line === undefined ? run : pauseStageRun(withSession(run, seekPastEvent(run.session, line.index)))
+  return line === undefined ? run : pauseStageRun(stageRunWithSession(run, seekPastEvent(run.session, line.index)))
 }
 
 /** Lets the generic playback functions play a live simulation. */

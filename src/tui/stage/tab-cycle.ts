@@ -2,8 +2,8 @@ import type { ShowEntry } from '../../course/lesson/page.ts'
 import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf, type Pane, type ScreenSize } from '../screen/layout.ts'
-import { hasLiveContent, isDiagramOrChart, requestedSections } from './requested-sections.ts'
+import { layoutOf, type Pane, type Viewport } from '../screen/layout.ts'
+import { hasLiveContent, isExtraSection, requestedSections } from './requested-sections.ts'
 
 /**
  * What the stage shows. The `tab` key cycles through the modes, which the help calls views.
@@ -33,7 +33,7 @@ export const tabKeyDestination = (
   stageMode: StageMode,
   showList: readonly ShowEntry[],
   lab: Lab,
-  { size, focus }: { readonly size: ScreenSize; readonly focus: Pane },
+  { size, focus }: { readonly size: Viewport; readonly focus: Pane },
 ): TabDestination | null => {
   const { isSideBySide, isWide } = layoutOf(size)
   const isLive = hasLiveContent(showList, lab)
@@ -42,7 +42,7 @@ export const tabKeyDestination = (
   if (stageMode === 'timeline' || !isLive)
     return { stageMode: 'default', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const showsAll = isWide && showList.includes('map') && showList.includes('story')
-  if (stageMode === 'default' && requestedSections(showList).some(isDiagramOrChart) && !showsAll)
+  if (stageMode === 'default' && requestedSections(showList).some(isExtraSection) && !showsAll)
     return {
       stageMode: 'map',
       focus: 'stage',

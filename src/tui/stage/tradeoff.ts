@@ -130,7 +130,7 @@ export const drawTradeoffChart = (
 }
 
 /** The panel for `show: tradeoff`, which plots stale reads against latency. */
-export const tradeoffPanel = (points: readonly ShownPoint[]): Panel => ({
+export const tradeoffChartPanel = (points: readonly ShownPoint[]): Panel => ({
   heightRange: () => ({ min: 7, max: 19 }),
   draw: (width, height, theme) => drawTradeoffChart(points, width, height, theme),
   describe: () => points.map(point => line(formatPoint(point))),

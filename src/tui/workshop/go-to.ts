@@ -52,10 +52,10 @@ export const onGoToKey = (
 ): ScreenTransition<string> => {
   if (action === 'next') return (input.startsWith('e') ? goToExercise : goToPage)(input, context)
   const typed = action === 'previous' ? input.slice(0, -1) : input + id.toLowerCase().replace(/^(space|,)$/, '.')
-  return { state: isDestinationPrefix(typed) ? typed : input }
+  return { state: isPrefixOfPageOrExerciseNumber(typed) ? typed : input }
 }
 
 /**
  * Whether the text, even if empty, could begin what is typed after `@`: "2.5" (lesson 2, page 5) or "e2" (exercise 2).
  */
-export const isDestinationPrefix = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)
+export const isPrefixOfPageOrExerciseNumber = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)

@@ -1,15 +1,15 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import type { OptionFeedback } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
-import { advanceLesson, firstOpenGoal, type LessonTransition } from '../lesson/lesson-keys.ts'
+import { advanceLesson, firstOpenGoal, type LessonScreenTransition } from '../lesson/lesson-keys.ts'
 import { currentPageOf, type LessonState, type PageTaskState } from '../lesson/lesson-state.ts'
-import { describeGoalAdvice, type PlayPrompts } from '../lesson/tips.ts'
+import { describeGoalAdvice, type LetItRunWording } from '../lesson/tips.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
 import type { WorkshopFooter } from './workshop.ts'
 
-const INSTRUCTOR_PLAY_PROMPTS: PlayPrompts = { play: 'Press space to run', playUntil: 'Press → until' }
+const INSTRUCTOR_WORDING: LetItRunWording = { play: 'Press space to run', playUntil: 'Press → until' }
 
 /** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
@@ -31,7 +31,7 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
   // Finding the solution's next key press takes several simulation runs, which is too slow to do on every frame.
   if (run.playing) return 'Space stops the run and shows the next key.'
-  const advice = describeGoalAdvice(goal, run.session, currentPageOf(state).offeredKeys, INSTRUCTOR_PLAY_PROMPTS)
+  const advice = describeGoalAdvice(goal, run.session, currentPageOf(state).offeredKeys, INSTRUCTOR_WORDING)
   return `Next: ${advice ?? 'Press t for a tip.'}`
 }
 
@@ -65,7 +65,7 @@ export const onInstructorQuestionKey = (
   state: LessonState,
   key: PressedKey,
   progress: Progress,
-): LessonTransition | null => {
+): LessonScreenTransition | null => {
   const { task } = state
   if (task.kind !== 'questions' || task.quiz === null) return null
   if (key.action === 'next' && showsUntouchedQuestion(state)) return advanceLesson(state, progress)

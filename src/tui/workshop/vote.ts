@@ -1,7 +1,12 @@
 import { lessonProgress } from '../../course/learner/progress.ts'
 import type { PressedKey } from '../keymap.ts'
-import { answerPrediction, type LessonTransition, startPredictionRun } from '../lesson/lesson-keys.ts'
-import { type LessonState, lastChosenOptionIndex, type PageTaskState, withTaskChanges } from '../lesson/lesson-state.ts'
+import { answerPrediction, type LessonScreenTransition, startPredictionRun } from '../lesson/lesson-keys.ts'
+import {
+  type LessonState,
+  type PageTaskState,
+  savedPredictionOptionIndex,
+  withTaskChanges,
+} from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { WorkshopFooter, WorkshopRole } from './workshop.ts'
 
@@ -20,7 +25,7 @@ export const withSavedVotes = (state: LessonState, { progress, workshop }: Scree
   const { task, lesson } = state
   if (task.kind !== 'predict' || roundsVoted(task, workshop.role) !== 0) return state
   const lastVoteRound = lessonProgress(progress, lesson.id).predictions.get(task.prediction.id)?.lastVoteRound
-  const chosenIndex = lastChosenOptionIndex(task.prediction, lesson.id, progress)
+  const chosenIndex = savedPredictionOptionIndex(task.prediction, lesson.id, progress)
   return lastVoteRound === undefined || chosenIndex === null
     ? state
     : withTaskChanges(state, task, { isVoting: true, lastVoteRound, chosenIndex })
@@ -35,7 +40,7 @@ export const onVoteKey = (
   state: LessonState,
   { id, action }: PressedKey,
   role: WorkshopRole,
-): LessonTransition | null => {
+): LessonScreenTransition | null => {
   const rounds = roundsVoted(state.task, role)
   if (rounds === null) return null
   if (/^[1-9]$/.test(id))

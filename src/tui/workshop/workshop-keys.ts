@@ -1,5 +1,5 @@
 import type { PressedKey } from '../keymap.ts'
-import type { LessonTransition } from '../lesson/lesson-keys.ts'
+import type { LessonScreenTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { chosenOptionOf, withTaskChanges } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -13,7 +13,7 @@ const onLockedPageKey = (
   { id, action }: PressedKey,
   code: string,
   workshop: WorkshopState,
-): LessonTransition | null => {
+): LessonScreenTransition | null => {
   const { role, acceptedUnlockCodes, typedUnlockDigits } = workshop
   if (action === 'leave') return null
   if (action === 'previous')
@@ -26,7 +26,11 @@ const onLockedPageKey = (
 }
 
 /** Unlocks a page that a workshop has locked, if the digits of the pasted text are exactly its unlock code. */
-export const pasteUnlockCode = (state: LessonState, text: string, { workshop }: ScreenContext): LessonTransition => {
+export const pasteUnlockCode = (
+  state: LessonState,
+  text: string,
+  { workshop }: ScreenContext,
+): LessonScreenTransition => {
   const code = requiredUnlockCode(state, workshop)
   if (code === null) return { state }
   return text.replace(/\D/g, '') === code
@@ -39,7 +43,7 @@ export const pasteUnlockCode = (state: LessonState, text: string, { workshop }: 
 }
 
 /** Shows the learner's answer to a prediction as a banner for the room to see. Without an answer, starts a vote. */
-const startVoteOrShowBanner = (state: LessonState): LessonTransition => {
+const startVoteOrShowBanner = (state: LessonState): LessonScreenTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
   if (task.chosenIndex === null) return { state: withTaskChanges(state, task, { isVoting: true }) }
@@ -58,7 +62,7 @@ const onDebouncedVoteKey = (
   state: LessonState,
   key: PressedKey,
   { workshop, nowMs }: ScreenContext,
-): LessonTransition | null => {
+): LessonScreenTransition | null => {
   const transition = onVoteKey(state, key, workshop.role)
   if (transition === null) return null
   const round = transition.events?.find(event => event.kind === 'predicted')?.vote
@@ -73,7 +77,7 @@ const onDebouncedVoteKey = (
  * Any key closes the banner, except that `#` turns "DONE" into "HELP". A digit that closes a vote's banner also casts a
  * new vote.
  */
-const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonTransition => {
+const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonScreenTransition => {
   const { banner } = context.workshop
   if (banner === 'done' && key.action === 'status-banner') return { state, workshop: { banner: 'help' } }
   const transition = typeof banner === 'object' && /^\d$/.test(key.id) ? onDebouncedVoteKey(state, key, context) : null
@@ -90,7 +94,11 @@ const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext
  *
  * Banners and votes also work outside a workshop.
  */
-export const onWorkshopKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonTransition | null => {
+export const onWorkshopKey = (
+  state: LessonState,
+  key: PressedKey,
+  context: ScreenContext,
+): LessonScreenTransition | null => {
   const { workshop, progress } = context
   if (workshop.banner !== null) return onBannerKey(state, key, context)
   if (key.action === 'status-banner') return { state, workshop: { banner: 'done' } }

@@ -1,7 +1,7 @@
 import { deepStrictEqual } from 'node:assert'
 import type { DetectorContext } from '../../../src/check/detector-context.ts'
 import type { Detector, Finding } from '../../../src/check/finding.ts'
-import { messageId, type NodeId, nodeId, type RequestId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, messageId, type NodeId, nodeId, type RequestId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import type { Operation, OperationKind } from '../../../src/kernel/operation.ts'
 import type { NodeStatus, TraceCause, TraceEffect } from '../../../src/kernel/trace.ts'
@@ -89,7 +89,7 @@ export class Play {
   invoke(atMs: number, client: string, kind: OperationKind, input: Json, key = 'x'): RequestId {
     const ordinal = (this.#counts.get(client) ?? 0) + 1
     this.#counts.set(client, ordinal)
-    const id = requestId(nodeId(client), ordinal)
+    const id = createRequestId(nodeId(client), ordinal)
     const reading = kind === 'read' || kind === 'get'
     const request = { id, kind, key, input: reading ? null : input }
     this.#history.push({

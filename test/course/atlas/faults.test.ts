@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { presetsOf } from '../../../src/course/atlas/system.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { isRead } from '../../../src/kernel/operation.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -14,7 +14,7 @@ const presets = presetsOf(bundledCourse.atlas())
 
 /** The requests of a script whose times are seconds since the lab opened. */
 const requests = (id: string, script: string, change = (lab: LabDefinition) => lab) => {
-  const lab = toRunnableLab(change(presets.find(one => one.lab.id === `atlas/${id}`)?.lab as LabDefinition))
+  const lab = resolveLabWithBuiltIns(change(presets.find(one => one.lab.id === `atlas/${id}`)?.lab as LabDefinition))
   let lastMs = 0
   const timed = script.replace(/@([\d.]+)/g, (_, seconds) => {
     lastMs = lab.openAtMs + Math.round(1000 * Number(seconds))

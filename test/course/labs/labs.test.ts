@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { labByNameOrPath } from '../../../src/course/labs/lab-by-name-or-path.ts'
+import { loadLabByNameOrPath } from '../../../src/course/labs/lab-by-name-or-path.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-lab-file-'))
@@ -23,16 +23,16 @@ const fileWith = (protocol: string): string => {
 
 test('a lab can stand in a file of its own, by which run codes name it', async () => {
   const file = fileWith('raft')
-  expect(await labByNameOrPath(course, file)).toMatchObject({ id: file, title: 'raft.yaml', untilUs: 1_000_000 })
+  expect(await loadLabByNameOrPath(course, file)).toMatchObject({ id: file, title: 'raft.yaml', untilUs: 1_000_000 })
 })
 
 test('what is wrong with such a file is said with its line', async () => {
   const file = fileWith('rafft')
-  await expect(labByNameOrPath(course, file)).rejects.toThrow(
+  await expect(loadLabByNameOrPath(course, file)).rejects.toThrow(
     `${file}:3:12: there is no protocol "rafft"; did you mean "raft"?`,
   )
 })
 
 test('there has to be such a file', async () => {
-  await expect(labByNameOrPath(course, join(folder, 'none.yaml'))).rejects.toThrow('there is no such file')
+  await expect(loadLabByNameOrPath(course, join(folder, 'none.yaml'))).rejects.toThrow('there is no such file')
 })

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { coursePartsWithAllChecks } from '../../../src/cli/commands/lesson/check-lessons.ts'
-import { labByNameOrPath } from '../../../src/course/labs/lab-by-name-or-path.ts'
+import { listCourseAndUiChecks } from '../../../src/cli/commands/lesson/check-lessons.ts'
+import { loadLabByNameOrPath } from '../../../src/course/labs/lab-by-name-or-path.ts'
 import { listLabs } from '../../../src/course/labs/labs.ts'
 import { resolveRunCode } from '../../../src/course/labs/resolve-run-code.ts'
 import { parseMarkdown } from '../../../src/course/lesson/markdown.ts'
@@ -56,7 +56,7 @@ describe('run codes of the first release', () => {
 
   it('have a lab that is unlisted, but still opens by its retired name', async () => {
     expect(listLabs(bundled).map(({ name }) => name)).not.toContain('start/how-to-use-the-lab')
-    expect((await labByNameOrPath(bundled, 'start/how-to-use-the-lab')).title).toBe('How to use the lab')
+    expect((await loadLabByNameOrPath(bundled, 'start/how-to-use-the-lab')).title).toBe('How to use the lab')
   })
 })
 
@@ -101,7 +101,7 @@ describe('lessons in the first format', () => {
   })
 
   it('pass the check, but for the lines that need a removed feature', () => {
-    const lines = coursePartsWithAllChecks(LESSONS, bundled).map(part => part.check().errors.map(({ line }) => line))
+    const lines = listCourseAndUiChecks(LESSONS, bundled).map(part => part.check().errors.map(({ line }) => line))
     expect(lines).toEqual([[], [28, 34, 44, 51], []])
   })
 
@@ -116,7 +116,7 @@ describe('lessons in the first format', () => {
   })
 
   it('open as a lab file, and name on stderr what is gone', async () => {
-    expect((await labByNameOrPath(bundled, files.lab.file)).names.knobs).toEqual({ answers: ['fast', 'slow'] })
+    expect((await loadLabByNameOrPath(bundled, files.lab.file)).names.knobs).toEqual({ answers: ['fast', 'slow'] })
     expect((await netsplit(['run', files.lab.file])).err).toContain(
       'line 28: the switch answers=never needs the option acknowledge',
     )

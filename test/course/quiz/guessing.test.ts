@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { toGradableQuestion } from '../../../src/tui/quiz/gradable-question.ts'
 import { optionOrderOf } from '../../../src/tui/quiz/quiz-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -8,7 +8,7 @@ import { advantage, RULES } from './guessing.ts'
 
 const inLessons = allLessons(bundledCourse.index).flatMap(({ id }) => {
   const lesson = bundledCourse.lesson(id)
-  const lab = toRunnableLab(lesson.lab)
+  const lab = resolveLabWithBuiltIns(lesson.lab)
   const predictions = lab.predictions.map(({ id }) =>
     toGradableQuestion(lesson, lab, { kind: 'run', id, prediction: id }),
   )

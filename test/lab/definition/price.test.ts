@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { createLabEvaluator, toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
-import { parseMeasureSelector } from '../../../src/lab/language/measure-selector.ts'
+import { parseMeasureExpression } from '../../../src/lab/language/measure-expression.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 
@@ -17,12 +17,12 @@ untilMs: 60000
 prices: ${of}
 `
 const lab = (of: string) =>
-  toRunnableLab(
+  resolveLabWithBuiltIns(
     loadLabDefinition({ file: 'lab.yaml', text: text(of) }, { id: 'price', title: 'Price' }, createLabEvaluator()),
   )
 
 const costOf = (of: string, measure = 'cost'): number | null =>
-  runLab(lab(of), { seed: 1, commands: parseScript('read(app page)@0') }).measure(parseMeasureSelector(measure))
+  runLab(lab(of), { seed: 1, commands: parseScript('read(app page)@0') }).measure(parseMeasureExpression(measure))
 
 test('bytes are billed by the link that they are sent over, one way', () => {
   expect(costOf('{ out: { usd: 0.09, per: GB, links: [store>app] } }')).toBeCloseTo(0.09, 6)

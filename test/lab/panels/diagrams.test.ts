@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
@@ -11,8 +11,8 @@ import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { registry } from '../mini-labs.ts'
 
-const coins = toRunnableLab(bundledCourse.lesson('failures/proof-of-work').lab)
-const shop = toRunnableLab(bundledCourse.lesson('challenges/containing-failure').lab)
+const coins = resolveLabWithBuiltIns(bundledCourse.lesson('failures/proof-of-work').lab)
+const shop = resolveLabWithBuiltIns(bundledCourse.lesson('challenges/containing-failure').lab)
 const shopWith = (panel: PanelDefinition) => resolveLab({ ...shop.definition, panels: { panel } }, registry)
 
 /** Moves one run forward or back, and reads the panel aloud. */

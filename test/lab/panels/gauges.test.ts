@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -10,8 +10,8 @@ import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
-const taxis = toRunnableLab(bundledCourse.lesson('base/soft-state').lab)
-const profiles = toRunnableLab(bundledCourse.lesson('fallacies/transport-cost').lab)
+const taxis = resolveLabWithBuiltIns(bundledCourse.lesson('base/soft-state').lab)
+const profiles = resolveLabWithBuiltIns(bundledCourse.lesson('fallacies/transport-cost').lab)
 const taxisWith = (panel: PanelDefinition) => resolveLab({ ...taxis.definition, panels: { panel } }, protocolsByName)
 const read = (session: LabSession, panel = 'panel'): string =>
   panelFromPicture(session.picture(panel, { setupEndUs: 0, colourOf: () => undefined })!)

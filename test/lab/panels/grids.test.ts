@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import type { KnobSettings, Lab } from '../../../src/lab/definition/lab.ts'
 import type { LiveLabelDefinition } from '../../../src/lab/definition/panels/live-label-schema.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
@@ -14,8 +14,8 @@ import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
-const raft = toRunnableLab(bundledCourse.lesson('onward/raft').lab)
-const cart = toRunnableLab(bundledCourse.lesson('base/tunable-consistency').lab)
+const raft = resolveLabWithBuiltIns(bundledCourse.lesson('onward/raft').lab)
+const cart = resolveLabWithBuiltIns(bundledCourse.lesson('base/tunable-consistency').lab)
 const pageContext = { setupEndUs: 1e6, colourOf: () => undefined }
 const run = (lab: Lab, script: string, ms: number, settings: KnobSettings = {}): LabSession =>
   LabSession.create(lab, { settings, commands: parseScript(script, lab.names) }).advanceTo(ms * 1000)
@@ -68,7 +68,7 @@ describe('elections', () => {
 })
 
 describe('the puzzle of Raft', () => {
-  const lab = toRunnableLab(bundledCourse.lesson('onward/raft').puzzle!)
+  const lab = resolveLabWithBuiltIns(bundledCourse.lesson('onward/raft').puzzle!)
 
   it.each(['d@2000 h@2000', 'd@2000 h@4000', 'k@2000 d@2000 h@2000'])('accepts %s after the OK', moves => {
     const commands = parseScript(`o@1000 w@1000 ${moves}`, lab.names)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { nodeId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import type { Operation } from '../../../src/kernel/operation.ts'
 import type { NodeView } from '../../../src/kernel/view.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -17,7 +17,7 @@ const alice = nodeId('alice')
 const bob = nodeId('bob')
 let count = 0
 const op = (kind: 'read' | 'write', value: number | null, invokedMs: number, returnedMs: number): Operation => ({
-  id: requestId(kind === 'write' ? alice : bob, ++count),
+  id: createRequestId(kind === 'write' ? alice : bob, ++count),
   client: kind === 'write' ? alice : bob,
   kind,
   key: 'x',

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { createLabEvaluator, toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobSettings } from '../../../src/lab/language/knob-text.ts'
@@ -18,7 +18,7 @@ const storyOf = (lesson: string, script: string, knobs = ''): readonly StoryLine
     { id: lesson, title: lesson },
     createLabEvaluator(),
   )
-  const lab = toRunnableLab(definition)
+  const lab = resolveLabWithBuiltIns(definition)
   const choice = { settings: parseKnobSettings(knobs, lab.names), commands: parseScript(script, lab.names) }
   return runLab(lab, choice, { collectsDisplayData: true }).story
 }
@@ -109,7 +109,7 @@ test('a loss can name the value of its request', () => {
 })
 
 test('a client can have sentences of its own, and a request for votes points at every voter', () => {
-  const lab = toRunnableLab({
+  const lab = resolveLabWithBuiltIns({
     id: 'test/story',
     title: 'Two clients',
     nodes: { 'n1..n3': { role: 'store' }, alice: { role: 'client' }, bob: { role: 'client' } },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import {
   latencyPercentilesOf,
-  mergeSeedSweepResults,
+  mergeLabSweepResults,
   nonLinearizableProportion,
   proportionsOfFindings,
   runSeedBatch,
@@ -30,7 +30,7 @@ describe('many runs of a lab', () => {
 
   it('are the same in one piece and in many', () => {
     const whole = runSeedBatch(raftLab, choice, 0, 9)
-    const parts = mergeSeedSweepResults(runSeedBatch(raftLab, choice, 4, 5), runSeedBatch(raftLab, choice, 0, 4))
+    const parts = mergeLabSweepResults(runSeedBatch(raftLab, choice, 4, 5), runSeedBatch(raftLab, choice, 0, 4))
     expect(proportionsOfFindings(parts)).toEqual(proportionsOfFindings(whole))
     expect(latencyPercentilesOf(parts.readMs)).toEqual(latencyPercentilesOf(whole.readMs))
     expect(parts.verdicts).toEqual(whole.verdicts)

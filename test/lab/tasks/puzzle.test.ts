@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { createLabEvaluator, toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -13,7 +13,7 @@ const read = file =>
 const shop = read('lessons/start/one-click/puzzle.yaml')
 const days = read('test/trial-course/trial/again/puzzle.yaml')
 const troubles = (lab, change, letters = lab === shop ? 'w p k d' : 'r o') =>
-  puzzleErrors(toRunnableLab({ ...lab, puzzle: { ...lab.puzzle, ...change } }), letters.split(' '))
+  puzzleErrors(resolveLabWithBuiltIns({ ...lab, puzzle: { ...lab.puzzle, ...change } }), letters.split(' '))
     .map(({ message }) => message)
     .join('\n')
 const asking = when => ({ steps: [{ say: 'it', when }] })
@@ -57,7 +57,7 @@ it.each([
   ['not (alice ok or did crash)', true],
   ['bank is down', false],
 ])('after two charges, "%s" is out of reach: %s', (text, expected) => {
-  const lab = toRunnableLab(shop)
+  const lab = resolveLabWithBuiltIns(shop)
   const run = runLab(lab, { commands: parseScript('d@1 w@2 p@1000') })
   expect(isPermanentlyFalse(parseCondition(text, lab.names), run)).toBe(expected)
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { nodeId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import { apiServer, apiServerOptions } from '../../../src/protocols/api/api.ts'
 import { apiClient } from '../../../src/protocols/api/api-client.ts'
 import { edgeCache } from '../../../src/protocols/api/edge.ts'
@@ -52,7 +52,7 @@ test('a duplicated reply neither stands in for a missing one nor makes room for 
       readNs: 0,
     })
   }
-  const request = { id: requestId(app, 1), kind: 'read', key: 'page', input: null } as const
+  const request = { id: createRequestId(app, 1), kind: 'read', key: 'page', input: null } as const
   const first = client.feed({ type: 'request', request }).sent[0]?.message
   const second = answer(first).sent[0]?.message
   expect(answer(first).sent).toEqual([])

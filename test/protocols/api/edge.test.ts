@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nodeId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import { apiClient } from '../../../src/protocols/api/api-client.ts'
 import { edgeCache } from '../../../src/protocols/api/edge.ts'
 import type { ApiCall, ApiReply } from '../../../src/protocols/api/messages.ts'
@@ -102,7 +102,7 @@ describe('a write that passes through a cache (RFC 9111, section 4.4)', () => {
     const edge = bench(edgeCache, nodeId('edge'), [], { origin: store })
     const ask = (n: number, kind: ApiCall['kind']) =>
       edge.receive(app, {
-        ...{ t: 'ask', id: `${n}`, op: requestId(app, n), kind, key: 'page', input: null, from: 0, count: 1 },
+        ...{ t: 'ask', id: `${n}`, op: createRequestId(app, n), kind, key: 'page', input: null, from: 0, count: 1 },
         ...{ fields: [], format: 'json', gzip: false, have: null, delta: false, cold: false, bytes: 0 },
       }).sent[0]?.message as ApiCall
     const slowRead = ask(1, 'read')
@@ -117,7 +117,7 @@ describe('a write that passes through a cache (RFC 9111, section 4.4)', () => {
   test('keeps a client from caching the reply to a read that it has overtaken', () => {
     const client = bench(apiClient, app, [], { servers: [store], cacheMs: 1000 })
     const ask = (n: number, kind: ApiCall['kind']) =>
-      client.feed({ type: 'request', request: { id: requestId(app, n), kind, key: 'page', input: null } }).sent[0]
+      client.feed({ type: 'request', request: { id: createRequestId(app, n), kind, key: 'page', input: null } }).sent[0]
         ?.message as ApiCall
     const finish = (request: ApiCall, version: number): void => {
       client.receive(store, replyTo(request, version))

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { CONVERSATION_NODE_IDS, pairsOfWritesIn } from '../../../src/course/generated/conversation.ts'
+import { CONVERSATION_NODE_IDS, causalRelationsBetweenWrites } from '../../../src/course/generated/conversation.ts'
 import { runQuestionScript } from '../../../src/course/generated/run-question-script.ts'
 import { SeededRandom } from '../../../src/course/generated/seeded-random.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../../src/lab/story/space-time-events.ts'
 
 const phones = (clock: string, network = {}) =>
-  toRunnableLab({
+  resolveLabWithBuiltIns({
     id: 'test/phones',
     title: 'Phones',
     nodes: { alice: { role: 'client', clock: { offsetMs: 9000 } }, bob: { role: 'client' }, carol: { role: 'client' } },
@@ -45,7 +45,7 @@ describe('when messages are lost, doubled and reordered, and a clock jumps back'
         const what = at % 3 === 0 ? 'x' : `to ${chance.choose(CONVERSATION_NODE_IDS.filter(other => other !== who))}`
         return `write(${who} ${what})@${500 * (at + 1)}`
       })
-      return pairsOfWritesIn(
+      return causalRelationsBetweenWrites(
         spaceTimeEventsOf(
           runQuestionScript(lab, `${commands.join(' ')} clock(alice stepMs=-8000)@4100`, seed, true).trace,
         ),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nodeId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
@@ -9,7 +9,7 @@ import { protocolsByName } from '../../../src/protocols/registry.ts'
 import { bench } from '../../support/driver.ts'
 
 const [agency, hotel, alice] = [nodeId('agency'), nodeId('hotel'), nodeId('alice')]
-const op = requestId(alice, 1)
+const op = createRequestId(alice, 1)
 const work = { op, kind: 'write', key: 'trip', input: 'rome' } as const
 const call = { t: 'call', ...work, attempt: 1, session: null } as const
 const yes = { t: 'vote', op, yes: true } as const

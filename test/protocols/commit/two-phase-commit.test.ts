@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../src/check/interruptible-work.ts'
-import { nodeId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { explore } from '../../../src/lab/explore/explore.ts'
 import { requestsToInterleave } from '../../../src/lab/explore/requests.ts'
@@ -111,7 +111,7 @@ describe('two-phase commit', () => {
 
 describe('a late message', () => {
   const [agency, hotel, alice] = [nodeId('agency'), nodeId('hotel'), nodeId('alice')]
-  const work = { op: requestId(alice, 1), kind: 'add', key: 'nights', input: 1 } as const
+  const work = { op: createRequestId(alice, 1), kind: 'add', key: 'nights', input: 1 } as const
 
   test('a prepare that arrives again after the commit neither locks the key nor repeats the work', () => {
     const participant = bench(twoPhaseCommitParticipant, hotel, [], {})

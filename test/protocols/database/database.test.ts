@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { checkLinearizable } from '../../../src/check/linearizable.ts'
 import { objectModels } from '../../../src/check/model.ts'
 import { transactionAccessesOf } from '../../../src/check/transaction.ts'
-import { nodeId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import { database } from '../../../src/protocols/database/database.ts'
 import { databaseClient } from '../../../src/protocols/database/database-client.ts'
@@ -276,10 +276,10 @@ describe('locks', () => {
     const node = bench(database, nodeId('n1'), [], {})
     for (const step of steps) {
       if (step === 'restart') node.restart()
-      else if (step === 'lock') node.receive(alice, { t: 'lock', op: requestId(alice, 1), keys: ['a'] })
-      else node.receive(alice, { t: 'unlock', op: requestId(alice, 1) })
+      else if (step === 'lock') node.receive(alice, { t: 'lock', op: createRequestId(alice, 1), keys: ['a'] })
+      else node.receive(alice, { t: 'unlock', op: createRequestId(alice, 1) })
     }
-    const { notes } = node.receive(bob, { t: 'lock', op: requestId(bob, 1), keys: ['a'] })
+    const { notes } = node.receive(bob, { t: 'lock', op: createRequestId(bob, 1), keys: ['a'] })
     expect(notes).toEqual([{ text: 'grants the lock', data: { op: 'bob#1' } }])
   })
 

@@ -1,4 +1,4 @@
-import { adminDomain } from '../../../src/protocols/operations/admin-domain.ts'
+import { administrativeDomainProtocol } from '../../../src/protocols/operations/admin-domain.ts'
 import { onCallTeamProtocol } from '../../../src/protocols/operations/on-call.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
@@ -18,7 +18,7 @@ export interface PathSetup {
 export const path = ({ config = {}, special = {}, duty, more = {} }: PathSetup = {}): Laboratory => {
   const behind = { cdn: 'shop', shop: 'pay', pay: '' } as const
   return new Laboratory({
-    protocol: adminDomain,
+    protocol: administrativeDomainProtocol,
     servers: [...OWNERS, ...(duty === undefined ? [] : ['duty'])],
     config,
     special: {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../src/kernel/ids.ts'
-import { nodeId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import type { RaftConfig } from '../../../src/protocols/raft/config.ts'
 import type {
@@ -27,7 +27,7 @@ export const alice = nodeId('alice')
 /** An entry that writes its index to `x`, so that contents tell entries apart. */
 const entry = (term: number, value: Json = term): RaftEntry => ({
   term,
-  command: { op: requestId(alice, term), kind: 'write', key: 'x', input: value, session: null },
+  command: { op: createRequestId(alice, term), kind: 'write', key: 'x', input: value, session: null },
 })
 
 export interface Given {
@@ -99,7 +99,7 @@ export const call = (
   more: Partial<Call> = {},
 ): Call => ({
   t: 'call',
-  op: requestId(alice, n),
+  op: createRequestId(alice, n),
   attempt: 1,
   kind,
   key,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nodeId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import type { OperationCompletion } from '../../../src/kernel/operation.ts'
 import type { Call, CallReply } from '../../../src/protocols/shared/call.ts'
 import {
@@ -14,7 +14,7 @@ const [alice, n1, n2, n3] = ['alice', 'n1', 'n2', 'n3'].map(nodeId) as [never, n
 
 const call = (n = 1): Call => ({
   t: 'call',
-  op: requestId(alice, n),
+  op: createRequestId(alice, n),
   attempt: 1,
   kind: 'write',
   key: 'x',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nodeId, requestId } from '../../../src/kernel/ids.ts'
+import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import type { OperationKind } from '../../../src/kernel/operation.ts'
 import { executeAtMostOnce, type KvCommand, type KvMachineState } from '../../../src/protocols/shared/kv-machine.ts'
@@ -10,7 +10,7 @@ const machine = () => {
   let index = 0
   const apply = (kind: OperationKind, key: string, input: Json, from?: readonly [client: string, seq: number]) => {
     index += 1
-    const op = requestId(nodeId('alice'), index)
+    const op = createRequestId(nodeId('alice'), index)
     const session: KvCommand['session'] = from === undefined ? null : { client: nodeId(from[0]), seq: from[1] }
     const result = executeAtMostOnce(state, { op, kind, key, input, session }, { term: 1, index }, () => {})
     return result.is === 'expired' ? 'expired' : result.output

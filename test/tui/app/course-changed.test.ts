@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Lesson } from '../../../src/course/lesson/lesson.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from './trial.ts'
 
@@ -17,7 +17,7 @@ const save = (trial: Trial, lesson: Lesson): Trial =>
     type: 'course-changed',
     course: course.index,
     labs: [],
-    lessons: [{ lesson, lab: toRunnableLab(lesson.lab) }],
+    lessons: [{ lesson, lab: resolveLabWithBuiltIns(lesson.lab) }],
   })
 
 const withTitle = (title: string): Lesson => ({

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it, test } from 'vitest'
 import { allDetectors } from '../../../src/check/findings/detectors.ts'
-import { createLabEvaluator, toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { addToHistogram, createLatencyHistogram } from '../../../src/lab/staleness/histogram.ts'
 import { openIncident } from '../../../src/tui/app/open.ts'
@@ -198,7 +198,9 @@ describe.each(Object.keys(SCREENS))('%s', name => {
 test('seven machines stand whole beside the words at 80x24', () => {
   const file = join('test', 'trial-course', 'labs', 'raft.yaml')
   const text = readFileSync(file, 'utf8').replaceAll('n1..n5', 'n1..n7')
-  const lab = toRunnableLab(loadLabDefinition({ file, text }, { id: 'seven', title: 'Seven' }, createLabEvaluator()))
+  const lab = resolveLabWithBuiltIns(
+    loadLabDefinition({ file, text }, { id: 'seven', title: 'Seven' }, createLabEvaluator()),
+  )
   const map = drawMap(buildMapViewOfRun(createStageRun(lab)), 46, 11, plainTheme)
     .map(plainText)
     .join('\n')

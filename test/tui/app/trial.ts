@@ -2,7 +2,7 @@ import { galleryDemoInputs } from '../../../src/course/catalogue/gallery.ts'
 import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { NewProgressEvent, ProgressEvent } from '../../../src/course/learner/progress-event.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import type { Route, RoutePageRef } from '../../../src/course/route/route.ts'
@@ -165,7 +165,7 @@ export class Trial {
         this.send({
           type: 'lesson-loaded',
           lesson,
-          lab: toRunnableLab(lesson.lab),
+          lab: resolveLabWithBuiltIns(lesson.lab),
           shouldShow: effect.shouldShow ?? true,
           page: effect.page,
           route: effect.route,

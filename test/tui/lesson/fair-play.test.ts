@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createLabEvaluator, toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { readLessonFiles } from '../../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/course/loading/load-lesson.ts'
 import { goalErrors } from '../../../src/lab/tasks/goal.ts'
@@ -55,7 +55,7 @@ it('a run stops at the event that loses its goal, says why, and can go on', () =
 })
 
 it('a solution must not pass through a dead end', () => {
-  const lab = toRunnableLab(
+  const lab = resolveLabWithBuiltIns(
     lessonWith('## Page\n', { lab: { ...files.lab, text: LAB.replace('did crash', 'did write') } }).lab,
   )
   expect(goalErrors(lab, lab.goals[0]).join()).toContain('counts as lost')

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { maxProseRows } from '../../../src/tui/prose/prose.tsx'
 import { layoutOf, MIN_TERMINAL_SIZE } from '../../../src/tui/screen/layout.ts'
 import { parseTiny, tinyLesson } from '../../course/tiny-lesson.ts'
@@ -24,7 +24,7 @@ it('a long "More" scrolls beside the picture', () => {
   const trial = new Trial(bundledCourse).send({
     type: 'lesson-loaded',
     lesson,
-    lab: toRunnableLab(lesson.lab),
+    lab: resolveLabWithBuiltIns(lesson.lab),
     shouldShow: true,
   })
   const stage = (): readonly string[] => trial.rows.slice(2, -3).map(row => row.slice(34).trimEnd())

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Lesson } from '../../../src/course/lesson/lesson.ts'
 import { validateShownPanels } from '../../../src/course/lesson/shown-panels.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { findPageProblems } from '../../../src/tui/lesson/page-problems.tsx'
 import { proseLines } from '../../../src/tui/prose/prose-lines.ts'
 import type { Size } from '../../../src/tui/screen/layout.ts'
@@ -21,7 +21,7 @@ const lessonWith = (show: string, text = '', panels = PANELS): Lesson =>
     lab: tinyLesson.lab + panels,
   })
 const errorsOf = (lesson: Lesson): string =>
-  findPageProblems(lesson, toRunnableLab(lesson.lab))
+  findPageProblems(lesson, resolveLabWithBuiltIns(lesson.lab))
     .map(({ line, problem }) => `${line}: ${problem}`)
     .join('\n')
 
@@ -30,7 +30,7 @@ const open = (show: string, size?: Size): Trial => {
   return new Trial(bundledCourse, size).send({
     type: 'lesson-loaded',
     lesson,
-    lab: toRunnableLab(lesson.lab),
+    lab: resolveLabWithBuiltIns(lesson.lab),
     shouldShow: true,
   })
 }
@@ -103,7 +103,7 @@ test('home previews the views of the page that was left', () => {
 test('the sandbox shows the first live panel, and a click still selects a machine', () => {
   const trial = new Trial(bundledCourse).send({
     type: 'lab-opened',
-    lab: toRunnableLab(lessonWith('map').lab),
+    lab: resolveLabWithBuiltIns(lessonWith('map').lab),
     run: {},
   })
   expect(shown(trial)).toContain('map panel')

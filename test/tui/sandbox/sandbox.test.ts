@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runSeedBatch } from '../../../src/lab/sweep/lab-runs.ts'
 import { backgroundWork } from '../../../src/tui/app/model.ts'
@@ -195,7 +195,7 @@ test('a partition stands in the timeline from the cut to the repair', () => {
 
 test('% tells broken promises from allowed behaviour, and warns of a command that was left out', () => {
   const trial = atRaft().press('%')
-  const lab = toRunnableLab(bundledCourse.labs.find(({ name }) => name === 'raft')!.lab)
+  const lab = resolveLabWithBuiltIns(bundledCourse.labs.find(({ name }) => name === 'raft')!.lab)
   const commands = parseScript('k@1 p@1000 b@2000 r@3000 w@3100', lab.names)
   trial.send({
     type: 'sweep-progress',

@@ -7,7 +7,7 @@ import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { formatRunCode, parseRunCode } from '../../../src/lab/session/run-code.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
-import { simulateAndFormatRun } from '../../../src/tui/share/share-run.ts'
+import { exportRunForSharing } from '../../../src/tui/share/share-run.ts'
 import { exportRunToFile } from '../../../src/tutor/export-run-to-file.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { painted } from '../../support/painted.ts'
@@ -17,7 +17,7 @@ const lab = loadLabByName(bundledCourse, 'start/one-click')
 const run = { seed: 1, settings: {}, commands: parseScript('d@100 w@200', lab.names), endUs: null }
 
 it('the picture moves, and shows the finding where nothing may move', () => {
-  const svg = simulateAndFormatRun({ ...lab, title: '<b> & \x1b[31m' }, run, 'svg')
+  const svg = exportRunForSharing({ ...lab, title: '<b> & \x1b[31m' }, run, 'svg')
   expect(() => new Resvg(svg, { font: { loadSystemFonts: false } })).not.toThrow()
   expect(svg).toContain('@keyframes')
   expect(
@@ -29,7 +29,7 @@ it('the picture moves, and shows the finding where nothing may move', () => {
 })
 
 it('the recording plays in a terminal, and ends with the finding', async () => {
-  const [head, ...outputs] = simulateAndFormatRun(lab, run, 'cast')
+  const [head, ...outputs] = exportRunForSharing(lab, run, 'cast')
     .trim()
     .split('\n')
     .map(row => JSON.parse(row))
@@ -49,12 +49,12 @@ it('the recording plays in a terminal, and ends with the finding', async () => {
 })
 
 it('the sequence diagram has the lost answer between the two calls to the bank', () => {
-  const arrows = simulateAndFormatRun(lab, run, 'mermaid').match(/p\d-+(>>|x)p\d/g)
+  const arrows = exportRunForSharing(lab, run, 'mermaid').match(/p\d-+(>>|x)p\d/g)
   expect(arrows).toEqual(['p1->>p2', 'p2->>p3', 'p3--xp2', 'p2->>p3', 'p3-->>p2', 'p2-->>p1'])
 })
 
 it('in the log for ShiViz a machine counts its own events, and knows only of events that have happened', () => {
-  const [pattern = '', , ...rows] = simulateAndFormatRun(lab, run, 'shiviz').split('\n')
+  const [pattern = '', , ...rows] = exportRunForSharing(lab, run, 'shiviz').split('\n')
   const counts: { [host: string]: number } = {}
   let clock: typeof counts = {}
   for (const [, host = '', json = ''] of rows.join('\n').matchAll(new RegExp(pattern, 'g'))) {
@@ -69,7 +69,7 @@ it('in the log for ShiViz a machine counts its own events, and knows only of eve
 })
 
 it('the short text has the finding and the code of the run', () => {
-  const text = simulateAndFormatRun(lab, run, 'summary')
+  const text = exportRunForSharing(lab, run, 'summary')
   expect(text).toContain('Alice paid twice')
   expect(parseRunCode(text.split("'").at(-2) ?? '')).toMatchObject(run)
 })
@@ -109,6 +109,6 @@ it.each(bundledCourse.index.gallery)(
 it("a picture shows the lab's first panel as text, unless the page shows something else", () => {
   const panel = { kind: 'requests', title: '<script>\x1b[31m' } as const
   const withPanel = { ...lab, panels: new Map([['idea', panel]]) }
-  expect(simulateAndFormatRun(withPanel, run, 'svg')).toContain('&lt;script&gt;')
-  expect(simulateAndFormatRun(withPanel, run, 'cast', ['story'])).not.toContain('script')
+  expect(exportRunForSharing(withPanel, run, 'svg')).toContain('&lt;script&gt;')
+  expect(exportRunForSharing(withPanel, run, 'cast', ['story'])).not.toContain('script')
 })

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
-import { createStageRun, withSession } from '../../../src/tui/stage/stage-run.ts'
+import { createStageRun, stageRunWithSession } from '../../../src/tui/stage/stage-run.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 it('the queue on the card of a frozen machine grows as calls arrive', () => {
-  const lab = toRunnableLab(bundledCourse.lesson('fallacies/reliable').lab)
+  const lab = resolveLabWithBuiltIns(bundledCourse.lesson('fallacies/reliable').lab)
   const start = createStageRun(lab, parseKnobsAndScript('who=crowd x@100', lab.names))
   const queueAt = (us: number): number => {
-    const { cards } = buildMapViewOfRun(withSession(start, start.session.advanceTo(us)))
+    const { cards } = buildMapViewOfRun(stageRunWithSession(start, start.session.advanceTo(us)))
     return Number(cards.find(({ id }) => id === 'bank')?.lines[1]?.replace('queue ', ''))
   }
   expect(queueAt(2_000_000)).toBeGreaterThan(queueAt(1_000_000))

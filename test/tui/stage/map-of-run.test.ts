@@ -2,14 +2,15 @@ import { expect, test } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
-import { createStageRun, type StageRun, withSession } from '../../../src/tui/stage/stage-run.ts'
+import { createStageRun, type StageRun, stageRunWithSession } from '../../../src/tui/stage/stage-run.ts'
 import { raftDefinition, raftLab, registry } from '../../lab/mini-labs.ts'
 
 /** What the map says under Alice. */
 const underAlice = (running: StageRun): string | undefined =>
   buildMapViewOfRun(running).clients.find(({ id }) => id === 'alice')?.statusText
 
-const atMs = (running: StageRun, ms: number): StageRun => withSession(running, running.session.advanceTo(ms * 1000))
+const atMs = (running: StageRun, ms: number): StageRun =>
+  stageRunWithSession(running, running.session.advanceTo(ms * 1000))
 
 test('what was answered before the learner came is not shown', () => {
   const running = createStageRun(
@@ -17,7 +18,7 @@ test('what was answered before the learner came is not shown', () => {
   )
   expect(running.session.history).toMatchObject([{ outcome: 'ok' }])
   expect(underAlice(running)).toBe('')
-  expect(underAlice(atMs(withSession(running, running.session.press('w')), 1300))).toBe('OK ✓')
+  expect(underAlice(atMs(stageRunWithSession(running, running.session.press('w')), 1300))).toBe('OK ✓')
 })
 
 test('whoever still waits for one of several answers is shown waiting', () => {

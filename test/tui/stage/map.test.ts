@@ -6,9 +6,9 @@ import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { drawMap, drawMapAndReturnLayout } from '../../../src/tui/stage/map.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
-import { mapPanel } from '../../../src/tui/stage/map-panel.ts'
+import { clusterMapPanel } from '../../../src/tui/stage/map-panel.ts'
 import type { MapView } from '../../../src/tui/stage/map-view.ts'
-import { createStageRun, withSession } from '../../../src/tui/stage/stage-run.ts'
+import { createStageRun, stageRunWithSession } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme, tonesOfStyle } from '../../../src/tui/theme.ts'
 import { registry } from '../../lab/mini-labs.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -30,7 +30,7 @@ const mesh = (count: number, changes: Partial<LabDefinition> = {}): LabDefinitio
 const viewOf = (definition: LabDefinition, setup = '', ms = 20, lit: readonly string[] = []): MapView => {
   const lab = resolveLab(definition, registry)
   const running = createStageRun(lab, parseKnobsAndScript(setup, lab.names))
-  return buildMapViewOfRun(withSession(running, running.session.advanceTo(ms * 1000)), undefined, [], lit)
+  return buildMapViewOfRun(stageRunWithSession(running, running.session.advanceTo(ms * 1000)), undefined, [], lit)
 }
 
 const textOf = (view: MapView, width = SIZE.width, look = theme): string =>
@@ -55,13 +55,13 @@ const LABS = [
 test.each(LABS)('the map of $id is whole, and keeps its height', definition => {
   const lab = resolveLab(definition, registry)
   const start = createStageRun(lab, lab.goals[0]?.solution ?? lab.puzzle?.scenarios[0]?.run)
-  const view = buildMapViewOfRun(withSession(start, start.session.advanceTo(lab.untilUs, { events: 60 })))
+  const view = buildMapViewOfRun(stageRunWithSession(start, start.session.advanceTo(lab.untilUs, { events: 60 })))
   for (const [width, maxRows] of [
     [46, 11],
     [74, 21],
   ] as const) {
-    const room = mapPanel(view, maxRows).heightRange(width)
-    expect(room).toEqual(mapPanel(buildMapViewOfRun(start), maxRows).heightRange(width))
+    const room = clusterMapPanel(view, maxRows).heightRange(width)
+    expect(room).toEqual(clusterMapPanel(buildMapViewOfRun(start), maxRows).heightRange(width))
     expect(mapFaults(view, { width, height: room.max })).toEqual([])
   }
 })
@@ -89,7 +89,7 @@ test('every link of a mesh shows the letter that selects it', () => {
     selected: false,
     letter: 'abcdefghij'.charAt(index),
   }))
-  const panel = mapPanel({ ...view, selectableLinks }, 11)
+  const panel = clusterMapPanel({ ...view, selectableLinks }, 11)
   const drawn = panel.draw(46, panel.heightRange(46).min, theme).map(plainText).join('\n')
   expect(drawn.match(/[a-j] n\d–n\d/g)).toHaveLength(10)
 })
@@ -103,7 +103,7 @@ test.each([2, 5])('among %i machines, the selected link keeps its colour while l
       selected: index === selectedIndex,
       letter: 'abcdefghij'.charAt(index),
     }))
-    const spans = mapPanel({ ...view, selectableLinks }, 11)
+    const spans = clusterMapPanel({ ...view, selectableLinks }, 11)
       .draw(46, 15, theme)
       .flat()
     return plainText(spans.filter(({ style = 'plain' }) => tonesOfStyle(style).includes('accent')))

@@ -9,7 +9,7 @@ import { chartsOfRun, describeChartsForScreenReader } from '../../../src/tui/sta
 import { drawMap } from '../../../src/tui/stage/map.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { drawStage, hitTestStage } from '../../../src/tui/stage/stage.ts'
-import { createStageRun, type StageRun, withSession } from '../../../src/tui/stage/stage-run.ts'
+import { createStageRun, type StageRun, stageRunWithSession } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { registry } from '../../lab/mini-labs.ts'
 
@@ -27,7 +27,7 @@ const loners = { roles: { store: { protocol: 'register' }, client } }
 
 const runOf = (changes: Partial<LabDefinition>, ms = 100) => {
   const running = createStageRun(resolveLab({ ...three, ...changes }, registry))
-  return withSession(running, running.session.advanceTo(ms * 1000))
+  return stageRunWithSession(running, running.session.advanceTo(ms * 1000))
 }
 
 const picture = (running: StageRun, show = 'map', columns = 80, rows = 24) => {

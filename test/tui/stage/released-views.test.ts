@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parsePages, type ShowEntry } from '../../../src/course/lesson/page.ts'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { layOutStage } from '../../../src/tui/stage/stage.ts'
 import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
@@ -8,7 +8,7 @@ import { parseTiny, tinyLesson } from '../../course/tiny-lesson.ts'
 
 const WORDS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes']
 const CHART = 'charts: [{ title: waiting, unit: ms, bars: [{ say: Alice, value: 3 }] }]\n'
-const running = createStageRun(toRunnableLab(parseTiny({ lab: tinyLesson.lab + CHART }).lab))
+const running = createStageRun(resolveLabWithBuiltIns(parseTiny({ lab: tinyLesson.lab + CHART }).lab))
 
 /** The views of the last of some pages, each with this `show:`. */
 const viewsOf = (...shows: string[]): readonly ShowEntry[] =>

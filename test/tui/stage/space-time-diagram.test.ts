@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { toRunnableLab } from '../../../src/course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { spaceTimeViewOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
@@ -8,7 +8,7 @@ import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { plainTheme } from '../app/trial.ts'
 
-const lab = toRunnableLab(bundledCourse.lesson('challenges/logical-clocks').lab)
+const lab = resolveLabWithBuiltIns(bundledCourse.lesson('challenges/logical-clocks').lab)
 const run = 'clock=lamport a@1000 A@2000 cut(bob|carol)@2400 B@2500 C@9500'
 const view = spaceTimeViewOfRun(createStageRun(lab, parseKnobsAndScript(run, lab.names)))
 

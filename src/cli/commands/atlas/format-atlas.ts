@@ -10,9 +10,9 @@ import {
   type AtlasPreset,
   type AtlasSystem,
   explainPacelcClasses,
+  HOW_REAL_SYSTEMS_WERE_TESTED,
   OVERLAPPING_REQUESTS_CAVEAT,
   presetsOf,
-  REAL_SERVER_METHOD_TEXT,
   realServerComparisonHeading,
 } from '../../../course/atlas/system.ts'
 import { formatTable } from '../../format-table.ts'
@@ -62,7 +62,7 @@ const systemLines = (system: AtlasSystem): readonly string[] => [
     ? []
     : section(
         realServerComparisonHeading(system, system.comparedWith.version),
-        REAL_SERVER_METHOD_TEXT,
+        HOW_REAL_SYSTEMS_WERE_TESTED,
         '',
         system.comparedWith.says,
       )),

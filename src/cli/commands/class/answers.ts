@@ -1,6 +1,6 @@
 import type { ProgressEvent } from '../../../course/learner/progress-event.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
 import { type GradableQuestion, toGradableQuestion, toGradableQuestions } from '../../../tui/quiz/gradable-question.ts'
@@ -12,7 +12,7 @@ export type QuestionsByLessonAndId = ReadonlyMap<string, GradableQuestion>
 export const buildGradableQuestionMap = (lessons: readonly Lesson[]): QuestionsByLessonAndId =>
   new Map(
     lessons.flatMap(lesson => {
-      const lab = toRunnableLab(lesson.lab)
+      const lab = resolveLabWithBuiltIns(lesson.lab)
       const predictions = lab.predictions.map(({ id }) =>
         toGradableQuestion(lesson, lab, {
           kind: 'run',

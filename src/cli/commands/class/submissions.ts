@@ -1,6 +1,6 @@
 import { basename, dirname, join, resolve } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
-import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../../exercise/judging-setup.ts'
+import { DEFAULT_WORKSPACE_NAME } from '../../../exercise/judging-setup.ts'
 import { filesBelow, foldersIn } from '../../../files/list-files.ts'
 import { normalisePersonName } from '../../workshop/names-from-paths.ts'
 import {
@@ -58,7 +58,7 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
   const submittedBelow = (path: string): readonly SubmittedFile[] =>
     submitted.filter(({ file }) => file.startsWith(join(path, '/')))
   const topLevelFiles = filesBelow(folder, 0)
-  const workspace = join(folder, DEFAULT_SOLUTIONS_FOLDER_NAME)
+  const workspace = join(folder, DEFAULT_WORKSPACE_NAME)
   const topLevelSolutions = submitted.filter(({ file }) => topLevelFiles.includes(file) || dirname(file) === workspace)
   const folders = foldersIn(folder).filter(path => path !== workspace)
   return {

@@ -2,7 +2,7 @@ import { CODE_ERROR_PSEUDO_RULE, type ExerciseSummary } from '../../../course/ex
 import { incidentOf, isIncidentDate, isIncidentNumber } from '../../../course/incidents/incident.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
 
@@ -25,7 +25,7 @@ export const classResultsForPuzzles = (
 ): readonly ClassResultForPuzzle[] =>
   lessons.flatMap(({ id, pages, puzzle: file }) => {
     const page = pages.find(({ task, skipped }) => task.kind === 'puzzle' && !skipped)
-    const puzzle = file && toRunnableLab(file).puzzle
+    const puzzle = file && resolveLabWithBuiltIns(file).puzzle
     if (!page || !puzzle) return []
     const tried = people.flatMap(({ name, events, progress }) => {
       const { puzzleMoves: moves, tipsOpened } = lessonProgress(progress, id)

@@ -14,8 +14,8 @@ import {
   playStageRun,
   restartStageRun,
   type StageRun,
+  stageRunWithSession,
   tickStageRun,
-  withSession,
 } from '../../../tui/stage/stage-run.ts'
 
 /** A run that `netsplit notes --full` plays and draws, in place of the one that a learner would make in the tutor. */
@@ -95,7 +95,7 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
   )
   // A later page may continue this run and restart it. The restart must replay the page's own `script`, not the
   // solution's commands that `opening` was created with.
-  const run = withSession({ ...opening, script: pageRun.script }, session)
+  const run = stageRunWithSession({ ...opening, script: pageRun.script }, session)
   return { run, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_RUN] }
 }
 

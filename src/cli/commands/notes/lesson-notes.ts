@@ -2,9 +2,9 @@ import { foldProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page, ShowEntry } from '../../../course/lesson/page.ts'
 import { type InlineText, type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
-import { namesInShowList } from '../../../course/lesson/show-list.ts'
+import { shownNamesOfKind } from '../../../course/lesson/show-list.ts'
 import { takesWholeWidth } from '../../../course/lesson/to-remember-page.ts'
-import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import {
@@ -162,7 +162,7 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
   const shownPanels = lesson.pages
     .slice(index, end < 0 ? undefined : end)
-    .flatMap(({ showList }) => namesInShowList(showList, 'panel'))
+    .flatMap(({ showList }) => shownNamesOfKind(showList, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
   // A prediction page needs the goals too, because `describeRelevantKnobs` reads the knob settings of their solutions.
   const needsGoals = ['goal', 'predict'].includes(pageAt(lesson, index).task.kind)
@@ -170,7 +170,11 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
 }
 
 const pageParts = (lesson: Lesson, options: LessonPrintOptions): readonly string[] => {
-  const [lab, progress, printedPanels] = [toRunnableLab(lesson.lab), foldProgress([]), new Map<string, string>()]
+  const [lab, progress, printedPanels] = [
+    resolveLabWithBuiltIns(lesson.lab),
+    foldProgress([]),
+    new Map<string, string>(),
+  ]
   const theme = createTheme({ colour: false, unicode: options.unicode })
   let previousRun: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {

@@ -1,7 +1,7 @@
 import { warsModelOfProfile } from '../../../lab/staleness/latency-profiles.ts'
 import { stalenessReport } from '../../../lab/staleness/trials.ts'
 import { latencyPercentilesOf, nonLinearizableProportion, proportionsOfFindings } from '../../../lab/sweep/lab-runs.ts'
-import { sweepLabInParallel, sweepStalenessInParallel } from '../../../tutor/parallel-sweep.ts'
+import { estimateStalenessInParallel, sweepLabInParallel } from '../../../tutor/parallel-sweep.ts'
 import type { CommandContext } from '../../context.ts'
 import type { Io } from '../../io.ts'
 import { looksLikeRunCode } from '../../names.ts'
@@ -58,7 +58,7 @@ export const runStalenessSweep = async (
 ): Promise<FormattedReport | undefined> => {
   const store = warsModelOfProfile(options.latency, options.n, options.r, options.w)
   const last = await runWithProgress(
-    signal => sweepStalenessInParallel(store, { seed, count: trials }, signal),
+    signal => estimateStalenessInParallel(store, { seed, count: trials }, signal),
     trials,
     io,
   )

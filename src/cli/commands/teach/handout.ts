@@ -1,20 +1,20 @@
 import { corePageCandidates } from '../../../course/lesson/core-pages.ts'
-import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import {
   incidentNumbersOnPagesOf,
   type LessonOrPuzzleActivity,
   type WorkshopActivity,
 } from '../../../course/workshop/activities.ts'
-import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../../exercise/judging-setup.ts'
+import { DEFAULT_WORKSPACE_NAME } from '../../../exercise/judging-setup.ts'
 import { formatTable } from '../../format-table.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import { version } from '../../version.ts'
 import { plainParagraphsOf } from './page-notes.ts'
 import {
   activityTitle,
-  exampleGoToInput,
+  exampleGoToDestination,
   formatFileNames,
-  goToInputFor,
+  formatGoToDestination,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -53,13 +53,13 @@ const lessonTasks = ({ lesson, number, pages }: LessonOrPuzzleActivity): readonl
     const destination = `${number}.${displayedNumber}`
     if (task.kind === 'predict') return checkbox(`${destination} Vote: ${title} (first __, second __)`)
     if (task.kind !== 'goal') return []
-    return toRunnableLab(lesson.lab).goals.flatMap(({ id, description }) =>
+    return resolveLabWithBuiltIns(lesson.lab).goals.flatMap(({ id, description }) =>
       task.goals.includes(id) ? checkbox(`${destination} ${description}`) : [],
     )
   })
 
 const puzzleTasks = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string[] => {
-  const { parts = [], scenarios = [] } = (lesson.puzzle && toRunnableLab(lesson.puzzle).puzzle) || {}
+  const { parts = [], scenarios = [] } = (lesson.puzzle && resolveLabWithBuiltIns(lesson.puzzle).puzzle) || {}
   return [
     ...pages.flatMap(({ page }) => plainParagraphsOf(page.blocks).map(text => wrapParagraph(text))),
     ...scenarios.map(({ description }, index) => wrapParagraph(description, `  Day ${index + 1}: `)),
@@ -98,7 +98,7 @@ const tasksOf = (
           .map(text => (text.startsWith('- ') ? wrapParagraph(text.slice(2), '- ') : wrapParagraph(text))),
         '',
         wrapParagraph(
-          `The screen names your file in ${DEFAULT_SOLUTIONS_FOLDER_NAME}. Open it in any editor. Every save is judged by these rules:`,
+          `The screen names your file in ${DEFAULT_WORKSPACE_NAME}. Open it in any editor. Every save is judged by these rules:`,
         ),
         ...Object.values(activity.exercise.rules).map(checkbox),
       ]
@@ -114,7 +114,7 @@ const tasksOf = (
 /** The participants' handout as paragraphs of plain text. It has the tasks, but no tips or answers. */
 export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
   const { title, launchCommand, learnArgument, plan, handedOutFiles } = workshop
-  const example = exampleGoToInput(plan)
+  const example = exampleGoToDestination(plan)
   return [
     underlinedHeading(`Handout: ${title}`, '='),
     wrapParagraph(
@@ -130,7 +130,7 @@ export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
       `If you are late or lost, press @ and type where the group is: ${example.destination} and enter takes you to ${example.meaning}. If you have quit, paste the line again first. Your votes are saved.`,
     ),
     ...plan.schedule.flatMap(activity => {
-      const destination = goToInputFor(activity)
+      const destination = formatGoToDestination(activity)
       return activity.kind === 'break'
         ? []
         : [

@@ -1,16 +1,16 @@
-import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { type LessonOrPuzzleActivity, totalMinutes } from '../../../course/workshop/activities.ts'
 import type { ScheduledActivity } from '../../../course/workshop/plan.ts'
-import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
+import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import { instructorNotesForPage } from './page-notes.ts'
 import { instructorNotesForExercise, instructorNotesForIncident } from './task-notes.ts'
 import {
   activityTitle,
-  exampleGoToInput,
+  exampleGoToDestination,
   formatFileNames,
+  formatGoToDestination,
   formatWorkshopTime,
-  goToInputFor,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -22,14 +22,17 @@ const GUIDANCE_BY_ACTIVITY = {
   vote: 'Read the question out. Everybody presses a number, then V, and holds up the screen. Do not reveal the answer. Say: "Talk to your neighbour, and try to convince them." After a minute or two they press a number again and hold it up with V. Then everybody presses space, and so do you. The page turns when the run ends. Step back through it with the arrow keys, and ask which step decided it.',
   puzzle:
     'Pairs agree on a plan before they press a key. Give the first tip at half time. Then let one pair explain their solution, and another an attempt that failed.',
-  exercise: `Pairs share an editor. Play the run that breaks the starter on the projector, and ask what went wrong. Then walk around; there are no DONE and HELP signs here. Keep the last ${ACTIVITY_MINUTES.debrief} minutes to compare solutions.`,
+  exercise: `Pairs share an editor. Play the run that breaks the starter on the projector, and ask what went wrong. Then walk around; there are no DONE and HELP signs here. Keep the last ${WORKSHOP_PLANNING_MINUTES.debrief} minutes to compare solutions.`,
   incident:
     'Pairs read the evidence and choose a remedy. t gives tips, and the third is the answer. Afterwards, ask which clue gave the cause away.',
   questions:
     'Everybody answers alone and shows DONE. Ask which question was hardest, and go through it. On the projector, enter skips a question. Once you have answered one, the number of any option explains it.',
 } as const
 
-const contingencyAdvice = ({ destination, meaning }: ReturnType<typeof exampleGoToInput>): Record<string, string> => ({
+const contingencyAdvice = ({
+  destination,
+  meaning,
+}: ReturnType<typeof exampleGoToDestination>): Record<string, string> => ({
   'All agree':
     'If the first vote is unanimous, skip the discussion. Ask one person for their reason, and the room for the best case for another answer. Do not say whether they are right. Then everybody votes again and runs it. If everybody was wrong, step through the run together.',
   'Catch up': `Every page in these notes has a number such as ${destination}, for ${meaning}. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.`,
@@ -69,7 +72,7 @@ const notesOnPages = (
             ]),
           ]
         : []),
-      ...instructorNotesForPage(lesson, toRunnableLab(lesson.lab), page, misconceptions).map(formatNote),
+      ...instructorNotesForPage(lesson, resolveLabWithBuiltIns(lesson.lab), page, misconceptions).map(formatNote),
     ].join('\n'),
   )
 
@@ -84,7 +87,7 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
       return notesOnPages(activity, workshop)
     case 'exercise':
       return [
-        `Everybody presses @, types ${goToInputFor(activity)} and presses enter. [${activity.exercise.id}]`,
+        `Everybody presses @, types ${formatGoToDestination(activity)} and presses enter. [${activity.exercise.id}]`,
         instructorNotesForExercise(activity.exercise).map(formatNote).join('\n'),
         activity.exercise.files.solution.text.trim().replace(/^(?=.)/gm, '  '),
       ]
@@ -130,7 +133,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       .filter(([kind]) => kinds.includes(kind))
       .map(formatNote),
     underlinedHeading('When something comes up'),
-    ...Object.entries(contingencyAdvice(exampleGoToInput(plan))).map(formatNote),
+    ...Object.entries(contingencyAdvice(exampleGoToDestination(plan))).map(formatNote),
     pasteableCommand({ ...workshop, lessonsArgument: null }, 'atlas'),
     underlinedHeading('0:00  Welcome'),
     formatNote([
@@ -145,7 +148,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       underlinedHeading(`${formatWorkshopTime(activity.at)}  ${activityTitle(activity)} (${activity.minutes} min)`),
       ...activityNotes(activity, workshop),
     ]),
-    underlinedHeading(`${formatWorkshopTime(plan.minutes - ACTIVITY_MINUTES.closing)}  Closing`),
+    underlinedHeading(`${formatWorkshopTime(plan.minutes - WORKSHOP_PLANNING_MINUTES.closing)}  Closing`),
     formatNote(['Ask', 'What surprised you? What will you check in your own system?']),
     ...plan.schedule.flatMap(activity =>
       activity.kind === 'lesson' && !activity.isPartialLesson ? formatNote(['Say', activity.lesson.recap]) : [],

@@ -2,12 +2,12 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { questionsOnPage } from '../../../course/lesson/main-path.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import { inlinesOfBlock, type ProseBlock } from '../../../course/lesson/prose.ts'
-import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import { shuffle } from '../../../course/quiz/shuffle.ts'
 import { formatCount } from '../../../kernel/plural.ts'
-import type { Goal, Lab, Prediction } from '../../../lab/definition/lab.ts'
+import type { Goal, Lab, PredictionQuestion } from '../../../lab/definition/lab.ts'
 import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
 import { type GradableQuestion, toGradableQuestions } from '../../../tui/quiz/gradable-question.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
@@ -36,7 +36,7 @@ const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null
 ]
 
 const puzzleNotes = ({ puzzle }: Lesson, page: Page): readonly InstructorNote[] => {
-  const lab = puzzle && toRunnableLab(puzzle)
+  const lab = puzzle && resolveLabWithBuiltIns(puzzle)
   if (!lab?.puzzle) return []
   const { explanation } = lab.puzzle
   return [
@@ -59,7 +59,7 @@ const misconceptionNotes = (names: readonly string[], misconceptions: Misconcept
  */
 const predictionNotes = (
   lab: Lab,
-  prediction: Prediction,
+  prediction: PredictionQuestion,
   misconceptions: Misconceptions,
 ): readonly InstructorNote[] => {
   const { id, options } = prediction

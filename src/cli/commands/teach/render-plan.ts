@@ -1,12 +1,12 @@
 import { pagesCountedForNumbering } from '../../../course/workshop/counted-pages.ts'
 import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
-import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
+import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import {
   activityTitle,
+  formatGoToDestination,
   formatWorkshopTime,
-  goToInputFor,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -89,21 +89,21 @@ const row = (startMinute: number, minutes: number, title: string, destination = 
 export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[] => {
   const { title, learnArgument, plan } = workshop
   const { minutes, schedule, spareMinutes } = plan
-  const closing = minutes - ACTIVITY_MINUTES.closing
+  const closing = minutes - WORKSHOP_PLANNING_MINUTES.closing
   const rows = [
     '  start  length @     activity',
-    row(0, ACTIVITY_MINUTES.welcome, 'Welcome'),
+    row(0, WORKSHOP_PLANNING_MINUTES.welcome, 'Welcome'),
     ...schedule.map(activity => {
       const remarks = remarksOn(activity).join(', ')
       return row(
         activity.at,
         activity.minutes,
         activityTitle(activity) + (remarks && ` (${remarks})`),
-        goToInputFor(activity),
+        formatGoToDestination(activity),
       )
     }),
     ...(spareMinutes > 0 ? [row(closing - spareMinutes, spareMinutes, 'Spare time, open questions')] : []),
-    row(closing, ACTIVITY_MINUTES.closing, 'Closing'),
+    row(closing, WORKSHOP_PLANNING_MINUTES.closing, 'Closing'),
   ]
   const incidents = schedule.some(({ kind }) => kind === 'incident') ? ' Incidents have a command in the handout.' : ''
   const extras = schedule.some(({ isOptional }) => isOptional)

@@ -1,4 +1,4 @@
-import { toRunnableLab } from '../../../course/loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import type { LessonOrPuzzleActivity, WorkshopActivity } from '../../../course/workshop/activities.ts'
 import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
@@ -37,7 +37,7 @@ export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): str
  * What to type on the "go to" screen (the @ key) to open an activity, such as "2.5" (lesson 2, page 5) or "e1"
  * (exercise 1). Empty for an incident or a break, which that screen cannot open.
  */
-export const goToInputFor = (activity: WorkshopActivity): string =>
+export const formatGoToDestination = (activity: WorkshopActivity): string =>
   'pages' in activity
     ? `${activity.number}.${activity.pages[0]?.displayedNumber}`
     : activity.kind === 'exercise'
@@ -45,7 +45,7 @@ export const goToInputFor = (activity: WorkshopActivity): string =>
       : ''
 
 /** An example for the "go to" screen (the @ key), such as "2.5", whose `meaning` is "lesson 2, page 5". */
-export const exampleGoToInput = ({
+export const exampleGoToDestination = ({
   schedule,
 }: WorkshopPlan): { readonly destination: string; readonly meaning: string } => {
   const lesson = schedule.find(
@@ -65,7 +65,7 @@ export const activityTitle = (activity: WorkshopActivity): string => {
       return activity.isPartialLesson ? `${activity.lesson.title}, ${pages}` : activity.lesson.title
     }
     case 'puzzle':
-      return `Puzzle: ${activity.lesson.puzzle && toRunnableLab(activity.lesson.puzzle).puzzle?.description}`
+      return `Puzzle: ${activity.lesson.puzzle && resolveLabWithBuiltIns(activity.lesson.puzzle).puzzle?.description}`
     case 'exercise':
       return `Exercise: ${activity.exercise.title}`
     case 'incident':

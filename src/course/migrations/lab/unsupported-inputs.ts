@@ -2,7 +2,7 @@ import type { KnobSettings } from '../../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../../lab/language/command.ts'
 
 /** A knob as the legacy lab file defined it, before the migration removed any of its values. */
-export interface OriginalKnob {
+export interface KnobBeforeMigration {
   readonly name: string
   /** The keyboard letter that switches the knob. */
   readonly key?: string | undefined
@@ -23,7 +23,7 @@ export interface DroppedKnobValuesAndKeys {
    * The knobs that lost values in the migration, each with its full original list of values. Pressing a knob's key
    * cycles through that list, so the list is needed to tell which value a press in an old run selected.
    */
-  readonly originalKnobs: readonly OriginalKnob[]
+  readonly originalKnobs: readonly KnobBeforeMigration[]
 }
 
 /** The message for a part of a legacy lab (`what`, such as "the key k") that needs a removed feature. */

@@ -6,7 +6,7 @@ import type { Lesson } from '../../lesson/lesson.ts'
 import type { Page } from '../../lesson/page.ts'
 import { paragraphBlock } from '../../lesson/prose.ts'
 import type { LabEvaluator } from '../../loading/lab-evaluator.ts'
-import { toRunnableLab } from '../../loading/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../loading/lab-evaluator.ts'
 import type { LessonAdapter } from '../../loading/lesson-adapter.ts'
 import { parseYamlWithSchema, type YamlFile } from '../../loading/yaml-file.ts'
 import { type MigratedLab, migrateLab } from '../lab/migrate-lab.ts'
@@ -54,7 +54,7 @@ const migrateQuestions = (
  * It also clears the misconceptions of the correct option, because only a wrong answer can stem from a misconception.
  */
 const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuestion[]): Lesson => {
-  const lab = toRunnableLab(lesson.lab)
+  const lab = resolveLabWithBuiltIns(lesson.lab)
   const truths = lab.predictions.map(prediction => trueOptionIndex(lab, prediction))
   const predictions = (lesson.lab.predictions ?? []).map((prediction, at) => {
     const stem = questions.find(question => question.prediction === prediction.id)?.stem ?? ''

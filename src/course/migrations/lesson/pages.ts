@@ -7,7 +7,7 @@ import type { LegacyLabDefinition } from '../lab/lab-schema.ts'
 import { migrateScript, parseLegacyScriptOrEmpty } from '../lab/language.ts'
 import type { MigratedLab } from '../lab/migrate-lab.ts'
 import { whyLegacyRunIsUnsupported } from '../lab/unsupported-inputs.ts'
-import { PROSE_PANE_COLUMNS, PROSE_PANE_ROWS, paginateBlocks, wrappedRowCount } from './paginate.ts'
+import { PROSE_COLUMNS_AT_80X24, PROSE_ROWS_AT_80X24, paginateBlocks, rowCountInProsePane } from './paginate.ts'
 
 const PAGE_KINDS = 'hook attempt predict observe explain myth goal handle picture quiz recap reflect'.split(' ')
 const GOAL_PAGE_KINDS = ['attempt', 'goal', 'handle']
@@ -113,10 +113,10 @@ const migratePredictionTask = (
     }
   }
   if (kind === 'observe') {
-    const screenRows = 1 + Math.max(0, ...options.map(({ say }) => wrappedRowCount(`You said: ${say}`, 2)))
+    const screenRows = 1 + Math.max(0, ...options.map(({ say }) => rowCountInProsePane(`You said: ${say}`, 2)))
     return { task: { kind: 'answer', prediction: id }, screenRows, legacyView }
   }
-  const screenRows = sum(options.map(({ say }) => 1 + wrappedRowCount(say, 3)))
+  const screenRows = sum(options.map(({ say }) => 1 + rowCountInProsePane(say, 3)))
   return {
     task: { kind: 'predict', prediction: id },
     blocks: [paragraphBlock(ask)],
@@ -150,7 +150,7 @@ const migrateGoalTask = ({ taskIds }: LegacyPage, { legacyLab, dropReasons }: Mi
     blocks: goals
       .filter(goal => !runnable.includes(goal))
       .map(({ id, say }) => paragraphBlock(`The goal "${say}" cannot be run: ${dropReasons.get(`goal ${id}`)}.`)),
-    screenRows: sum(runnable.map(({ say }) => 1 + wrappedRowCount(say, 2))),
+    screenRows: sum(runnable.map(({ say }) => 1 + rowCountInProsePane(say, 2))),
     knobSettings: setupOf(runnable[0]?.knobs),
     keyboardKeyCandidates: runnable.flatMap(goal => keyboardKeyCandidatesOf(goal, legacyLab)),
   }
@@ -188,7 +188,7 @@ const showListOf = (
 ): readonly ShowEntry[] => (legacyView === 'numbers' && charts.length > 0 ? ['map', 'bars'] : ['map', 'story'])
 
 const isWide = (block: ProseBlock): boolean =>
-  block.kind === 'code' && block.lines.some(line => line.length > PROSE_PANE_COLUMNS)
+  block.kind === 'code' && block.lines.some(line => line.length > PROSE_COLUMNS_AT_80X24)
 
 const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'number'>[] => {
   const migrated = migrateTask(page, lab)
@@ -202,7 +202,12 @@ const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'n
   const offeredKeys = keyboardKeysToOffer(page, migrated, lab)
   const taskOn = migrated.task.kind === 'answer' || migrated.task.kind === 'read' ? 'first' : 'last'
   const blocks = [...page.blocks, ...setupWarning, ...(migrated.blocks ?? [])]
-  const parts = paginateBlocks(blocks, PROSE_PANE_ROWS - wrappedRowCount(page.title), migrated.screenRows ?? 0, taskOn)
+  const parts = paginateBlocks(
+    blocks,
+    PROSE_ROWS_AT_80X24 - rowCountInProsePane(page.title),
+    migrated.screenRows ?? 0,
+    taskOn,
+  )
   const main = taskOn === 'first' ? 0 : parts.length - 1
   return parts.map(
     (part, at): Omit<Page, 'number'> => ({

@@ -2,23 +2,24 @@ import { sum } from '../../../kernel/sum.ts'
 import type { InlineText, ProseBlock } from '../../lesson/prose.ts'
 
 /** Legacy pages were written for the terminal's full width, so they must be split to fit a prose pane this narrow. */
-export const PROSE_PANE_COLUMNS = 30
+export const PROSE_COLUMNS_AT_80X24 = 30
 /** Includes the page's title. */
-export const PROSE_PANE_ROWS = 19
+export const PROSE_ROWS_AT_80X24 = 19
 
 /** How many rows a text takes when it is wrapped to `PROSE_COLUMNS_AT_80X24` minus `indent` columns. */
-export const wrappedRowCount = (text: string, indent = 0): number =>
-  text.match(new RegExp(`\\S.{0,${PROSE_PANE_COLUMNS - indent - 1}}(?=\\s|$)|\\S{${PROSE_PANE_COLUMNS - indent}}`, 'g'))
-    ?.length ?? 1
+export const rowCountInProsePane = (text: string, indent = 0): number =>
+  text.match(
+    new RegExp(`\\S.{0,${PROSE_COLUMNS_AT_80X24 - indent - 1}}(?=\\s|$)|\\S{${PROSE_COLUMNS_AT_80X24 - indent}}`, 'g'),
+  )?.length ?? 1
 
 const plainText = (inlines: readonly InlineText[]): string => inlines.map(({ text }) => text).join('')
 
 /** The rows that a block takes, including the blank row above it. */
 const rowsOf = (block: ProseBlock): number => {
-  if (block.kind === 'code') return 1 + sum(block.lines.map(line => wrappedRowCount(line, 2)))
-  if (block.kind === 'list') return 1 + sum(block.items.map(item => wrappedRowCount(plainText(item), 3)))
-  if (block.kind === 'table') return 2 + sum(block.rows.flat().map(cell => wrappedRowCount(plainText(cell))))
-  return 1 + wrappedRowCount(plainText(block.text), Math.min(block.margin?.length ?? 0, PROSE_PANE_COLUMNS / 2))
+  if (block.kind === 'code') return 1 + sum(block.lines.map(line => rowCountInProsePane(line, 2)))
+  if (block.kind === 'list') return 1 + sum(block.items.map(item => rowCountInProsePane(plainText(item), 3)))
+  if (block.kind === 'table') return 2 + sum(block.rows.flat().map(cell => rowCountInProsePane(plainText(cell))))
+  return 1 + rowCountInProsePane(plainText(block.text), Math.min(block.margin?.length ?? 0, PROSE_COLUMNS_AT_80X24 / 2))
 }
 
 const halves = <T>(list: readonly T[]): readonly (readonly T[])[] =>

@@ -1,5 +1,5 @@
 import type { ProgressEvent } from '../../learner/progress-event.ts'
-import { RETIRED_LESSON, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.ts'
+import { RETIRED_LESSON_ID, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.ts'
 import { QUESTIONS_WITH_CHANGED_OPTIONS } from './changed-questions.ts'
 import { LEGACY_PAGES_BY_CURRENT_PAGE } from './legacy-pages.ts'
 
@@ -33,7 +33,7 @@ export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
   if (!isLegacyEvent(event) || !('lesson' in event)) return event
   // One legacy lesson was replaced by a lesson with different goals and questions. Only the events for opening a page
   // (`position`) and for finishing the lesson carry over.
-  if (event.lesson === RETIRED_LESSON && (event.kind === 'lesson-finished' || event.kind === 'position'))
+  if (event.lesson === RETIRED_LESSON_ID && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: RETIRED_LESSON_SUCCESSOR }
   const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${goalOrQuestionIdOf(event)}`) ?? event.lesson
   // If the question's options have changed, the stored indexes would point at options that the learner never chose.

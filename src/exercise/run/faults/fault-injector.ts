@@ -3,7 +3,7 @@ import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { nodeId } from '../../../kernel/ids.ts'
 import type { SimAction } from '../../../sim/spec.ts'
 import type { ExerciseRecorder } from '../recorder.ts'
-import { type ScenarioFault, waitsForTrigger } from '../scenario.ts'
+import { type PinnableFault, waitsForTrigger } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 import type { FaultSampler } from './fault-sampler.ts'
@@ -38,7 +38,7 @@ export class FaultInjector {
   }
 
   /** Schedules the faults with a fixed time. `FaultSampler` and `NoteTriggeredFaultScheduler` see to the others. */
-  schedule(faults: readonly ScenarioFault[]): void {
+  schedule(faults: readonly PinnableFault[]): void {
     for (const fault of faults) {
       if (waitsForTrigger(fault)) continue
       // Apply a clock fault for time 0 at once. A scheduled callback would run only after the machine had booted with

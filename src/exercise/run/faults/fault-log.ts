@@ -1,5 +1,5 @@
 import type { Fault, Run } from '../../../../lessons/exercises/netsplit-judge.d.ts'
-import { type ScenarioFault, waitsForTrigger } from '../scenario.ts'
+import { type PinnableFault, waitsForTrigger } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 
 /**
@@ -15,10 +15,10 @@ export class FaultLog {
    * - A fault that waits for a `world.note` is listed unchanged once that note has occurred.
    * - A random fault becomes one fault for each message that it struck, or each step of a machine, such as a sync.
    */
-  readonly deterministicFaults: ScenarioFault[]
+  readonly deterministicFaults: PinnableFault[]
   readonly #simulation: ExerciseSimulation
 
-  constructor(simulation: ExerciseSimulation, faults: readonly ScenarioFault[]) {
+  constructor(simulation: ExerciseSimulation, faults: readonly PinnableFault[]) {
     this.#simulation = simulation
     this.deterministicFaults = faults.filter(fault => !waitsForTrigger(fault))
   }

@@ -3,11 +3,11 @@ import type { Exercise } from '../../../course/exercises/exercise.ts'
 import type { Word64 } from '../../../sim/fnv.ts'
 import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from '../../../sim/random.ts'
 import type { ExercisePacket, PacketFate } from '../packet.ts'
-import { type ExerciseScenario, isMessageFault, type ScenarioFault, strikesAfterMachineAction } from '../scenario.ts'
+import { type ExerciseScenario, isMessageFault, type PinnableFault, strikesAfterMachineAction } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 
-type InScenario<Kind> = ScenarioFault & Kind
+type InScenario<Kind> = PinnableFault & Kind
 
 interface MessageFaultEntry {
   readonly fault: InScenario<MessageFault>
@@ -52,7 +52,7 @@ export class FaultSampler {
   readonly #afterActionFaults: readonly InScenario<MachineFault>[]
   /** How many injection points of each kind there have been, for each `ExerciseSimulation.originId`. */
   readonly #injectionPointCounts = new Map<string, number>()
-  readonly #strikeCounts = new Map<ScenarioFault, number>()
+  readonly #strikeCounts = new Map<PinnableFault, number>()
 
   constructor(exercise: Exercise, scenario: ExerciseScenario, simulation: ExerciseSimulation, log: FaultLog) {
     const faults = scenario.faults.filter(fault => !('when' in fault))
@@ -112,7 +112,7 @@ export class FaultSampler {
    * Returns the crash or pause that strikes after a machine's action, if any. The caller must inject that fault.
    * `typeOrKey` is the type of a message or note, a disk key, or '' for a disk sync.
    */
-  faultAfter(machine: string, action: MachineFault['after'], typeOrKey: string): ScenarioFault | undefined {
+  faultAfter(machine: string, action: MachineFault['after'], typeOrKey: string): PinnableFault | undefined {
     let injectionPointId: string | undefined
     for (const [drawIndex, fault] of this.#afterActionFaults.entries()) {
       if (fault.machine !== machine || fault.after !== action) continue

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 
-export const chainPanelSchema = z.strictObject({
+export const blockchainPanelSchema = z.strictObject({
   kind: z
     .literal('chain')
     .describe('The blocks of the `chain` protocol: forks, payments, and who follows which branch.'),

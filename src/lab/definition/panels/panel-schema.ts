@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { DeepReadonly } from '../deep-readonly.ts'
-import { chainPanelSchema } from './chain-schema.ts'
+import { blockchainPanelSchema } from './chain-schema.ts'
 import { gaugesPanelSchema } from './gauges-schema.ts'
 import { gossipPanelSchema } from './gossip-schema.ts'
 import { electionPanelSchema, logsPanelSchema, votesPanelSchema } from './logs-schema.ts'
@@ -25,7 +25,7 @@ export const panelSchema = z.discriminatedUnion('kind', [
   requestsPanelSchema,
   treePanelSchema,
   statesPanelSchema,
-  chainPanelSchema,
+  blockchainPanelSchema,
   breakerPanelSchema,
   workersPanelSchema,
   waterfallPanelSchema,

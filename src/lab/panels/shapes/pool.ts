@@ -1,4 +1,4 @@
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 
 /** One row of a `PoolShape`. `status` says what the worker is doing, such as `free` or `waits for db`. */
 export interface PoolWorkerRow {
@@ -6,7 +6,7 @@ export interface PoolWorkerRow {
   readonly callerIndex?: number | undefined
   /** The progress of the worker's outgoing call towards its timeout, from 0 to 1. */
   readonly elapsedTimeoutFraction: number
-  readonly status: Label
+  readonly status: TintedText
 }
 
 /**
@@ -14,14 +14,14 @@ export interface PoolWorkerRow {
  */
 export interface PoolShape {
   readonly kind: 'pool'
-  readonly callers: readonly Label[]
+  readonly callers: readonly TintedText[]
   readonly workers: readonly PoolWorkerRow[]
   /** The label of the vertical line that a worker's bar reaches when its call times out. */
   readonly timeoutLabel: string
   /**
    * The limit on how many workers may wait for the same service. It is drawn as a line below the first `limit` workers.
    */
-  readonly bulkhead?: { readonly limit: number; readonly label: Label } | undefined
+  readonly bulkhead?: { readonly limit: number; readonly label: TintedText } | undefined
   /** The senders of the queued requests, as indexes into `callers`, starting at the front of the queue. */
   readonly queuedCallerIndexes: readonly number[]
 }

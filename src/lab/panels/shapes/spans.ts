@@ -1,8 +1,8 @@
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 
 /** A labelled interval of time. The label is drawn inside the bar, or next to it if the bar is too short. */
-export interface SpanBar extends Label {
+export interface SpanBar extends TintedText {
   readonly fromUs: number
   readonly toUs: number
   /** Whether the interval has yet to end. An open bar gets an arrowhead. */
@@ -16,7 +16,7 @@ export interface SpanBar extends Label {
   /** Pinned bars are the last to be left out when there is too much to show. */
   readonly isPinned?: boolean | undefined
   /** A remark next to the bar, such as a checker's finding. */
-  readonly note?: Label | undefined
+  readonly note?: TintedText | undefined
   /** The linearization point: the moment at which the operation takes effect. */
   readonly pointUs?: number | undefined
 }
@@ -25,21 +25,21 @@ export interface SpanBar extends Label {
 export const POINT_MARK_SIGNS = ['event', 'ok', 'bad', 'unknown', 'note'] as const
 
 /** A symbol for something that happens at one moment. Its label is shown where there is room. */
-export interface PointMark extends Label {
+export interface PointMark extends TintedText {
   readonly atUs: number
   readonly sign: (typeof POINT_MARK_SIGNS)[number]
 }
 
 /** One labelled row of a `SpansShape`, such as the requests of one client. */
 export interface SpanRow {
-  readonly label: Label
+  readonly label: TintedText
   /** Sorted by start time. Bars that overlap are drawn one below the other. */
   readonly bars: readonly SpanBar[]
   readonly marks?: readonly PointMark[] | undefined
 }
 
 /** A vertical line through all rows, such as a deadline. `atUs` is `Infinity` until the time is known. */
-export interface VerticalLine extends Label {
+export interface VerticalLine extends TintedText {
   readonly atUs: number
 }
 

@@ -1,11 +1,11 @@
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 
 /** One state in the diagram of a state machine. */
 export interface StateBox {
   readonly name: string
   readonly row: number
   readonly column: number
-  readonly notes: readonly Label[]
+  readonly notes: readonly TintedText[]
   readonly isCurrent: boolean
 }
 

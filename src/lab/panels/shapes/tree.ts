@@ -1,4 +1,4 @@
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 
 /** One box of a `TreeShape`. It is a node of the drawn tree, not a node of the simulated system. */
 export interface TreeNode {
@@ -9,10 +9,10 @@ export interface TreeNode {
    * The text in the box. If its tint is `dim` or `highlight`, the line from the parent gets that tint too, so that a
    * whole route from the root can be faded or highlighted.
    */
-  readonly label: Label
+  readonly label: TintedText
   /** The label on the line that leads to this box, such as `yes` in a decision tree. */
-  readonly edge?: Label | undefined
-  readonly notes: readonly Label[]
+  readonly edge?: TintedText | undefined
+  readonly notes: readonly TintedText[]
 }
 
 /** A hierarchy drawn from the top down, such as a decision tree. Branches may rejoin, as versions do in a merge. */
@@ -23,12 +23,12 @@ export interface TreeShape {
 
 /** One element of a `BranchRow`, such as a block of a blockchain. */
 export interface BranchRowElement {
-  readonly label: Label
+  readonly label: TintedText
   /** An abandoned element, such as an orphaned block, is drawn hollow and faint. */
   readonly isAbandoned?: boolean | undefined
   /** A long row shows some elements only as a count, but never one with a label above or below it. */
-  readonly labelAbove?: Label | undefined
-  readonly labelBelow?: Label | undefined
+  readonly labelAbove?: TintedText | undefined
+  readonly labelBelow?: TintedText | undefined
 }
 
 /** One row of a `BranchesShape`: consecutive elements, from the root or a fork to a leaf. */
@@ -42,7 +42,7 @@ export interface BranchRow {
   readonly startDepth: number
   /** Never empty. If `startDepth` is 0, the first is the tree's root, which is drawn as plain text. */
   readonly elements: readonly BranchRowElement[]
-  readonly caption: Label
+  readonly caption: TintedText
 }
 
 /**

@@ -8,7 +8,7 @@ import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { BranchRow, BranchRowElement } from '../shapes/tree.ts'
 import { formatStoredValue } from '../value-text.ts'
@@ -77,7 +77,7 @@ const captionOf = (
   ownBlocks: ChainSegment,
   isForked: boolean,
   { peers, height, name }: BlockchainView,
-): Label | undefined => {
+): TintedText | undefined => {
   const leaf = ownBlocks.at(-1)!
   const lead = leaf.height - height
   const owner = peers.find(({ secretTip }) => secretTip === leaf.id)
@@ -104,7 +104,7 @@ const elementOf = (
   const payees = block.payments.map(({ value }) => formatStoredValue(value))
   const isTheft = payees.includes(block.miner) && peers.some(({ id, isAttacker }) => isAttacker && id === block.miner)
   const pays = isTheft ? `the same coin, back to ${name(block.miner)}` : `pays ${payees.map(name).join(', ')}`
-  const note: Label = isFollowed ? { text: pays, tint: 'highlight' } : { text: `${pays}: undone`, tint: 'bad' }
+  const note: TintedText = isFollowed ? { text: pays, tint: 'highlight' } : { text: `${pays}: undone`, tint: 'bad' }
   const merchant = peers.find(({ id }) => lookup(deliveries, id) === block.id)
   const mark = merchant ? `${name(merchant.id)} delivers` : isTheft ? 'mined in secret from here on' : undefined
   return {
@@ -141,7 +141,7 @@ const branchesOf = (
 const paymentStatusLabel = (
   { id, fulfilledPayments, requiredConfirmations, confirmationsByPayment }: Peer,
   blocks: readonly BlockDetails[],
-): Label => {
+): TintedText => {
   const payments = blocks.flatMap(block => block.payments).filter(({ value }) => value === id)
   const sales = payments.filter(({ op }) => fulfilledPayments.includes(op))
   if (sales.some(({ op }) => confirmationsByPayment[op] === undefined))
@@ -156,12 +156,12 @@ const paymentStatusLabel = (
 }
 
 /** A line of text that lists the nodes, with a partition marked between groups that are cut off from each other. */
-const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPageContext): readonly Label[] => {
+const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPageContext): readonly TintedText[] => {
   const sides = ids.map(id => ids.find(peer => peer === id || !run.isCut(id, peer)))
   const groups = [...new Set(sides)].map(side => ids.filter((_, index) => sides[index] === side))
   return [
     { text: 'network: ' },
-    ...groups.flatMap((group, index): readonly Label[] => [
+    ...groups.flatMap((group, index): readonly TintedText[] => [
       ...(index === 0 ? [] : [{ text: ' ✗ partition ✗ ', tint: 'bad' } as const]),
       ...group.flatMap((id, position) => [
         ...(position === 0 ? [] : [{ text: '──' }]),

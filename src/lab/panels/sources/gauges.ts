@@ -2,12 +2,12 @@ import type { Lab } from '../../definition/lab.ts'
 import type { DefinitionPath } from '../../definition/lab-error.ts'
 import type { ChartUnit } from '../../definition/numbers-schema.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
-import { type AmountAddedByEvent, compileGaugeAmount, type GaugeCompileContext } from '../gauge-amount.ts'
+import { compileGaugeAmount, type EventAmountEvaluator, type GaugeCompileContext } from '../gauge-amount.ts'
 import { CATEGORICAL_COLOURS, tintFromLabFile } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge, GaugePart } from '../shapes/gauges.ts'
@@ -116,12 +116,12 @@ const toSharedScales = (readings: readonly GaugeWithScaleKey[]): readonly Gauge[
  * the lab file is repeated for each of the nodes listed there.
  */
 export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningTotals> = (definition, lab, path) => {
-  const increments: AmountAddedByEvent[] = []
-  const addRunningTotal = (increment: AmountAddedByEvent): number => increments.push(increment) - 1
+  const increments: EventAmountEvaluator[] = []
+  const addRunningTotal = (increment: EventAmountEvaluator): number => increments.push(increment) - 1
   const rows = definition.gauges.flatMap((gauge, index) => {
     const gaugePath = [...path, 'gauges', index]
     const nodes =
-      gauge.each === undefined ? [undefined] : parseStaticNodes(gauge.each, lab.names, [...gaugePath, 'each'])
+      gauge.each === undefined ? [undefined] : parseStaticNodeIds(gauge.each, lab.names, [...gaugePath, 'each'])
     return nodes.map(node => ({
       node,
       read: compileGauge(gauge, lab, { names: lab.names, wildcardNode: node, addRunningTotal }, gaugePath),

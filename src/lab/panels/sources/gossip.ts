@@ -3,11 +3,11 @@ import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 
 /**
  * A message whose sender has the update being gossiped. The panel's `knows` condition decides whether a node has the
@@ -43,7 +43,7 @@ const INITIAL_SPREAD: Spread = { informed: [], origins: [], messages: [] }
  */
 const MESSAGE_SOFT_LIMIT = 9
 const ROUND_HEADING = 'round '
-const LEGEND: readonly Label[] = [
+const LEGEND: readonly TintedText[] = [
   { text: '┃ knows  ', tint: 'blue' },
   { text: '╎ has not heard  ', tint: 'dim' },
   { text: '─▶ tells', tint: 'plain' },
@@ -71,14 +71,14 @@ const lanesOf = (nodes: readonly NodeId[], displayName: (node: NodeId) => string
     return { node, name: displayName(node), column: left + Math.floor(displayName(node).length / 2) }
   })
 
-const laneCells = (lanes: readonly Lane[], informed: readonly NodeId[]): Label[] =>
-  Array.from({ length: (lanes.at(-1)?.column ?? 0) + 1 }, (_, x): Label => {
+const laneCells = (lanes: readonly Lane[], informed: readonly NodeId[]): TintedText[] =>
+  Array.from({ length: (lanes.at(-1)?.column ?? 0) + 1 }, (_, x): TintedText => {
     const lane = lanes.find(({ column }) => column === x)
     if (lane === undefined) return { text: ' ' }
     return informed.includes(lane.node) ? { text: '┃', tint: 'blue' } : { text: '╎', tint: 'dim' }
   })
 
-const arrowLine = (lanes: readonly Lane[], message: GossipMessage, isFirstOfRound: boolean): readonly Label[] => {
+const arrowLine = (lanes: readonly Lane[], message: GossipMessage, isFirstOfRound: boolean): readonly TintedText[] => {
   const columnOf = (name: NodeId): number => lanes.find(({ node }) => node === name)?.column ?? 0
   const [tail, end] = [columnOf(message.from), columnOf(message.to)]
   const tint = message.informsReceiver ? 'highlight' : 'dim'
@@ -99,7 +99,7 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
   path,
 ) => {
   const conditions = new Map(
-    parseStaticNodes(nodes, lab.names, [...path, 'nodes']).map(node => [
+    parseStaticNodeIds(nodes, lab.names, [...path, 'nodes']).map(node => [
       node,
       withLabErrorPath([...path, 'knows'], () => parseCondition(knows.replaceAll('*', node), lab.names)),
     ]),

@@ -5,7 +5,7 @@ import { type History, isAwaitingReply, isRead, type Operation } from '../../../
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
 import { objectModelOfLab } from '../../run/history-check.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { outcomeNameOf } from '../../story/default-sentences.ts'
@@ -13,7 +13,7 @@ import { displayNameOf } from '../../story/narrate-run.ts'
 import { placeholdersIn } from '../../story/sentence.ts'
 import { toPlaceholderValues } from '../../story/story.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import type { Label, Tint } from '../label.ts'
+import type { Tint, TintedText } from '../label.ts'
 import type { Shape } from '../picture.ts'
 import { roundedUpTimeAxis, type SpanBar, type SpanRow } from '../shapes/spans.ts'
 import { findingsForRequestsPanel, REQUEST_FINDING_LABELS } from './request-findings.ts'
@@ -52,7 +52,7 @@ const fillTemplate = (template: string, op: Operation, { lab }: RunView): string
     name === 'key' ? op.key : lookup(lab.valueLabels, valueIn(op)) || valueIn(op),
   )
 
-const labelOf = (op: Operation, { definition: { labels = {} }, run, colourOf }: RequestsContext): Label => {
+const labelOf = (op: Operation, { definition: { labels = {} }, run, colourOf }: RequestsContext): TintedText => {
   if (isRead(op) && op.outcome !== 'ok') return { text: fillTemplate(labels.reading ?? op.kind, op, run), tint: 'dim' }
   const isEmpty = isRead(op) && op.output === null
   const template =
@@ -60,7 +60,7 @@ const labelOf = (op: Operation, { definition: { labels = {} }, run, colourOf }: 
   return { text: fillTemplate(template, op, run), tint: op.outcome === 'fail' ? 'dim' : colourOf(valueIn(op)) }
 }
 
-const outcomeOf = (op: Operation): Label | undefined => {
+const outcomeOf = (op: Operation): TintedText | undefined => {
   if (isAwaitingReply(op)) return { text: isRead(op) ? 'waiting' : 'still writing', tint: 'dim' }
   if (op.outcome === 'unknown') return { text: 'no answer', tint: 'bad' }
   return outcomeNameOf(op) === 'refused' ? { text: 'refused', tint: 'bad' } : undefined
@@ -160,7 +160,7 @@ const cycleOf = (counterexample: History, context: RequestsContext): Shape | und
   const [first] = pairs
   const second = pairs.find(({ write, read }) => write.key === first?.read.key && read.key === first.write.key)
   if (first === undefined || second === undefined) return undefined
-  const labelWithClient = (op: Operation): Label => {
+  const labelWithClient = (op: Operation): TintedText => {
     const { text, tint } = labelOf(op, context)
     return { text: `${displayNameOf(context.run.lab, op.client)} ${text}`, tint }
   }
@@ -171,7 +171,7 @@ const cycleOf = (counterexample: History, context: RequestsContext): Shape | und
     labelWithClient(second.read),
   ]
   const width = Math.max(a.text.length, d.text.length) + 2
-  const arrow = (text: string): Label => ({ text, tint: 'bad' })
+  const arrow = (text: string): TintedText => ({ text, tint: 'bad' })
   const verdict = '✗ Not sequential: each must precede the next'
   return {
     kind: 'text',
@@ -198,7 +198,7 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
     const position = order.indexOf(op)
     const isMoved =
       isRead(op) && order.slice(position).some(later => !isRead(later) && endUs(later, run) < op.invokedUs)
-    const note: Label | undefined = isMoved ? { text: '← moved earlier', tint: 'highlight' } : undefined
+    const note: TintedText | undefined = isMoved ? { text: '← moved earlier', tint: 'highlight' } : undefined
     return { ...labelOf(op, context), fromUs: position, toUs: position + 1, note }
   })
   return [
@@ -245,7 +245,7 @@ export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (def
   const chosen =
     definition.clients === undefined
       ? allClients
-      : parseStaticNodes(definition.clients, lab.names, [...path, 'clients'])
+      : parseStaticNodeIds(definition.clients, lab.names, [...path, 'clients'])
   requireClients(chosen, lab, [...path, 'clients'])
   for (const [name, template = ''] of Object.entries(definition.labels ?? {})) {
     const unknown = placeholdersIn(template).find(placeholder => placeholder !== 'key' && placeholder !== 'value')

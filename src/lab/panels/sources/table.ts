@@ -2,24 +2,24 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 
 type Definition = PanelDefinitionOf<'table'>
 type Evaluator<T> = (run: RunView, pageContext: PanelPageContext) => T | undefined
 
-const BLANK: Label = { text: '' }
+const BLANK: TintedText = { text: '' }
 const DEFAULT_CELL_WIDTH = 8
 
 /**
  * Turns a cell's text from the lab file into a `GridCell`. Square brackets, as in `[x=1]`, ask for a solid background,
  * and a line break starts the cell's second line.
  */
-const cellOf = (label: Label | undefined, { colourOf }: PanelPageContext): GridCell => {
+const cellOf = (label: TintedText | undefined, { colourOf }: PanelPageContext): GridCell => {
   if (label === undefined) return BLANK
   const [, block] = /^\[(.*)\]$/s.exec(label.text) ?? []
   const [text = '', ...rest] = (block ?? label.text).split('\n')
@@ -89,7 +89,7 @@ export const createTableDataSource: PanelDataSourceFactory<Definition> = (defini
         [...rowPath, 'cells'],
         `a row needs one cell for each column, here ${columns.length}; write "" for an empty cell.`,
       )
-    const nodes = row.for === undefined ? [undefined] : parseStaticNodes(row.for, lab.names, [...rowPath, 'for'])
+    const nodes = row.for === undefined ? [undefined] : parseStaticNodeIds(row.for, lab.names, [...rowPath, 'for'])
     return nodes.map(node => compileRow(row, lab, rowPath, node))
   })
   return {

@@ -4,13 +4,13 @@ import type { TraceEffect, TraceEvent } from '../../../kernel/trace.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
 import type { Condition } from '../../language/condition.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import { type PointMark, roundedUpTimeAxis, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
 import { replaceWildcardWithNode } from '../wildcard.ts'
@@ -23,7 +23,7 @@ type RowDefinition = Definition['rows'][number]
  * entry with a label starts a bar or sets a mark. An entry without a label only ends the previous bar.
  */
 interface SeriesHistory {
-  readonly entries: readonly { readonly atUs: number; readonly label: Label | undefined }[]
+  readonly entries: readonly { readonly atUs: number; readonly label: TintedText | undefined }[]
   /** How many of the oldest bars or marks were discarded to stay within `MAX_HISTORY_ENTRIES`. */
   readonly droppedCount: number
   /**
@@ -61,12 +61,12 @@ const MIN_BAR_US = 10
  * time would otherwise squeeze the bars.
  */
 const MAX_AXIS_STRETCH = 1.5
-const BLANK: Label = { text: '' }
+const BLANK: TintedText = { text: '' }
 
 const append = (
   { entries, droppedCount, wasConditionTrue }: SeriesHistory,
   atUs: number,
-  label: Label | undefined,
+  label: TintedText | undefined,
 ): SeriesHistory => ({
   entries: [...entries.slice(1 - MAX_HISTORY_ENTRIES), { atUs, label }],
   droppedCount: droppedCount + (entries.length === MAX_HISTORY_ENTRIES && entries[0]?.label ? 1 : 0),
@@ -77,7 +77,7 @@ const append = (
  * Evaluates a label for storing in a `SeriesHistory`. The run does not know which lesson page will show it, so the page
  * context is a dummy that has only the lab file's colours.
  */
-const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): Label | undefined =>
+const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): TintedText | undefined =>
   labelOf(run, { setupEndUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })
 
 const createBarRecorder =
@@ -121,7 +121,7 @@ const compileRows = (
   lab: Lab,
   path: DefinitionPath,
 ): readonly Row[] =>
-  (nodes === undefined ? [undefined] : parseStaticNodes(nodes, lab.names, [...path, 'for'])).map(node => ({
+  (nodes === undefined ? [undefined] : parseStaticNodeIds(nodes, lab.names, [...path, 'for'])).map(node => ({
     node,
     isThin: thin,
     label: compileLiveLabel(label, lab, [...path, 'label'], node),

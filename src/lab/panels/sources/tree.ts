@@ -3,7 +3,7 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { TreeNode } from '../shapes/tree.ts'
 
@@ -41,7 +41,10 @@ export const createTreeDataSource: PanelDataSourceFactory<PanelDefinitionOf<'tre
       const treeNodes = nodes.map(({ id, parents, label, edge, notes, when }): TreeNode => {
         const isParentReached = parents.length === 0 || parents.some(parent => reached.has(parent))
         if (isParentReached && (when === undefined || conditionHolds(when, run))) reached.add(id)
-        const withColour = ({ text, tint }: Label = { text: '' }, isHighlighted = when !== undefined): Label => ({
+        const withColour = (
+          { text, tint }: TintedText = { text: '' },
+          isHighlighted = when !== undefined,
+        ): TintedText => ({
           text,
           tint: reached.has(id) ? (tint ?? (isHighlighted ? 'highlight' : undefined)) : 'dim',
         })

@@ -5,12 +5,12 @@ import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { possibleProtocols } from '../../definition/possible-protocols.ts'
-import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge } from '../shapes/gauges.ts'
 import { type RememberedTtlEntry, type TtlEntriesByNode, ttlEntriesAfterEvent } from './ttl-entries.ts'
@@ -46,7 +46,11 @@ const gaugeReading = (
   entry: RememberedTtlEntry | undefined,
   run: RunView,
 ): Pick<Gauge, 'parts' | 'value' | 'note'> => {
-  const empty = (value: Label, text = ''): ReturnType<typeof gaugeReading> => ({ parts: [], value, note: { text } })
+  const empty = (value: TintedText, text = ''): ReturnType<typeof gaugeReading> => ({
+    parts: [],
+    value,
+    note: { text },
+  })
   if (entry === undefined) return empty({ text: 'no entry', tint: 'dim' })
   if (run.status(node) === 'down')
     return empty({ text: 'unavailable', tint: 'bad' }, `${displayName(run, node)} is down`)
@@ -77,7 +81,7 @@ const compileRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): read
   if (rows === undefined) return holders.map(node => ({ node }))
   return rows.flatMap(({ at, entry, label, note }, index) => {
     const pathOf = (key: string): DefinitionPath => [...path, 'rows', index, key]
-    return parseStaticNodes(at, lab.names, pathOf('at')).map(node => {
+    return parseStaticNodeIds(at, lab.names, pathOf('at')).map(node => {
       if (!holders.includes(node))
         throw new LabError(pathOf('at'), `${node} keeps no entries with a TTL; name a registry or a cache.`)
       return {
@@ -119,7 +123,7 @@ export const createTtlDataSource: PanelDataSourceFactory<Definition, TtlEntriesB
       const gauges = visibleEntries.map(({ row, name, entry }): Gauge => {
         const names = holders.size === 1 ? [name] : isOneEntry ? [row.node] : [name, row.node]
         const isGone = entry !== undefined && entry.status !== 'present'
-        const label: Label = {
+        const label: TintedText = {
           text: names.map(id => displayName(run, id)).join(' at '),
           tint: isGone ? 'dim' : pageContext.colourOf(names[0]!),
         }

@@ -2,14 +2,14 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
 import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
 import { matchesOperation, scanOperationSelector } from '../../language/operation-selector.ts'
 import { Scanner } from '../../language/scanner.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
-import type { Label } from '../label.ts'
+import type { TintedText } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { roundedUpTimeAxis, type SpanBar, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
 import {
@@ -79,7 +79,7 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
     bars.push({ ...style, fromUs, toUs: edges[index + 1]! })
   }
   const isPending = call.endedUs === undefined
-  const note: Label = call.isLost
+  const note: TintedText = call.isLost
     ? { text: '✗ lost', tint: 'bad' }
     : { text: isPending ? (isDone ? 'no answer yet' : '') : formatDuration(toUs - sentUs) }
   const last = { ...(bars.pop() ?? { ...NETWORK_STYLE, fromUs: sentUs }), toUs, isOpen: isPending }
@@ -216,7 +216,7 @@ const legendOf = (
   rows: readonly SpanRow[],
   processingLabel: string,
   nowUs: number,
-): readonly Label[] => {
+): readonly TintedText[] => {
   if (requests.length === 0) return [{ text: ' ' }]
   const [soleRequest] = requests.length === 1 ? requests : []
   const networkUs = soleRequest && networkWaitSoFarUs(soleRequest, nowUs)
@@ -257,7 +257,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
 ) => {
   const { title, of, requests = 1, maxCalls = 10, axisMs = 0, limit } = definition
   const { requestNames = [], callNames = [], processing = 'processing' } = definition
-  const clients = parseStaticNodes(clientsPartOf(of), lab.names, [...path, 'of'])
+  const clients = parseStaticNodeIds(clientsPartOf(of), lab.names, [...path, 'of'])
   requireClients(clients, lab, [...path, 'of'])
   const selector = withLabErrorPath([...path, 'of'], () => scanOperationSelector(new Scanner(of)))
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))

@@ -1,5 +1,5 @@
 import { sum } from '../../../kernel/sum.ts'
-import type { Label } from '../../../lab/panels/label.ts'
+import type { TintedText } from '../../../lab/panels/label.ts'
 import type { GridCell, GridRow, GridShape } from '../../../lab/panels/shapes/grid.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
@@ -9,7 +9,7 @@ import { wrapLabel } from './label.ts'
 export interface PlacedText {
   readonly x: number
   readonly width: number
-  readonly lines: readonly Label[]
+  readonly lines: readonly TintedText[]
   /**
    * `filled` draws the text on a solid block, as in `GridCell`. If `tentative` is set too, the block becomes a dashed
    * outline, which marks something that is not yet final.
@@ -66,7 +66,7 @@ const MIN_NOTE_WIDTH = 10
 
 type Cells = readonly (GridCell | undefined)[]
 
-const labelsOf = (cell: GridCell | undefined): readonly Label[] =>
+const labelsOf = (cell: GridCell | undefined): readonly TintedText[] =>
   cell === undefined ? [] : cell.detail === undefined ? [cell] : [cell, cell.detail]
 
 /**
@@ -145,7 +145,13 @@ const visibleRange = (shape: GridShape, widths: readonly number[], room: number)
 }
 
 /** Adds a row's `note`: beside the row at column `right` if there is room, or else below it at column `left`. */
-const withNote = (row: PlacedRow, note: Label | undefined, left: number, right: number, width: number): PlacedRow => {
+const withNote = (
+  row: PlacedRow,
+  note: TintedText | undefined,
+  left: number,
+  right: number,
+  width: number,
+): PlacedRow => {
   if (note === undefined || note.text === '') return row
   const beside = width - right >= Math.min(MIN_NOTE_WIDTH, widthOf([note]))
   const block = beside
@@ -164,7 +170,7 @@ const withExchange = (row: PlacedRow, exchange: GridRow['exchange'], width: numb
   const request = placeText(down, ARROW_WIDTH, middle - ARROW_WIDTH - 1)
   const reply = placeText(up, middle + ARROW_WIDTH, width - middle - ARROW_WIDTH)
   const shaft = Array.from({ length: Math.max(2, rowOf([request, reply]).height) - 1 }, () => '│')
-  const arrow = (x: number, glyphs: readonly string[], { tint }: Label): PlacedText => ({
+  const arrow = (x: number, glyphs: readonly string[], { tint }: TintedText): PlacedText => ({
     x,
     width: 1,
     lines: glyphs.map(text => ({ text, tint })),

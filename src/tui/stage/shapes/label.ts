@@ -1,4 +1,4 @@
-import type { Label } from '../../../lab/panels/label.ts'
+import type { TintedText } from '../../../lab/panels/label.ts'
 import { plainText, type TextSpan } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'
@@ -6,20 +6,20 @@ import { stringWidth } from '../../width.ts'
 import { wrapText } from '../../wrap-text.ts'
 
 /** Turns a label into a styled span. The text is sanitised, because it can come from a user's files. */
-export const textSpanOfLabel = ({ text, tint = 'plain' }: Label): TextSpan => ({
+export const textSpanOfLabel = ({ text, tint = 'plain' }: TintedText): TextSpan => ({
   text: sanitizeLine(text),
   style: tint,
 })
 
 /** Sanitises a label and wraps it into one label per line. An empty label still takes a line. */
-export const wrapLabel = ({ text, tint }: Label, width: number): readonly Label[] =>
+export const wrapLabel = ({ text, tint }: TintedText, width: number): readonly TintedText[] =>
   text === '' ? [{ text, tint }] : wrapText(sanitizeLine(text), width).map(row => ({ text: plainText(row), tint }))
 
 /**
  * A label on a filled background, at least `width` wide including a space at each end. If the label is dimmed or the
  * terminal has no colour, it gets brackets instead: `[text]`.
  */
-export const chipOfLabel = ({ text, tint = 'plain' }: Label, theme: Theme, width = 0): TextSpan => {
+export const chipOfLabel = ({ text, tint = 'plain' }: TintedText, theme: Theme, width = 0): TextSpan => {
   const clean = sanitizeLine(text)
   const padded = clean + ' '.repeat(Math.max(0, width - 2 - stringWidth(clean)))
   return theme.colour && tint !== 'dim'

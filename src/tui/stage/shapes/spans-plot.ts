@@ -1,4 +1,4 @@
-import type { Label } from '../../../lab/panels/label.ts'
+import type { TintedText } from '../../../lab/panels/label.ts'
 import type { PointMark } from '../../../lab/panels/shapes/spans.ts'
 import { Canvas } from '../../canvas.ts'
 import { sanitizeLine } from '../../sanitize.ts'
@@ -31,7 +31,7 @@ export class PlotCanvas extends Canvas {
   }
 
   /** Writes a label if it fits with a blank cell on either side, and returns whether it did. */
-  tryPut(x: number, y: number, { text, tint }: Label): boolean {
+  tryPut(x: number, y: number, { text, tint }: TintedText): boolean {
     const columns = stringWidth(text)
     const fits = x >= 0 && x + columns <= this.width && this.isFree(x - 1, y, columns + 2)
     if (fits) this.put(x, y, text, tint)
@@ -49,7 +49,7 @@ export class PlotCanvas extends Canvas {
  * room. Only the first has the row's label and its marks (symbols for single moments).
  */
 export interface BarSubrow {
-  readonly label: Label
+  readonly label: TintedText
   readonly placedBars: readonly PlacedSpanBar[]
   readonly marks: readonly PointMark[]
 }
@@ -108,7 +108,7 @@ export const drawBarSubrow = (
   theme: Theme,
 ): void => {
   const rowBelowBars = top + Math.min(height - 1, subrow.placedBars[0]?.lines.length ?? 1)
-  const annotate = (label: Label | undefined, left: number, right: number, y: number): boolean => {
+  const annotate = (label: TintedText | undefined, left: number, right: number, y: number): boolean => {
     const text = sanitizeLine(label?.text ?? '')
     if (text === '') return false
     const columnLeftOfBar = left - stringWidth(text) - 1
@@ -136,7 +136,7 @@ export const drawBarSubrow = (
   })
   const markRow = marks.every(({ x }) => plot.isFree(x, top)) ? top : rowBelowBars
   for (const { mark, x } of marks) plot.put(x, markRow, theme.glyph[mark.sign], mark.tint)
-  const annotateBar = (label: Label | undefined, { bar, left, right }: PlacedSpanBar): boolean =>
+  const annotateBar = (label: TintedText | undefined, { bar, left, right }: PlacedSpanBar): boolean =>
     annotate(label, left, right + (bar.isOpen ? 1 : 0), top)
   for (const placed of subrow.placedBars.toReversed())
     if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && rowBelowBars === top)

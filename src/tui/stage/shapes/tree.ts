@@ -1,4 +1,4 @@
-import type { Label } from '../../../lab/panels/label.ts'
+import type { TintedText } from '../../../lab/panels/label.ts'
 import type { TreeNode, TreeShape } from '../../../lab/panels/shapes/tree.ts'
 import { Canvas } from '../../canvas.ts'
 import type { Line, TextSpan } from '../../line.ts'
@@ -22,12 +22,12 @@ interface PlacedNode {
   readonly level: number
   readonly left: number
   readonly right: number
-  readonly edge: readonly Label[]
-  readonly label: readonly Label[]
-  readonly notes: readonly Label[]
+  readonly edge: readonly TintedText[]
+  readonly label: readonly TintedText[]
+  readonly notes: readonly TintedText[]
 }
 
-const wrapTreeLabel = (label: Label | undefined, width: number): readonly Label[] =>
+const wrapTreeLabel = (label: TintedText | undefined, width: number): readonly TintedText[] =>
   label ? wrapLabel(label, Math.max(2, width)) : []
 
 /**

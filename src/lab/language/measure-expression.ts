@@ -65,7 +65,7 @@ export const MEASURES = {
 type MeasureName = keyof typeof MEASURES
 
 /** A number to compute from a run, parsed from a text such as `calls of n1` or `latency of alice p99`. */
-export interface MeasureSelector {
+export interface MeasureExpression {
   readonly name: MeasureName
   /**
    * The label of the fact to measure, such as `commitIndex` in `fact commitIndex`. A fact is a labelled value that a
@@ -87,9 +87,9 @@ export interface MeasureSelector {
 }
 
 /** Parses the measure expression at the cursor, such as `latency of alice p99` or `cost of traffic`. */
-export const scanMeasureSelector = (scanner: Scanner): MeasureSelector => {
+export const scanMeasureExpression = (scanner: Scanner): MeasureExpression => {
   const name = scanner.expectOneOf('measure', Object.keys(MEASURES) as readonly MeasureName[])
-  const scanSubject = (): Pick<MeasureSelector, 'of' | 'price'> => {
+  const scanSubject = (): Pick<MeasureExpression, 'of' | 'price'> => {
     if (name !== 'cost') return { of: scanNodeSet(scanner, 'the node or client') }
     const { names } = scanner
     return {
@@ -107,7 +107,7 @@ export const scanMeasureSelector = (scanner: Scanner): MeasureSelector => {
 }
 
 /** Formats a selector as a lab file writes it, such as `latency of alice p99` or `cost of traffic`. */
-export const formatMeasureSelector = ({ name, fact, of, price, statistic }: MeasureSelector): string =>
+export const formatMeasureExpression = ({ name, fact, of, price, statistic }: MeasureExpression): string =>
   [
     name,
     fact === undefined ? undefined : formatScriptValue(fact),
@@ -122,9 +122,9 @@ export const formatMeasureSelector = ({ name, fact, of, price, statistic }: Meas
  * Parses a whole text, such as `latency of alice p99`. Throws ScriptError for bad syntax or, if `names` is given, for a
  * name that the lab does not define.
  */
-export const parseMeasureSelector = (text: string, names: LabNames | null = null): MeasureSelector => {
+export const parseMeasureExpression = (text: string, names: LabNames | null = null): MeasureExpression => {
   const scanner = new Scanner(text, names)
-  const selector = scanMeasureSelector(scanner)
+  const selector = scanMeasureExpression(scanner)
   scanner.expectEnd('the measure ends here; a statistic like p99 comes last.')
   return selector
 }
