@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { expectRestored } from './restored.ts'
-import type { RunningTerminal } from './terminal.ts'
+import { PROGRAM, type RunningTerminal } from './terminal.ts'
 import { copied, launch, openLesson, TRIAL, temporary } from './tutor.ts'
 
 describe('the tutor', () => {
@@ -181,8 +181,11 @@ describe('what the terminal can do', () => {
   })
 
   it('nothing but text: TERM=dumb', async () => {
-    const terminal = launch({ args: [], env: { TERM: 'dumb' } })
-    expect((await terminal.exited).exitCode).toBe(0)
+    // The shell keeps the terminal open, because a pty that closes can lose all but the first 4 KB of unread output.
+    const args = ['-c', '"$@"; echo "exit code $?."; read', 'bash', process.execPath, PROGRAM]
+    const terminal = launch({ command: 'bash', args, env: { TERM: 'dumb' } })
+    await terminal.runUntil(/exit code \d+\./)
+    expect(terminal.raw).toContain('exit code 0.')
     expect(terminal.raw).toContain('How to start')
     expect(terminal.raw).not.toContain('\x1b')
   })
