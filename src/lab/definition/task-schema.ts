@@ -13,7 +13,9 @@ const knobs = z.record(z.string(), z.string())
 const run = {
   knobs: knobs
     .exactOptional()
-    .describe('The values of knobs, `{machines: three}`; the others keep their initial value.'),
+    .describe(
+      'The values of knobs, `{machines: three}`; the others keep their initial value. A solution or wrong attempt also inherits the `knobs` of its goal.',
+    ),
   do: z.string().exactOptional().describe('Commands: `k@1000 write(alice x)@when(n1 is down)`.'),
   seed: z.number().int().min(0).exactOptional().describe("The random seed (default: the lab's own)."),
   untilMs: z.number().positive().exactOptional().describe("Where the run ends, in ms (default: the lab's own)."),
