@@ -16,6 +16,7 @@ import {
 } from '../../src/protocols/options.ts'
 import { protocolsByName, validateProtocolNames } from '../../src/protocols/registry.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { bench } from '../support/driver.ts'
 
 /** The fields that JSON cannot hold, each as `PATH: WHAT IT IS`. */
 const nonJsonFields = (value: unknown, path: string): string[] => {
@@ -44,6 +45,15 @@ describe.each([...protocolsByName])('%s', (name, { protocol, options, summary })
   test('starts with no options set, and with all of them at their default alike', () => {
     const boot = (config: object) => protocol.boot(nodeId('n1'), [nodeId('n2'), nodeId('n3')], undefined, config)
     expect(boot(options.defaults)).toEqual(boot({}))
+  })
+
+  test('fills in its defaults again when a knob changes its options', () => {
+    const stateAfter = (config: object) => {
+      const node = bench(protocol, nodeId('n1'), [nodeId('n2'), nodeId('n3')], {})
+      node.feed({ type: 'configured', config })
+      return node.state
+    }
+    expect(stateAfter({})).toEqual(stateAfter(options.defaults))
   })
 
   // The simulator copies states with `copyJson`, which turns a Set or a Map into `{}`.
