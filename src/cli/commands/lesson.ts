@@ -107,8 +107,8 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
  */
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
-    const { listCourseAndUiChecks } = await import('./lesson/check-lessons.ts')
-    return listCourseAndUiChecks(folder, openCompiledCourse(compiledCourseFolder))
+    const { listCheckableCourseParts } = await import('./lesson/check-lessons.ts')
+    return listCheckableCourseParts(folder, openCompiledCourse(compiledCourseFolder))
   } catch (error) {
     if (error instanceof ContentError) return error
     throw error

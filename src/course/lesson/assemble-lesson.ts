@@ -18,7 +18,7 @@ import type { Page } from './page.ts'
 import { withResolvedPuzzlePage } from './puzzle-page.ts'
 import { shownNamesOfKind } from './show-list.ts'
 import { validateShownPanels } from './shown-panels.ts'
-import { colourProseLinksToStage } from './stage-links.ts'
+import { validateAndColourStageLinks } from './stage-links.ts'
 import { notInLabMessage } from './unknown-name.ts'
 
 /** The parts of a lesson, each parsed on its own and not yet checked against the others. */
@@ -42,7 +42,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   const pages = withResolvedPuzzlePage(parts.pages, puzzleLab, files).map(page => {
     const pageLab = page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab
     validateShownPanels(page, pageLab, file)
-    return colourProseLinksToStage(page, pageLab, file)
+    return validateAndColourStageLinks(page, pageLab, file)
   })
   for (const page of pages) if (page.task.kind !== 'puzzle') validatePage(page, lab, file)
   for (const [at, { page }] of quiz.entries()) if (page !== undefined) validateQuestionPage(yaml.quiz, at, page, pages)

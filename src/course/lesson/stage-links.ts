@@ -8,7 +8,7 @@ import { type InlineText, inlinesOfBlock, transformBlockText } from './prose.ts'
  * Gives each link to the stage, such as `[the leader](stage:n1)`, the colour that its target has in the lab. Throws
  * ContentError if such a link is malformed.
  */
-export const colourProseLinksToStage = (page: Page, lab: LabDefinition, file: string): Page => {
+export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
   const malformedLink = [...page.blocks, ...page.more]
     .flatMap(inlinesOfBlock)
     .flat()

@@ -27,7 +27,9 @@ export class NoteLog {
     this.#recorder = recorder
   }
 
-  /** Records a note about the machine `by`, and triggers any fault that is waiting for a note of this type. */
+  /**
+   * Records a note under the name of the machine `by`, and triggers any fault that is waiting for a note of this type.
+   */
   add(by: string, type: string, data: unknown, line: number | null = null): void {
     this.all.push({ by, type, data, atMs: this.#simulation.nowMs })
     this.#recorder?.recordNote(by, type, data, line)

@@ -182,9 +182,9 @@ export const samplesOfMeasure = (
   }
 }
 
-/** The statistic that the selector names, such as `p99`, or else the default one for its measure. */
-export const selectedStatisticOf = (selector: MeasureExpression): Statistic =>
-  selector.statistic ?? MEASURES[selector.name].defaultStatistic
+/** The statistic that the expression names, such as `p99`, or else the default one for its measure. */
+export const selectedStatisticOf = (expression: MeasureExpression): Statistic =>
+  expression.statistic ?? MEASURES[expression.name].defaultStatistic
 
 /**
  * Computes a measure, such as `latency of alice p99`, for the run so far. Returns null if there are no samples, unless

@@ -7,7 +7,8 @@ export const fictionalHoursSinceStart = (nowUs: number): number => nowUs / US_PE
 
 /**
  * The local time, in hours from 00:00 on Saturday, the day on which every run starts. An hour lasts one second of the
- * run. It is negative while it is still Friday.
+ * run. West of Greenwich (a negative `utcOffsetH`), the run starts on Friday, and the result is negative until
+ * midnight.
  */
 export const localTimeInFictionalHours = (utcOffsetH: number, nowUs: number): number =>
   fictionalHoursSinceStart(nowUs) + utcOffsetH

@@ -5,7 +5,7 @@ import {
   type AntiEntropyExchange,
   type DigestsMessage,
   describeAntiEntropyMessage,
-  type KeysWithVersions,
+  type KeyedVersionedItems,
   totalVersionedItemBytes,
   versionedItemBytes,
 } from '../shared/anti-entropy.ts'
@@ -64,7 +64,7 @@ type StateTransferRequest = { readonly t: 'copy' }
  * The reply to a `StateTransferRequest`. `items` has all the sender's own data, followed by the writes that the sender
  * holds as hints for the receiver.
  */
-export type StateTransferReply = { readonly t: 'copied'; readonly items: KeysWithVersions }
+export type StateTransferReply = { readonly t: 'copied'; readonly items: KeyedVersionedItems }
 
 type Ping = { readonly t: 'ping' | 'pong' }
 

@@ -11,8 +11,8 @@ import { itemDigest, type VersionedItem } from './versioned-item.ts'
 type ItemsByKey = { readonly [key: string]: VersionedItem }
 type DigestsByKey = { readonly [key: string]: string }
 
-/** Keys, each with its versions and their causal context, as sent in a message. */
-export type KeysWithVersions = readonly { readonly key: string; readonly item: VersionedItem }[]
+/** Items, each with its key, as sent in a message. An item holds all versions of that key and their causal context. */
+export type KeyedVersionedItems = readonly { readonly key: string; readonly item: VersionedItem }[]
 
 /** Starts a round of anti-entropy, with a digest of the sender's versions of each key. */
 export type DigestsMessage = { readonly t: 'digests'; readonly digests: DigestsByKey }
@@ -22,7 +22,7 @@ export type DigestsMessage = { readonly t: 'digests'; readonly digests: DigestsB
  */
 export type AntiEntropyExchange = {
   readonly t: 'exchange'
-  readonly items: KeysWithVersions
+  readonly items: KeyedVersionedItems
   readonly want: readonly string[]
 }
 
@@ -31,7 +31,7 @@ export const digestsOf = (items: ItemsByKey): DigestsByKey =>
   Object.fromEntries(Object.entries(items).map(([key, item]) => [key, itemDigest(item)]))
 
 /** Looks up the versions of each key, skipping keys that have none. */
-export const versionsOfKeys = (items: ItemsByKey, keys: readonly string[]): KeysWithVersions =>
+export const versionsOfKeys = (items: ItemsByKey, keys: readonly string[]): KeyedVersionedItems =>
   keys.flatMap(key => {
     const item = Object.hasOwn(items, key) ? items[key] : undefined
     return item === undefined ? [] : [{ key, item }]
@@ -70,7 +70,7 @@ export const versionedItemBytes = (item: VersionedItem | null): number =>
   (item?.versions ?? []).reduce((sum, { value }) => sum + VERSION_HEADER_BYTES + simulatedJsonBytes(value), 0)
 
 /** The size of these keys' versions on the wire, not counting the keys themselves. */
-export const totalVersionedItemBytes = (items: KeysWithVersions): number =>
+export const totalVersionedItemBytes = (items: KeyedVersionedItems): number =>
   items.reduce((sum, { item }) => sum + versionedItemBytes(item), 0)
 
 /** Gives a message its label on the screen, its category of traffic and its size. A digest counts as 16 bytes. */

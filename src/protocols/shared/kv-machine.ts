@@ -28,7 +28,7 @@ export type ValueWithOrigin = {
 
 /**
  * The latest responses to one client, kept so that a retry is answered without being applied twice. There are several,
- * because a client may have several operations in flight. `Call.session` is the `IdempotencyKey` of one response.
+ * because a client may have several operations in flight. Each is found by the `seq` of its `IdempotencyKey`.
  */
 export type ResponseCache = {
   /** Evicted through: the highest `seq` whose response has been evicted to make room, or 0 if none has. */

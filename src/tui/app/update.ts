@@ -5,7 +5,7 @@ import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts
 import { helpTextScrollOffsetAfterKey } from '../home/further-reading-screen.tsx'
 import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
-import { keyHintsToOpenExercises } from '../lesson/exercise-offer.ts'
+import { exerciseKeyOffers } from '../lesson/exercise-offer.ts'
 import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
 import { onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { currentPageOf, isSameJsonIncludingKeyOrder } from '../lesson/lesson-state.ts'
@@ -187,7 +187,7 @@ const offerKeyToGlobalActions = (model: AppModel, screen: AppScreen, key: Presse
   if (action === 'faster' || action === 'slower') return changeSpeed(model, action)
   if (action === 'leave' && !handlesEscape(screen)) return [goBack(model), []]
   const offer =
-    screen.kind === 'lesson' && keyHintsToOpenExercises(screen.state, model).find(candidate => candidate.key === key.id)
+    screen.kind === 'lesson' && exerciseKeyOffers(screen.state, model).find(candidate => candidate.key === key.id)
   if (offer) return [model, [{ type: 'open-exercise', id: offer.id }]]
   return passKeyToScreen(model, screen, key)
 }

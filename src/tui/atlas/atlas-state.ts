@@ -44,7 +44,7 @@ export type AtlasComparisonScreenState = {
   readonly row: number
 }
 
-/** The state of the menu that chooses a system to compare with `first.system`. */
+/** The state of the menu that chooses a second system. `first` is the one being viewed, with its results to compare. */
 export type ComparisonMenuState = {
   readonly kind: 'compare-with'
   readonly first: PresetExperiments

@@ -8,12 +8,12 @@ import { currentPageOf, isAtEndOfMainPathOrLesson, type LessonState } from './le
 type ExerciseKeyHint = KeyHint & { readonly id: string }
 
 /**
- * The footer hints for the keys that open a lesson's coding exercise and its project (a series of exercises). They
+ * The keys that open a lesson's coding exercise and its project (a series of exercises), with their footer labels. They
  * appear on the last page of the main path and on the last optional page, but not during a quiz question.
  *
- * Each hint has the `id` of the exercise that its key opens.
+ * Each offer has the `id` of the exercise that its key opens, so the app also looks a pressed key up here.
  */
-export const keyHintsToOpenExercises = (
+export const exerciseKeyOffers = (
   state: LessonState,
   { course, progress, hasExplicitExerciseFolder }: ScreenContext,
 ): readonly ExerciseKeyHint[] => {

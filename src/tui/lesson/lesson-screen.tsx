@@ -29,10 +29,10 @@ import { storyViewOf } from '../stage/stage.ts'
 import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
 import type { WhatFollowsLabel } from '../workshop/plan-order.ts'
-import { footerToExplainAnswers, instructorNotice } from '../workshop/projector.ts'
+import { answerExplanationFooter, instructorNotice } from '../workshop/projector.ts'
 import { hintsDuringVote } from '../workshop/vote.ts'
 import { wrapText } from '../wrap-text.ts'
-import { keyHintsToOpenExercises } from './exercise-offer.ts'
+import { exerciseKeyOffers } from './exercise-offer.ts'
 import { correctionOfMissedPrediction, taskExplanationOf } from './explanation.ts'
 import { scrollWindowOfFullWidthPage } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
@@ -97,7 +97,7 @@ export const drawLessonStage = (
 
 /**
  * The cache slot for the stage's drawn lines. The arguments serve only as its key: when one changes, a new, empty slot
- * is returned.
+ * is returned. The drawing itself cannot be memoized, because it takes the whole state, which changes more often.
  */
 const stageCacheEntry = memoizeLast((..._inputs: readonly unknown[]): { lines?: readonly Line[] } => ({}))
 
@@ -202,12 +202,12 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const tipText = tipTextOf(task)
   const tip = tipText ? `Tip: ${tipText}` : null
   const indicator = <LessonProgressIndicator context={context} state={state} />
-  const workshopHints = hintsDuringVote(task, role) ?? (role === 'instructor' ? footerToExplainAnswers(task) : null)
+  const workshopHints = hintsDuringVote(task, role) ?? (role === 'instructor' ? answerExplanationFooter(task) : null)
   const [rightAnswer, explanation] = [correctionOfMissedPrediction(state), taskExplanationOf(state)]
   // On a tall screen the footer is too far from the prose to be noticed. So a prediction's right answer and the
   // explanation, which normally go in the footer, go directly below the prose.
   const below = layout.isTall ? [rightAnswer, explanation].filter(text => text !== null) : []
-  const exerciseHints = keyHintsToOpenExercises(state, context)
+  const exerciseHints = exerciseKeyOffers(state, context)
   const common = {
     context,
     title: role === 'alone' ? lesson.title : `${number}. ${lesson.title}`,

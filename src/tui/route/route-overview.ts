@@ -20,7 +20,7 @@ export interface RouteOverviewState {
 
 const MAX_COLUMNS = 78
 
-/** Whether the route ends with a summary screen, which lists the `advice` of its stops. */
+/** Whether the route ends with a summary screen, which lists its stops' `advice` (`remedy` in the route's file). */
 export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ advice }) => advice !== undefined)
 
 /** A sentence with the route's number of pages and minutes. */

@@ -14,8 +14,8 @@ interface PlaybackTimers {
   /** How much longer the simulation waits, so that the learner can read the newest story line. */
   readonly readingLeftMs: number
   /**
-   * How long messages have been shown in flight since the newest story line. Past `REPETITIVE_AFTER_MS`, the traffic
-   * counts as repetitive.
+   * Real time since the newest story line, counted only while messages are in flight. Past `REPETITIVE_AFTER_MS`, the
+   * traffic counts as repetitive.
    */
   readonly sinceStoryLineMs: number
 }

@@ -15,7 +15,9 @@ export class InkInput extends EventEmitter {
     return key in SEQUENCES
   }
 
-  /** Makes the key with this `Key.id` the next thing that Ink reads. Any key but up, down and enter is dropped. */
+  /**
+   * Makes the key with this `TerminalKey.id` the next thing that Ink reads. Any key but up, down and enter is dropped.
+   */
   press(key: string): void {
     this.#next = SEQUENCES[key] ?? null
     this.emit('readable')

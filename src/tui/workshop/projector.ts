@@ -49,7 +49,7 @@ const gradedOptions = (task: PageTaskState): readonly OptionFeedback[] => {
  * The instructor's key hint after a question is answered, which says that pressing an option's digit explains that
  * option. Null if there is nothing to explain.
  */
-export const footerToExplainAnswers = (task: PageTaskState): WorkshopFooter | null => {
+export const answerExplanationFooter = (task: PageTaskState): WorkshopFooter | null => {
   const key = gradedOptions(task)
     .map((_, index) => index + 1)
     .join(' ')

@@ -13,7 +13,7 @@ import {
   type CourseToSearch,
   explanationOfTerm,
   type FindingDefinition,
-  findingDefinitionBesideEntry,
+  lookUpFindingDefinition,
   type TermExplanation,
 } from './explanation.ts'
 import { findGlossaryEntries, isLooseTextMatch, suggestTerms } from './find-entries.ts'
@@ -100,7 +100,7 @@ export const explainTerm = async (query: string, json: boolean, context: Command
     context.warn(`there is no page ${quoted(best.page)}; correct the entry ${best.id} of glossary.yaml`)
   const result: LookupResult = {
     ...explanationOfTerm(best, glossary, courses),
-    finding: findingDefinitionBesideEntry(query, best),
+    finding: lookUpFindingDefinition(query, best),
     others: others.map(({ term }) => term),
   }
   context.stdout.write(json ? formatJson(result) : formatLookupResult(result, context))

@@ -84,7 +84,7 @@ export interface FindingDefinition {
  * entry. People look findings up because `netsplit run` reports them by name, but the glossary may have only a broader
  * term. Null if the query names no finding, or if the entry itself defines the finding.
  */
-export const findingDefinitionBesideEntry = (query: string, { id }: GlossaryEntry): FindingDefinition | null => {
+export const lookUpFindingDefinition = (query: string, { id }: GlossaryEntry): FindingDefinition | null => {
   const detector = allDetectors.find(({ name }) => name !== id && isLooseTextMatch(name, query))
   return detector === undefined ? null : { name: detector.name, definition: detector.definition }
 }
