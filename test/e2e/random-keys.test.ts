@@ -64,7 +64,8 @@ it('three thousand keys and fifty resizes: no crash, no stuck state, memory boun
   // ends it, or it would take the next key for alt and that key.
   const isHome = (): boolean => {
     terminal.send('\x1b\x1b[A')
-    return /^netsplit +○ new/.test(terminal.line(0).trim())
+    // The screen lags behind the keys, so home counts only if it is drawn for this size, with its footer in row 24.
+    return /^netsplit +○ new/.test(terminal.line(0).trim()) && terminal.line(23).includes('q quit')
   }
   await expect.poll(isHome, { timeout: PATIENCE_MS, interval: 20 }).toBe(true)
   expect(residentMb(terminal.pid) ?? 0).toBeLessThan(400)
