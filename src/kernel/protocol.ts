@@ -135,8 +135,8 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   readonly revision: number
   /**
    * Creates the state of a starting node. `disk` is what survived the node's last crash, if anything did. `peers` are
-   * the other nodes with the same `role` in the lab file. `config`, here and in a `configured` event, has only the
-   * options that the lab sets, so pass it through the `withDefaults` of the protocol's options.
+   * the other nodes with the same `role` in the lab file. `config`, here and in a `configured` event, has a value for
+   * every option, because the registry fills in the defaults.
    */
   boot(self: NodeId, peers: readonly NodeId[], disk: Disk | undefined, config: Config): ProtocolState<Disk, Memory>
   on(state: ProtocolState<Disk, Memory>, event: NodeEvent<Message, Timer, Config>, out: Outbox<Message, Timer>): void
@@ -156,7 +156,7 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
    * Whether the node's behaviour is independent of what its clock reads. Such a node may still set timers. If true, the
    * search of the state space (lab/explore) need not distinguish states that differ only in when things happened.
    */
-  ignoresClock?(config: Partial<Config>): boolean
+  ignoresClock?(config: Config): boolean
   /**
    * Set if the protocol always waits for its fsync before it acknowledges a write, and so has no `awaitSync` option.
    * This flag suppresses the warning that a lab's slow disk may lose acknowledged writes.

@@ -3,7 +3,7 @@
 import type { NodeId } from '../kernel/ids.ts'
 import { joinWithOr } from '../kernel/join-words.ts'
 import type { Json } from '../kernel/json.ts'
-import type { AnyProtocol } from '../kernel/protocol.ts'
+import type { AnyProtocol, Protocol } from '../kernel/protocol.ts'
 
 /**
  * Declares one option of a protocol, or one property of a link. An option that holds a duration has the unit in its
@@ -47,7 +47,7 @@ export interface ProtocolOptions<Config, Members extends OptionTable = OptionTab
 
 /** The options of any protocol, for code that only passes configs through. */
 // biome-ignore lint/suspicious/noExplicitAny: the config is the protocol's own business
-export type AnyProtocolOptions = ProtocolOptions<any>
+type AnyProtocolOptions = ProtocolOptions<any>
 
 /** Declares the options of a protocol. Shared options are spread in, as with `...retryOptions.declared`. */
 export const defineOptions = <const Table extends OptionTable>(
@@ -202,6 +202,21 @@ export const nodeListOption = <Name extends string = NodeId>(spec: {
 export const nodeMappingOption = (spec: { readonly doc: string }): OptionDeclaration<readonly string[]> => ({
   ...textListOption(spec),
   nodeIn: text => text.split('=')[1] ?? '',
+})
+
+/**
+ * Wraps a protocol so that it accepts a lab's config, which has only the options that the lab sets. The wrapped
+ * protocol always receives a complete config.
+ */
+export const withOptionDefaults = <Disk, Memory, Message, Timer extends string, Config>(
+  protocol: Protocol<Disk, Memory, Message, Timer, Config>,
+  { withDefaults }: ProtocolOptions<Config>,
+): Protocol<Disk, Memory, Message, Timer, Partial<Config>> => ({
+  ...protocol,
+  boot: (self, peers, disk, config) => protocol.boot(self, peers, disk, withDefaults(config)),
+  on: (state, event, out) =>
+    protocol.on(state, event.type === 'configured' ? { ...event, config: withDefaults(event.config) } : event, out),
+  ignoresClock: config => protocol.ignoresClock?.(withDefaults(config)) ?? false,
 })
 
 /** A protocol and the declarations of the options that a lab may set for it. */

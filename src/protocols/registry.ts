@@ -1,4 +1,4 @@
-import type { AnyProtocol } from '../kernel/protocol.ts'
+import type { Protocol } from '../kernel/protocol.ts'
 import { apiServer, apiServerOptions } from './api/api.ts'
 import { apiClient, apiClientOptions } from './api/api-client.ts'
 import { bulkTransfer, bulkTransferOptions } from './api/bulk.ts'
@@ -30,7 +30,7 @@ import { nameRegistryOptions, nameRegistryServer } from './naming/name-registry.
 import { administrativeDomainProtocol } from './operations/admin-domain.ts'
 import { administrativeDomainOptions } from './operations/admin-domain-config.ts'
 import { onCallTeamOptions, onCallTeamProtocol } from './operations/on-call.ts'
-import type { AnyProtocolOptions, ProtocolWithOptions } from './options.ts'
+import { type ProtocolOptions, type ProtocolWithOptions, withOptionDefaults } from './options.ts'
 import { pbftClient, pbftClientOptions } from './pbft/client.ts'
 import { pbftOptions } from './pbft/config.ts'
 import { pbft } from './pbft/pbft.ts'
@@ -59,12 +59,12 @@ export interface RegisteredProtocol extends ProtocolWithOptions {
   readonly kind: 'server' | 'client'
 }
 
-const entry = (
-  protocol: AnyProtocol,
+const entry = <Disk, Memory, Message, Timer extends string, Config>(
+  protocol: Protocol<Disk, Memory, Message, Timer, Config>,
   kind: 'server' | 'client',
   summary: string,
-  options: AnyProtocolOptions,
-): RegisteredProtocol => ({ protocol, kind, summary, options })
+  options: ProtocolOptions<Config>,
+): RegisteredProtocol => ({ protocol: withOptionDefaults(protocol, options), kind, summary, options })
 
 /** Throws unless each key is its protocol's `name`, so no two protocols can share a name. */
 export const validateProtocolNames = (protocols: ReadonlyMap<string, RegisteredProtocol>): void => {

@@ -2,6 +2,7 @@ import type { NodeId, RequestId } from '../../src/kernel/ids.ts'
 import type { Json } from '../../src/kernel/json.ts'
 import type { OperationCompletion } from '../../src/kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState, TimerRange } from '../../src/kernel/protocol.ts'
+import { acceptingPartialConfig } from './accepting-partial-config.ts'
 
 /** What a node asked for in one event. */
 export interface Asked<Message> {
@@ -59,16 +60,17 @@ export const bench = <Disk, Memory, Message, Timer extends string, Config>(
   protocol: Protocol<Disk, Memory, Message, Timer, Config>,
   id: NodeId,
   peers: readonly NodeId[],
-  config: Config,
+  config: Partial<NoInfer<Config>>,
   disk?: Disk,
-): Bench<Disk, Memory, Message, Timer, Config> => {
-  const node: Bench<Disk, Memory, Message, Timer, Config> = {
+): Bench<Disk, Memory, Message, Timer, Partial<Config>> => {
+  const { boot, on } = acceptingPartialConfig(protocol)
+  const node: Bench<Disk, Memory, Message, Timer, Partial<Config>> = {
     id,
     now: 1_000_000,
-    state: protocol.boot(id, peers, copy(disk), config),
+    state: boot(id, peers, copy(disk), config),
     feed: event => {
       const asked = recording<Message>()
-      protocol.on(
+      on(
         node.state,
         { ...copy(event), now: node.now } as NodeEvent<Message, Timer, Config>,
         asked.outbox as Outbox<Message, Timer>,
@@ -78,7 +80,7 @@ export const bench = <Disk, Memory, Message, Timer extends string, Config>(
     receive: (from, message) => node.feed({ type: 'message', from, message } as never),
     fire: timer => node.feed({ type: 'timer', timer } as never),
     restart: (kept = copy(node.state.disk)) => {
-      node.state = protocol.boot(id, peers, kept, config)
+      node.state = boot(id, peers, kept, config)
       return node.feed({ type: 'started', restarted: true } as never)
     },
   }

@@ -9,6 +9,7 @@ import { storeClientProtocol } from '../../src/protocols/clients/client.ts'
 import { applyAction, copyWorld, createWorld, nextEventUs, runNextEvent } from '../../src/sim/simulator.ts'
 import type { LinkSpec, NodeSpec, SimAction, SimSpec } from '../../src/sim/spec.ts'
 import type { World } from '../../src/sim/world.ts'
+import { acceptingPartialConfig } from './accepting-partial-config.ts'
 import { perfectLink } from './perfect-link.ts'
 import { worldHash } from './trace-hash.ts'
 
@@ -48,6 +49,7 @@ const node = (
 ): NodeSpec => ({
   id,
   ...spec,
+  protocol: acceptingPartialConfig(spec.protocol),
   config: config as Json,
   clock: { offsetUs: setup.clocks?.[id]?.offsetUs ?? 0, ratePpm: setup.clocks?.[id]?.ratePpm ?? 0 },
   syncMs: spec.kind === 'server' ? (setup.syncMs ?? 0) : 0,

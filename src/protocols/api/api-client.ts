@@ -334,7 +334,7 @@ const onMessage = (memory: ApiClientMemory, from: NodeId, m: ApiMessage, now: nu
 
 const on = (
   { memory }: ApiClientState,
-  event: NodeEvent<ApiMessage, ApiClientTimer, Partial<ApiClientConfig>>,
+  event: NodeEvent<ApiMessage, ApiClientTimer, ApiClientConfig>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -348,7 +348,7 @@ const on = (
       finish(memory, timerSubject(event.timer), event.now, out)
       break
     case 'configured':
-      memory.config = apiClientOptions.withDefaults(event.config)
+      memory.config = event.config
       memory.cache = {}
       break
     case 'started':
@@ -379,13 +379,13 @@ const view = ({ memory }: ApiClientState): NodeView => {
  * A client that fetches the data items of a web page from `apiServer` or `edgeCache`. Its options set how it batches,
  * pipelines and caches the calls.
  */
-export const apiClient: Protocol<null, ApiClientMemory, ApiMessage, ApiClientTimer, Partial<ApiClientConfig>> = {
+export const apiClient: Protocol<null, ApiClientMemory, ApiMessage, ApiClientTimer, ApiClientConfig> = {
   name: 'api-client',
   revision: 3,
   boot: (_self, _peers, _disk, config) => ({
     disk: null,
     memory: {
-      config: apiClientOptions.withDefaults(config),
+      config,
       open: {},
       cache: {},
       cpuNs: 0,

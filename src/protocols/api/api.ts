@@ -278,7 +278,7 @@ const onMessage = (state: ApiState, from: NodeId, message: ApiMessage, out: Out)
   }
 }
 
-const on = (state: ApiState, event: NodeEvent<ApiMessage, ApiTimer, Partial<ApiConfig>>, out: Out): void => {
+const on = (state: ApiState, event: NodeEvent<ApiMessage, ApiTimer, ApiConfig>, out: Out): void => {
   switch (event.type) {
     case 'message':
       onMessage(state, event.from, event.message, out)
@@ -287,7 +287,7 @@ const on = (state: ApiState, event: NodeEvent<ApiMessage, ApiTimer, Partial<ApiC
       onWorkDone(state, timerSubject(event.timer), out)
       break
     case 'configured':
-      state.memory.config = apiServerOptions.withDefaults(event.config)
+      state.memory.config = event.config
       state.memory.encoded = {}
       startWork(state, out)
       break
@@ -323,13 +323,13 @@ const view = ({ disk, memory }: ApiState): NodeView => {
 }
 
 /** The API server, which serves the data items of web pages to `apiClient` and `edgeCache`. */
-export const apiServer: Protocol<ApiDisk, ApiMemory, ApiMessage, ApiTimer, Partial<ApiConfig>> = {
+export const apiServer: Protocol<ApiDisk, ApiMemory, ApiMessage, ApiTimer, ApiConfig> = {
   name: 'api',
   revision: 2,
   boot: (_self, _peers, disk, config) => ({
     disk: disk ?? { resources: {} },
     memory: {
-      config: apiServerOptions.withDefaults(config),
+      config,
       cpuNs: 0,
       calls: 0,
       waiting: [],

@@ -167,7 +167,7 @@ const onTimer = (memory: BulkMemory, timer: BulkTimer, now: number, out: Out): v
   if (bytes !== undefined) sendPiece(memory, op, n, bytes, out)
 }
 
-const on = ({ memory }: BulkState, event: NodeEvent<BulkMessage, BulkTimer, Partial<BulkConfig>>, out: Out): void => {
+const on = ({ memory }: BulkState, event: NodeEvent<BulkMessage, BulkTimer, BulkConfig>, out: Out): void => {
   switch (event.type) {
     case 'request':
       onRequest(memory, event.request, event.now, out)
@@ -183,7 +183,7 @@ const on = ({ memory }: BulkState, event: NodeEvent<BulkMessage, BulkTimer, Part
       onTimer(memory, event.timer, event.now, out)
       break
     case 'configured':
-      memory.config = bulkTransferOptions.withDefaults(event.config)
+      memory.config = event.config
       for (const op of Object.keys(memory.open)) sendPieces(memory, op, event.now, out)
       break
     case 'started':
@@ -213,12 +213,12 @@ const describe = (m: BulkMessage): MessageInfo =>
     : messageInfo(`ack ${m.n}`, 'acknowledge', 0, m.op)
 
 /** Either end of a bulk transfer: the sender if the option `to` is set, otherwise the receiver. */
-export const bulkTransfer: Protocol<null, BulkMemory, BulkMessage, BulkTimer, Partial<BulkConfig>> = {
+export const bulkTransfer: Protocol<null, BulkMemory, BulkMessage, BulkTimer, BulkConfig> = {
   name: 'bulk',
   revision: 1,
   boot: (_self, _peers, _disk, config) => ({
     disk: null,
-    memory: { config: bulkTransferOptions.withDefaults(config), open: {}, bucket: 0, bucketAtUs: 0, received: 0 },
+    memory: { config, open: {}, bucket: 0, bucketAtUs: 0, received: 0 },
   }),
   on,
   view,

@@ -155,13 +155,13 @@ const onMessage = (memory: EdgeMemory, from: NodeId, m: ApiMessage, now: number,
   }
 }
 
-const on = ({ memory }: EdgeState, event: NodeEvent<ApiMessage, never, Partial<EdgeConfig>>, out: Out): void => {
+const on = ({ memory }: EdgeState, event: NodeEvent<ApiMessage, never, EdgeConfig>, out: Out): void => {
   switch (event.type) {
     case 'message':
       onMessage(memory, event.from, event.message, event.now, out)
       break
     case 'configured':
-      memory.config = edgeCacheOptions.withDefaults(event.config)
+      memory.config = event.config
       break
     case 'request':
       out.complete(event.request.id, { outcome: 'fail', reason: 'an edge is asked by clients' })
@@ -186,13 +186,13 @@ const view = ({ memory }: EdgeState): NodeView => ({
 })
 
 /** A cache between clients and an API, like a CDN edge. */
-export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, never, Partial<EdgeConfig>> = {
+export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, never, EdgeConfig> = {
   name: 'edge',
   revision: 2,
   boot: (_self, _peers, _disk, config) => ({
     disk: null,
     memory: {
-      config: edgeCacheOptions.withDefaults(config),
+      config,
       cache: {},
       fetching: {},
       originRequests: 0,

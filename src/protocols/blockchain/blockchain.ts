@@ -35,7 +35,6 @@ import {
   type BlockchainDisk,
   type BlockchainMemory,
   type BlockchainNodeState,
-  blockchainOptions,
   type DoubleSpendAttack,
 } from './blockchain-state.ts'
 import { blockchainDetails, blockchainView } from './blockchain-view.ts'
@@ -286,7 +285,7 @@ const receive = (state: BlockchainNodeState, from: NodeId, m: BlockchainMessage,
 
 const on = (
   state: BlockchainNodeState,
-  event: NodeEvent<BlockchainMessage, Timer, Partial<BlockchainConfig>>,
+  event: NodeEvent<BlockchainMessage, Timer, BlockchainConfig>,
   out: Out,
 ): void => {
   const { memory } = state
@@ -307,7 +306,7 @@ const on = (
       break
     case 'configured': {
       const { power, blockMs } = memory.config
-      memory.config = blockchainOptions.withDefaults(event.config)
+      memory.config = event.config
       if (power !== memory.config.power || blockMs !== memory.config.blockMs) startMining(memory, event.now, out)
       break
     }
@@ -341,13 +340,7 @@ const describe = (m: BlockchainMessage): MessageInfo => {
 }
 
 /** A node of a proof-of-work blockchain: a miner, or a merchant if it has no hash power. */
-export const blockchain: Protocol<
-  BlockchainDisk,
-  BlockchainMemory,
-  BlockchainMessage,
-  Timer,
-  Partial<BlockchainConfig>
-> = {
+export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMessage, Timer, BlockchainConfig> = {
   name: 'chain',
   revision: 1,
   boot: (self, peers, disk, config) => ({
@@ -355,7 +348,7 @@ export const blockchain: Protocol<
     memory: {
       self,
       peers,
-      config: blockchainOptions.withDefaults(config),
+      config,
       mempool: [],
       orphans: [],
       delivered: [],

@@ -292,7 +292,7 @@ const receive = (memory: Memory, from: NodeId, message: GeneralsMessage, out: Ou
 
 const on = (
   { memory }: ProtocolState<null, Memory>,
-  event: NodeEvent<GeneralsMessage, Timer, Partial<Config>>,
+  event: NodeEvent<GeneralsMessage, Timer, Config>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -310,7 +310,7 @@ const on = (
       out.complete(event.request.id, { outcome: 'fail', reason: 'a general takes no requests' })
       break
     case 'configured':
-      memory.config = byzantineGeneralsOptions.withDefaults(event.config)
+      memory.config = event.config
       scheduleNextBattle(memory, event.now, out)
       break
     case 'synced':
@@ -384,7 +384,7 @@ const describe = (m: GeneralsMessage): MessageInfo => {
 }
 
 /** The protocol that each general runs: as the commander if it is the first by name, otherwise as a lieutenant. */
-export const byzantineGenerals: Protocol<null, Memory, GeneralsMessage, Timer, Partial<Config>> = {
+export const byzantineGenerals: Protocol<null, Memory, GeneralsMessage, Timer, Config> = {
   name: 'generals',
   revision: 2,
   boot: (self, peers, _disk, config) => ({
@@ -392,7 +392,7 @@ export const byzantineGenerals: Protocol<null, Memory, GeneralsMessage, Timer, P
     memory: {
       self,
       generals: [self, ...peers].sort(),
-      config: byzantineGeneralsOptions.withDefaults(config),
+      config,
       instance: { number: 0, round: 0, received: {}, signedOrders: [], decision: null },
       earlyMessages: [],
     },

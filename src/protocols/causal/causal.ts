@@ -255,11 +255,7 @@ const onStart = (state: CausalState, restarted: boolean, now: number, out: Out):
   resend(state, out)
 }
 
-const on = (
-  state: CausalState,
-  event: NodeEvent<CausalMessage, CausalReplicaTimer, Partial<CausalConfig>>,
-  out: Out,
-): void => {
+const on = (state: CausalState, event: NodeEvent<CausalMessage, CausalReplicaTimer, CausalConfig>, out: Out): void => {
   switch (event.type) {
     case 'started':
       onStart(state, event.restarted, event.now, out)
@@ -274,7 +270,7 @@ const on = (
       resend(state, out)
       break
     case 'configured':
-      state.memory.config = causalReplicaOptions.withDefaults(event.config)
+      state.memory.config = event.config
       applyDeliverable(state, out)
       break
     case 'synced':
@@ -349,13 +345,13 @@ export const causalReplica: Protocol<
   CausalReplicaMemory,
   CausalMessage,
   CausalReplicaTimer,
-  Partial<CausalConfig>
+  CausalConfig
 > = {
   name: 'causal',
   revision: 1,
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { incarnationIds: [self], applied: [], heldBack: [], acknowledged: {}, recoveringFrom: [] },
-    memory: { self, peers: [...peers], config: causalReplicaOptions.withDefaults(config) },
+    memory: { self, peers: [...peers], config },
   }),
   on,
   view,

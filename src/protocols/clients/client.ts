@@ -273,19 +273,15 @@ const onTimer = (memory: ClientMemory, timer: RetryTimer, now: number, out: Out)
   }
 }
 
-const reconfigure = (memory: ClientMemory, config: Partial<ClientConfig>): void => {
+const reconfigure = (memory: ClientMemory, config: ClientConfig): void => {
   const { at } = memory.config
-  memory.config = storeClientOptions.withDefaults(config)
+  memory.config = config
   const servers = serversOf(memory.config)
   if (memory.server === null || !servers.includes(memory.server) || memory.config.at !== at)
     memory.server = servers[0] ?? null
 }
 
-const on = (
-  state: ClientState,
-  event: NodeEvent<ClientWireMessage, RetryTimer, Partial<ClientConfig>>,
-  out: Out,
-): void => {
+const on = (state: ClientState, event: NodeEvent<ClientWireMessage, RetryTimer, ClientConfig>, out: Out): void => {
   const { memory } = state
   switch (event.type) {
     case 'request':
@@ -327,29 +323,20 @@ const view = ({ memory }: ClientState): NodeView => {
 }
 
 /** The general-purpose client of a store, with timeouts, retries and redirects. */
-export const storeClientProtocol: Protocol<
-  ClientDisk,
-  ClientMemory,
-  ClientWireMessage,
-  RetryTimer,
-  Partial<ClientConfig>
-> = {
+export const storeClientProtocol: Protocol<ClientDisk, ClientMemory, ClientWireMessage, RetryTimer, ClientConfig> = {
   name: 'client',
   revision: 1,
-  boot: (self, _peers, disk, partialConfig) => {
-    const config = storeClientOptions.withDefaults(partialConfig)
-    return {
-      disk: disk ?? { seq: 0 },
-      memory: {
-        self,
-        config,
-        server: serversOf(config)[0] ?? null,
-        open: {},
-        retry: createRetryState(config),
-        contexts: {},
-      },
-    }
-  },
+  boot: (self, _peers, disk, config) => ({
+    disk: disk ?? { seq: 0 },
+    memory: {
+      self,
+      config,
+      server: serversOf(config)[0] ?? null,
+      open: {},
+      retry: createRetryState(config),
+      contexts: {},
+    },
+  }),
   on,
   view,
   describe: describeCallOrReply,

@@ -211,7 +211,7 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
  * A replica of a store that orders writes by the timestamps of physical clocks, optionally with Spanner's commit wait.
  * Lab files call it `stamped-store`.
  */
-export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Partial<Config>> = {
+export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config> = {
   name: 'stamped-store',
   revision: 1,
   boot: (self, peers, disk, config) => ({
@@ -219,7 +219,7 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Partial
     memory: {
       self,
       peers: [...peers],
-      config: lastWriterWinsStoreOptions.withDefaults(config),
+      config,
       sample: null,
       uncertaintyUs: 0,
       earliestUs: 0,
@@ -232,7 +232,7 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Partial
   on(state, event, out) {
     const { memory } = state
     const { type, now } = event
-    if (type === 'configured') memory.config = lastWriterWinsStoreOptions.withDefaults(event.config)
+    if (type === 'configured') memory.config = event.config
     if (type === 'started' || type === 'configured' || (type === 'timer' && event.timer === 'ask'))
       requestTime(memory, now, out)
     if (type === 'request') serve(state, memory.self, clientRequestToCall(event.request), now, out)

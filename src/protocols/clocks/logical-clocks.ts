@@ -112,14 +112,13 @@ const lastWriteFacts = ({ lastWriteStamps }: Memory): readonly Fact[] =>
 export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = {
   name: 'logical-clocks',
   revision: 2,
-  boot(self, peers, _disk, config) {
+  boot(self, peers, _disk, { clock }) {
     const nodes = [self, ...peers].sort()
     const stamps = { wall: 0, lamport: 0, vector: nodes.map(() => 0), hybrid: { time: 0, count: 0 } }
-    const { clock } = logicalClocksOptions.withDefaults(config)
     return { disk: null, memory: { self, nodes, clock, stamps, versions: [], lastWriteStamps: null } }
   },
   on({ memory }, event, out) {
-    if (event.type === 'configured') memory.clock = logicalClocksOptions.withDefaults(event.config).clock
+    if (event.type === 'configured') memory.clock = event.config.clock
     if (event.type !== 'message' && event.type !== 'request') return
     if (event.type === 'request' && event.request.kind !== 'write')
       return out.complete(event.request.id, { outcome: 'fail', reason: 'it only takes writes' })

@@ -162,7 +162,7 @@ const receive = (state: CoordinatorState, from: NodeId, m: TwoPhaseCommitMessage
 
 const on = (
   state: CoordinatorState,
-  event: NodeEvent<TwoPhaseCommitMessage, CoordinatorTimer, Partial<CoordinatorConfig>>,
+  event: NodeEvent<TwoPhaseCommitMessage, CoordinatorTimer, CoordinatorConfig>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -182,7 +182,7 @@ const on = (
       break
     }
     case 'configured':
-      state.memory.config = twoPhaseCommitCoordinatorOptions.withDefaults(event.config)
+      state.memory.config = event.config
       break
     case 'synced':
       releaseSyncedAnnouncements(state.memory, out)
@@ -210,7 +210,7 @@ export const twoPhaseCommitCoordinator: Protocol<
   TwoPhaseCommitCoordinatorMemory,
   TwoPhaseCommitMessage,
   CoordinatorTimer,
-  Partial<CoordinatorConfig>
+  CoordinatorConfig
 > = {
   name: 'commit-coordinator',
   revision: 3,
@@ -218,7 +218,7 @@ export const twoPhaseCommitCoordinator: Protocol<
     disk: disk ?? { decisions: {} },
     memory: {
       self,
-      config: twoPhaseCommitCoordinatorOptions.withDefaults(config),
+      config,
       undecided: {},
       diskSync: createDiskSyncState(null),
     },

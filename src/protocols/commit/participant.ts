@@ -119,7 +119,7 @@ const requestDecision = ({ disk, memory }: ParticipantState, op: RequestId, out:
 
 const on = (
   state: ParticipantState,
-  event: NodeEvent<TwoPhaseCommitMessage, ParticipantTimer, Partial<ParticipantConfig>>,
+  event: NodeEvent<TwoPhaseCommitMessage, ParticipantTimer, ParticipantConfig>,
   out: Out,
 ): void => {
   const { disk, memory } = state
@@ -141,7 +141,7 @@ const on = (
       requestDecision(state, timerSubject(event.timer) as RequestId, out)
       break
     case 'configured':
-      memory.config = twoPhaseCommitParticipantOptions.withDefaults(event.config)
+      memory.config = event.config
       break
     case 'synced':
       releaseSyncedAnnouncements(memory, out)
@@ -167,7 +167,7 @@ export const twoPhaseCommitParticipant: Protocol<
   TwoPhaseCommitParticipantMemory,
   TwoPhaseCommitMessage,
   ParticipantTimer,
-  Partial<ParticipantConfig>
+  ParticipantConfig
 > = {
   name: 'commit-participant',
   revision: 4,
@@ -175,7 +175,7 @@ export const twoPhaseCommitParticipant: Protocol<
     disk: disk ?? { applied: 0, values: {}, prepared: {}, committed: {} },
     memory: {
       self,
-      config: twoPhaseCommitParticipantOptions.withDefaults(config),
+      config,
       blockedReads: [],
       diskSync: createDiskSyncState(null),
     },

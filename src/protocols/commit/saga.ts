@@ -127,7 +127,7 @@ const receiveReply = (state: Node, server: NodeId, { op, result }: CallReply, ou
   nextStep(state, saga, out)
 }
 
-const on = (state: Node, event: NodeEvent<Call | CallReply, Timer, Partial<Config>>, out: Out): void => {
+const on = (state: Node, event: NodeEvent<Call | CallReply, Timer, Config>, out: Out): void => {
   const { disk, memory } = state
   switch (event.type) {
     case 'started':
@@ -144,7 +144,7 @@ const on = (state: Node, event: NodeEvent<Call | CallReply, Timer, Partial<Confi
       for (const saga of disk.sagas) if (saga.call.op === timerSubject(event.timer)) proceed(state, saga, out)
       break
     case 'configured':
-      memory.config = sagaOptions.withDefaults(event.config)
+      memory.config = event.config
       break
     case 'synced':
       break
@@ -163,12 +163,12 @@ const describeProgress = (saga: Saga | undefined): string => {
  * The coordinator of a saga. It makes a reservation at one server after another, and cancels the earlier reservations
  * if a server refuses.
  */
-export const sagaCoordinator: Protocol<Disk, Memory, Call | CallReply, Timer, Partial<Config>> = {
+export const sagaCoordinator: Protocol<Disk, Memory, Call | CallReply, Timer, Config> = {
   name: 'saga',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { sagas: [], lastStepSeq: 0 },
-    memory: { self, config: sagaOptions.withDefaults(config) },
+    memory: { self, config },
   }),
   on,
   view: ({ disk }) => ({

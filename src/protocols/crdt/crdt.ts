@@ -255,7 +255,7 @@ const gossip = ({ disk, memory }: CrdtState, out: Out): void => {
   armAntiEntropyTimer(memory.config, out)
 }
 
-const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', Partial<CrdtConfig>>, out: Out): void => {
+const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', CrdtConfig>, out: Out): void => {
   const { disk, memory } = state
   switch (event.type) {
     case 'started':
@@ -274,7 +274,7 @@ const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', Partial<Cr
       gossip(state, out)
       break
     case 'configured':
-      memory.config = crdtOptions.withDefaults(event.config)
+      memory.config = event.config
       armAntiEntropyTimer(memory.config, out)
       break
     case 'synced':
@@ -322,7 +322,7 @@ const describe = (m: CrdtMessage): MessageInfo => {
 }
 
 /** A replica of a store of CRDTs: registers, counters, sets or texts, according to its `type` option. */
-export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', Partial<CrdtConfig>> = {
+export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', CrdtConfig> = {
   name: 'crdt',
   revision: 1,
   boot: (self, peers, disk, config) => ({
@@ -330,7 +330,7 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', Partial
     memory: {
       self,
       peers: [...peers],
-      config: crdtOptions.withDefaults(config),
+      config,
       // Anti-entropy contacts `peers[gossipRound % peers.length]`. Start with the peer whose name follows this node's,
       // so that the replicas do not all contact the same peer.
       gossipRound: peers.filter(peer => peer < self).length,

@@ -267,7 +267,7 @@ const receive = (memory: Memory, m: DatabaseMessage, out: Out): void => {
   }
 }
 
-const on = ({ memory }: Node, event: NodeEvent<DatabaseMessage, Timer, Partial<Config>>, out: Out): void => {
+const on = ({ memory }: Node, event: NodeEvent<DatabaseMessage, Timer, Config>, out: Out): void => {
   switch (event.type) {
     case 'request':
       startTransaction(memory, event.request, out)
@@ -284,7 +284,7 @@ const on = ({ memory }: Node, event: NodeEvent<DatabaseMessage, Timer, Partial<C
       break
     }
     case 'configured':
-      memory.config = databaseClientOptions.withDefaults(event.config)
+      memory.config = event.config
       break
     case 'started':
     case 'synced':
@@ -313,12 +313,12 @@ const view = ({ memory }: Node): NodeView => ({
 })
 
 /** A client that runs transactions on a `database`: it reads, computes and commits, and retries after a conflict. */
-export const databaseClient: Protocol<null, Memory, DatabaseMessage, Timer, Partial<Config>> = {
+export const databaseClient: Protocol<null, Memory, DatabaseMessage, Timer, Config> = {
   name: 'database-client',
   revision: 2,
   boot: (self, _peers, _disk, config) => ({
     disk: null,
-    memory: { self, config: databaseClientOptions.withDefaults(config), open: {}, withdrawn: {}, wasReverted: false },
+    memory: { self, config, open: {}, withdrawn: {}, wasReverted: false },
   }),
   on,
   view,

@@ -335,7 +335,7 @@ const receive = (state: Node, from: NodeId, m: DatabaseMessage, now: number, out
   else if (m.t === 'unlock') unlock(state, m.op, out)
 }
 
-const on = (state: Node, event: NodeEvent<DatabaseMessage, 'ship', Partial<Config>>, out: Out): void => {
+const on = (state: Node, event: NodeEvent<DatabaseMessage, 'ship', Config>, out: Out): void => {
   switch (event.type) {
     case 'started':
       onStart(state, event.restarted, event.now, out)
@@ -347,7 +347,7 @@ const on = (state: Node, event: NodeEvent<DatabaseMessage, 'ship', Partial<Confi
       replicateToPeers(state, out)
       break
     case 'configured':
-      state.memory.config = databaseOptions.withDefaults(event.config)
+      state.memory.config = event.config
       break
     case 'request':
       out.complete(event.request.id, { outcome: 'fail', reason: 'the database is asked by its clients' })
@@ -378,7 +378,7 @@ const view = (state: Node): NodeView => {
 }
 
 /** A transactional database of numbers, with a choice of isolation levels and asynchronous replication. */
-export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Partial<Config>> = {
+export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Config> = {
   name: 'database',
   revision: 3,
   alwaysAwaitsSync: true,
@@ -394,7 +394,7 @@ export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Partial<C
     memory: {
       self,
       peers,
-      config: databaseOptions.withDefaults(config),
+      config,
       peerVersionVectors: {},
       isReplicationScheduled: false,
       locks: [],

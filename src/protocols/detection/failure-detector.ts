@@ -148,11 +148,7 @@ const sendHeartbeat = ({ disk, memory }: ProtocolState<Disk, Memory>, out: Out):
   out.setTimer('beat', msToDelay(HEARTBEAT_INTERVAL_MS))
 }
 
-const on = (
-  state: ProtocolState<Disk, Memory>,
-  event: NodeEvent<Heartbeat, Timer, Partial<Config>>,
-  out: Out,
-): void => {
+const on = (state: ProtocolState<Disk, Memory>, event: NodeEvent<Heartbeat, Timer, Config>, out: Out): void => {
   const { disk, memory } = state
   if (event.type === 'message' && event.from === memory.config.watches)
     receiveHeartbeat(memory, event.message, event.now, out)
@@ -166,7 +162,7 @@ const on = (
     suspectIfSilent(memory, event.now, out)
   } else if (event.type === 'configured') {
     const wasSilent = memory.config.to.length === 0
-    memory.config = failureDetectorOptions.withDefaults(event.config)
+    memory.config = event.config
     if (wasSilent) sendHeartbeat(state, out)
     suspectIfSilent(memory, event.now, out)
   }
@@ -187,13 +183,13 @@ const monitorFacts = (memory: Memory): readonly Fact[] => [
  * A node that sends heartbeats, monitors another node's heartbeats, or does both. The `to` option makes it a sender,
  * and the `watches` option makes it a monitor.
  */
-export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Partial<Config>> = {
+export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Config> = {
   name: 'failure-detector',
   revision: 1,
   boot: (_self, _peers, disk, config) => ({
     disk: disk ?? { starts: 0 },
     memory: {
-      config: failureDetectorOptions.withDefaults(config),
+      config,
       heartbeatsSent: 0,
       heartbeatsReceived: 0,
       latest: null,

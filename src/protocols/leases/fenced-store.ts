@@ -103,18 +103,14 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
   out.send(from, { t: 'stored', op, n })
 }
 
-const on = (
-  state: FencedStoreState,
-  event: NodeEvent<LeaseMessage, never, Partial<FencedStoreConfig>>,
-  out: Out,
-): void => {
+const on = (state: FencedStoreState, event: NodeEvent<LeaseMessage, never, FencedStoreConfig>, out: Out): void => {
   switch (event.type) {
     case 'message':
       if (event.message.t === 'get') get(state, event.from, event.message, out)
       else if (event.message.t === 'put') put(state, event.from, event.message, out)
       break
     case 'configured':
-      state.memory.config = fencedStoreOptions.withDefaults(event.config)
+      state.memory.config = event.config
       break
     case 'request':
       out.complete(event.request.id, { outcome: 'fail', reason: 'the store is asked by holders' })
@@ -139,18 +135,12 @@ const view = ({ disk, memory }: FencedStoreState): NodeView => {
 }
 
 /** A store that can reject requests whose fencing token is lower than one that it has already seen. */
-export const fencedStore: Protocol<
-  FencedStoreDisk,
-  FencedStoreMemory,
-  LeaseMessage,
-  never,
-  Partial<FencedStoreConfig>
-> = {
+export const fencedStore: Protocol<FencedStoreDisk, FencedStoreMemory, LeaseMessage, never, FencedStoreConfig> = {
   name: 'fenced-store',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { values: {}, highestTokens: {}, recentWrites: [], refusedCount: 0 },
-    memory: { self, config: fencedStoreOptions.withDefaults(config) },
+    memory: { self, config },
   }),
   on,
   view,

@@ -374,7 +374,7 @@ const onTimer = (state: LeaseHolderState, timer: LeaseHolderTimer, now: number, 
 
 const on = (
   state: LeaseHolderState,
-  event: NodeEvent<LeaseMessage, LeaseHolderTimer, Partial<LeaseHolderConfig>>,
+  event: NodeEvent<LeaseMessage, LeaseHolderTimer, LeaseHolderConfig>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -388,7 +388,7 @@ const on = (
       onTimer(state, event.timer, event.now, out)
       break
     case 'configured':
-      state.memory.config = leaseHolderOptions.withDefaults(event.config)
+      state.memory.config = event.config
       break
     case 'started':
     case 'synced':
@@ -419,7 +419,7 @@ export const leaseHolder: Protocol<
   LeaseHolderMemory,
   LeaseMessage,
   LeaseHolderTimer,
-  Partial<LeaseHolderConfig>
+  LeaseHolderConfig
 > = {
   name: 'lease-holder',
   revision: 2,
@@ -427,7 +427,7 @@ export const leaseHolder: Protocol<
     disk: disk ?? { lastRequestNumber: 0, attempts: emptyAdmissionRecord },
     memory: {
       self,
-      config: leaseHolderOptions.withDefaults(config),
+      config,
       queuedJobs: [],
       activeJob: null,
       readsWithoutLease: {},

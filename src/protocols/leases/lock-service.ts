@@ -139,7 +139,7 @@ const restartExpiryTimers = ({ disk, memory }: LockServiceState, out: Out): void
 
 const on = (
   state: LockServiceState,
-  event: NodeEvent<LeaseMessage, LockServiceTimer, Partial<LockServiceConfig>>,
+  event: NodeEvent<LeaseMessage, LockServiceTimer, LockServiceConfig>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -147,7 +147,7 @@ const on = (
       restartExpiryTimers(state, out)
       break
     case 'configured':
-      state.memory.config = lockServiceOptions.withDefaults(event.config)
+      state.memory.config = event.config
       restartExpiryTimers(state, out)
       break
     case 'message': {
@@ -188,13 +188,13 @@ export const lockService: Protocol<
   LockServiceMemory,
   LeaseMessage,
   LockServiceTimer,
-  Partial<LockServiceConfig>
+  LockServiceConfig
 > = {
   name: 'lock-service',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { locks: {}, lastRequestNumbers: {} },
-    memory: { self, config: lockServiceOptions.withDefaults(config), waiting: {} },
+    memory: { self, config, waiting: {} },
   }),
   on,
   view,

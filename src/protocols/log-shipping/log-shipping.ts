@@ -43,7 +43,6 @@ import {
   type LogShippingOutbox,
   type LogShippingState,
   type LogShippingTimer,
-  logShippingOptions,
   logShippingRoleOf,
 } from './log-shipping-state.ts'
 import { describeLogShippingMessage, type LogShippingMessage } from './messages.ts'
@@ -128,7 +127,7 @@ const setTimers = (state: LogShippingState, out: LogShippingOutbox): void => {
 
 const on = (
   state: LogShippingState,
-  event: NodeEvent<LogShippingMessage, LogShippingTimer, Partial<LogShippingConfig>>,
+  event: NodeEvent<LogShippingMessage, LogShippingTimer, LogShippingConfig>,
   out: LogShippingOutbox,
 ): void => {
   switch (event.type) {
@@ -136,7 +135,7 @@ const on = (
       setTimers(state, out)
       break
     case 'configured':
-      state.memory.config = logShippingOptions.withDefaults(event.config)
+      state.memory.config = event.config
       setTimers(state, out)
       break
     case 'request':
@@ -180,7 +179,7 @@ export const logShipping: Protocol<
   LogShippingMemory,
   LogShippingMessage,
   LogShippingTimer,
-  Partial<LogShippingConfig>
+  LogShippingConfig
 > = {
   name: 'log-shipping',
   revision: 3,
@@ -195,7 +194,7 @@ export const logShipping: Protocol<
       senders: {},
     },
     memory: {
-      config: logShippingOptions.withDefaults(config),
+      config,
       resendRequestScheduled: {},
       liveness: {},
       reportedCounts: { sent: 0, kept: 0 },

@@ -30,7 +30,6 @@ import {
   tryAcceptLookupReply,
   tryAcceptPushedAddresses,
 } from './discovery.ts'
-import { discoveryClientOptions } from './discovery-client-options.ts'
 import {
   type DiscoveryClientConfig,
   type DiscoveryClientDisk,
@@ -324,7 +323,7 @@ const configure = (
 
 const on = (
   state: DiscoveryClientState,
-  event: NodeEvent<DiscoveryMessage, DiscoveryClientTimer, Partial<DiscoveryClientConfig>>,
+  event: NodeEvent<DiscoveryMessage, DiscoveryClientTimer, DiscoveryClientConfig>,
   out: DiscoveryClientOutbox,
 ): void => {
   switch (event.type) {
@@ -341,7 +340,7 @@ const on = (
       onTimer(state, event.timer, event.now, out)
       break
     case 'configured':
-      configure(state, discoveryClientOptions.withDefaults(event.config), event.now, out)
+      configure(state, event.config, event.now, out)
       break
     case 'synced':
       break
@@ -359,7 +358,7 @@ export const discoveryClient: Protocol<
   DiscoveryClientMemory,
   DiscoveryMessage,
   DiscoveryClientTimer,
-  Partial<DiscoveryClientConfig>
+  DiscoveryClientConfig
 > = {
   // Released lab files use this name, so it cannot change.
   name: 'locator',
@@ -369,7 +368,7 @@ export const discoveryClient: Protocol<
     disk: disk ?? { opened: 0 },
     memory: {
       self,
-      config: discoveryClientOptions.withDefaults(config),
+      config,
       cache: null,
       lastQueryId: 0,
       isQueryPending: false,

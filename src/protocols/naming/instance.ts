@@ -104,7 +104,7 @@ const receive = ({ disk, memory }: Instance, from: NodeId, m: DiscoveryMessage, 
   }
 }
 
-const on = (state: Instance, event: NodeEvent<DiscoveryMessage, 'beat', Partial<Config>>, out: Out): void => {
+const on = (state: Instance, event: NodeEvent<DiscoveryMessage, 'beat', Config>, out: Out): void => {
   const { memory } = state
   switch (event.type) {
     case 'started':
@@ -115,7 +115,7 @@ const on = (state: Instance, event: NodeEvent<DiscoveryMessage, 'beat', Partial<
       receive(state, event.from, event.message, out)
       break
     case 'configured':
-      memory.config = serviceInstanceOptions.withDefaults(event.config)
+      memory.config = event.config
       register(memory, event.now, out)
       break
     case 'request':
@@ -138,12 +138,12 @@ const view = ({ disk, memory }: Instance): NodeView => ({
  * One instance of a service that clients find by name. It has its own data, accepts connections, and may register with
  * a registry.
  */
-export const serviceInstance: Protocol<UnreplicatedStore, Memory, DiscoveryMessage, 'beat', Partial<Config>> = {
+export const serviceInstance: Protocol<UnreplicatedStore, Memory, DiscoveryMessage, 'beat', Config> = {
   name: 'instance',
   revision: 3,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { applied: 0, values: {} },
-    memory: { self, config: serviceInstanceOptions.withDefaults(config), connections: [], opened: 0 },
+    memory: { self, config, connections: [], opened: 0 },
   }),
   on,
   view,

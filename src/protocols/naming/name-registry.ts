@@ -248,7 +248,7 @@ const receive = (state: Registry, from: NodeId, message: DiscoveryMessage, now: 
   }
 }
 
-const on = (state: Registry, event: NodeEvent<DiscoveryMessage, Timer, Partial<Config>>, out: Out): void => {
+const on = (state: Registry, event: NodeEvent<DiscoveryMessage, Timer, Config>, out: Out): void => {
   switch (event.type) {
     case 'message':
       receive(state, event.from, event.message, event.now, out)
@@ -262,7 +262,7 @@ const on = (state: Registry, event: NodeEvent<DiscoveryMessage, Timer, Partial<C
       armGossip(state.memory, out)
       break
     case 'configured':
-      state.memory.config = nameRegistryOptions.withDefaults(event.config)
+      state.memory.config = event.config
       armGossip(state.memory, out)
       publish(state, event.now, out)
       break
@@ -299,14 +299,14 @@ const details = ({ disk, memory: { config, renewedUs } }: Registry): NodeDetails
 })
 
 /** A name server that knows which addresses serve a name. `nameRegistryOptions` describes how it keeps its list. */
-export const nameRegistryServer: Protocol<Disk, Memory, DiscoveryMessage, Timer, Partial<Config>> = {
+export const nameRegistryServer: Protocol<Disk, Memory, DiscoveryMessage, Timer, Config> = {
   name: 'name-registry',
   revision: 4,
   noteSentences: { expired: '{node} takes {address} off its list' },
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { registrations: [], versions: {} },
     memory: {
-      config: nameRegistryOptions.withDefaults(config),
+      config,
       // Start the list just after this node, so that each registry sends its first gossip to a different peer.
       peers: [...peers].sort().sort((a, b) => Number(a < self) - Number(b < self)),
       gossipRound: 0,

@@ -29,7 +29,7 @@ import { clientRequestToCall } from '../shared/call.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { timerSubject, usToDelay } from '../shared/timer.ts'
 import { executeOrForwardCall, onDownstreamTimeout, receiveAtAdministrativeDomain } from './admin-domain-calls.ts'
-import { type AdministrativeDomainConfig, administrativeDomainOptions } from './admin-domain-config.ts'
+import type { AdministrativeDomainConfig } from './admin-domain-config.ts'
 import type {
   AdministrativeDomainDisk,
   AdministrativeDomainMemory,
@@ -96,7 +96,7 @@ const scheduleNextHour = (now: number, out: AdministrativeDomainOutbox): void =>
 
 const on = (
   state: AdministrativeDomainState,
-  event: NodeEvent<AdministrativeDomainMessage, AdministrativeDomainTimer, Partial<AdministrativeDomainConfig>>,
+  event: NodeEvent<AdministrativeDomainMessage, AdministrativeDomainTimer, AdministrativeDomainConfig>,
   out: AdministrativeDomainOutbox,
 ): void => {
   const { disk, memory } = state
@@ -128,7 +128,7 @@ const on = (
       scheduleNextHour(now, out)
       break
     case 'configured':
-      memory.config = administrativeDomainOptions.withDefaults(event.config)
+      memory.config = event.config
       scheduleNextHour(now, out)
       break
     case 'synced':
@@ -172,7 +172,7 @@ export const administrativeDomainProtocol: Protocol<
   AdministrativeDomainMemory,
   AdministrativeDomainMessage,
   AdministrativeDomainTimer,
-  Partial<AdministrativeDomainConfig>
+  AdministrativeDomainConfig
 > = {
   name: 'domain',
   revision: 2,
@@ -180,7 +180,7 @@ export const administrativeDomainProtocol: Protocol<
     disk: disk ?? { rotation: { phase: 'old', enteredUs: null }, lastHandshakeNumber: 0, values: {}, applied: 0 },
     memory: {
       self,
-      config: administrativeDomainOptions.withDefaults(config),
+      config,
       nowUs: 0,
       pendingCalls: {},
       inboundHandshakes: {},

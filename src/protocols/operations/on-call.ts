@@ -123,7 +123,7 @@ const onTimer = (memory: Memory, timer: Timer, now: number, out: Out): void => {
 
 const on = (
   { memory }: ProtocolState<null, Memory>,
-  event: NodeEvent<AdministrativeDomainMessage, Timer, Partial<Config>>,
+  event: NodeEvent<AdministrativeDomainMessage, Timer, Config>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -141,7 +141,7 @@ const on = (
       out.complete(event.request.id, { outcome: 'fail', reason: 'it only watches' })
       break
     case 'configured':
-      memory.config = onCallTeamOptions.withDefaults(event.config)
+      memory.config = event.config
       break
     case 'synced':
       break
@@ -167,14 +167,14 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
 }
 
 /** A service's on-call team, which probes the service every hour, raises the alarm and files support tickets. */
-export const onCallTeamProtocol: Protocol<null, Memory, AdministrativeDomainMessage, Timer, Partial<Config>> = {
+export const onCallTeamProtocol: Protocol<null, Memory, AdministrativeDomainMessage, Timer, Config> = {
   name: 'on-call',
   revision: 2,
   boot: (self, _peers, _disk, config) => ({
     disk: null,
     memory: {
       self,
-      config: onCallTeamOptions.withDefaults(config),
+      config,
       probesSent: 0,
       isProbePending: false,
       consecutiveFailures: 0,

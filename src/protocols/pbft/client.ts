@@ -96,7 +96,7 @@ const broadcastRequest = ({ current, config }: Memory, out: Out): void => {
   out.setTimer('retry', msToDelay(config.timeoutMs))
 }
 
-const on = (state: Client, event: NodeEvent<PbftMessage, 'retry', Partial<Config>>, out: Out): void => {
+const on = (state: Client, event: NodeEvent<PbftMessage, 'retry', Config>, out: Out): void => {
   switch (event.type) {
     case 'request':
       state.memory.waiting.push(event.request)
@@ -109,7 +109,7 @@ const on = (state: Client, event: NodeEvent<PbftMessage, 'retry', Partial<Config
       broadcastRequest(state.memory, out)
       break
     case 'configured':
-      state.memory.config = pbftClientOptions.withDefaults(event.config)
+      state.memory.config = event.config
       break
     case 'started':
     case 'synced':
@@ -129,12 +129,12 @@ const view = ({ memory: { current, waiting } }: Client): NodeView => ({
 })
 
 /** The client of a PBFT store. It accepts a result once enough replicas have returned it. */
-export const pbftClient: Protocol<Disk, Memory, PbftMessage, 'retry', Partial<Config>> = {
+export const pbftClient: Protocol<Disk, Memory, PbftMessage, 'retry', Config> = {
   name: 'pbft-client',
   revision: 2,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { seq: 0 },
-    memory: { self, config: pbftClientOptions.withDefaults(config), view: 0, waiting: [], current: null },
+    memory: { self, config, view: 0, waiting: [], current: null },
   }),
   on,
   view,

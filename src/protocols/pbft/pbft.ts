@@ -36,7 +36,7 @@ import {
   sendStatus,
   takeCheckpointIfDue,
 } from './checkpoint.ts'
-import { type PbftConfig, pbftOptions } from './config.ts'
+import type { PbftConfig } from './config.ts'
 import {
   describePbftMessage,
   digestOfRequest,
@@ -318,7 +318,7 @@ const scheduleStatus = ({ config }: PbftMemory, out: PbftOutbox): void => {
   else out.cancelTimer('status')
 }
 
-const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, Partial<PbftConfig>>, out: PbftOutbox): void => {
+const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, PbftConfig>, out: PbftOutbox): void => {
   const { disk, memory } = state
   const previousNewView = disk.newView
   switch (event.type) {
@@ -340,7 +340,7 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, Partial<P
       out.complete(event.request.id, { outcome: 'fail', reason: 'a replica asks for nothing' })
       break
     case 'configured':
-      memory.config = pbftOptions.withDefaults(event.config)
+      memory.config = event.config
       scheduleStatus(memory, out)
       break
     case 'synced':
@@ -378,7 +378,7 @@ const view = (state: PbftState): NodeView => {
 }
 
 /** A replica of a key-value store that runs Practical Byzantine Fault Tolerance (Castro and Liskov, OSDI 1999). */
-export const pbft: Protocol<PbftDisk, PbftMemory, PbftMessage, PbftTimer, Partial<PbftConfig>> = {
+export const pbft: Protocol<PbftDisk, PbftMemory, PbftMessage, PbftTimer, PbftConfig> = {
   name: 'pbft',
   revision: 2,
   boot: bootPbft,

@@ -4,7 +4,7 @@ import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import { digestOf } from '../shared/digest.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
-import { type PbftConfig, pbftOptions } from './config.ts'
+import type { PbftConfig } from './config.ts'
 import type {
   PbftCheckpoint,
   PbftCommit,
@@ -107,7 +107,7 @@ export const bootPbft = (
   self: NodeId,
   peers: readonly NodeId[],
   disk: PbftDisk | undefined,
-  config: Partial<PbftConfig>,
+  config: PbftConfig,
 ): PbftState => ({
   disk: disk ?? {
     view: 0,
@@ -128,7 +128,7 @@ export const bootPbft = (
   memory: {
     self,
     replicas: [self, ...peers].sort(),
-    config: pbftOptions.withDefaults(config),
+    config,
     isViewChangeTimerRunning: false,
     lastStatus: {},
   },

@@ -46,7 +46,7 @@ import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { relayReply, takeCallsQueuedForLeader } from '../shared/forwarding.ts'
 import { receiveFencedNotice, receiveReplicate, receiveSnapshotFromPrimary, tryFollowPrimary } from './backup.ts'
 import { commitAndReplyToWrites, receivePrimaryBackupCall } from './clients.ts'
-import { type PrimaryBackupConfig, primaryBackupOptions } from './config.ts'
+import type { PrimaryBackupConfig } from './config.ts'
 import { applyManualFailover, armFailoverTimer, replaceSilentPrimary } from './failover.ts'
 import { compareEpochs, describePrimaryBackupMessage, formatEpoch, type PrimaryBackupMessage } from './messages.ts'
 import {
@@ -142,10 +142,10 @@ const handleStart = (state: PrimaryBackupState, restarted: boolean, now: number,
   armFailoverTimer(state, out)
 }
 
-const reconfigure = (state: PrimaryBackupState, config: Partial<PrimaryBackupConfig>, now: number, out: Out): void => {
+const reconfigure = (state: PrimaryBackupState, config: PrimaryBackupConfig, now: number, out: Out): void => {
   const { memory } = state
   const previousPrimary = memory.config.primary
-  memory.config = primaryBackupOptions.withDefaults(config)
+  memory.config = config
   if (memory.config.primary !== previousPrimary) applyManualFailover(state, now, out)
   if (memory.config.mode !== 'semi-synchronous') memory.hasFallenBackToAsync = false
   cancelAsyncFallbackTimer(state, out)
@@ -230,7 +230,7 @@ export const primaryBackup: Protocol<
   PrimaryBackupMemory,
   PrimaryBackupMessage,
   PrimaryBackupTimer,
-  Partial<PrimaryBackupConfig>
+  PrimaryBackupConfig
 > = {
   name: 'primary-backup',
   revision: 4,

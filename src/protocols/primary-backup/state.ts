@@ -4,7 +4,7 @@ import type { NodeEvent, Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import { createDiskSyncState, type DiskSyncState } from '../shared/disk-sync.ts'
 import type { ForwardedCall } from '../shared/forwarding.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
-import { type PrimaryBackupConfig, primaryBackupOptions } from './config.ts'
+import type { PrimaryBackupConfig } from './config.ts'
 import type { Epoch, EpochStart, PrimaryBackupLogEntry, PrimaryBackupMessage } from './messages.ts'
 
 export type PrimaryBackupDisk = {
@@ -109,7 +109,7 @@ export type PrimaryBackupMemory = {
 export type PrimaryBackupTimer = 'beat' | 'fallback' | 'elect'
 export type PrimaryBackupState = ProtocolState<PrimaryBackupDisk, PrimaryBackupMemory>
 export type PrimaryBackupOutbox = Outbox<PrimaryBackupMessage, PrimaryBackupTimer>
-export type PrimaryBackupEvent = NodeEvent<PrimaryBackupMessage, PrimaryBackupTimer, Partial<PrimaryBackupConfig>>
+export type PrimaryBackupEvent = NodeEvent<PrimaryBackupMessage, PrimaryBackupTimer, PrimaryBackupConfig>
 
 /**
  * All nodes of the store in the order in which they take over as primary: shorter names first, then alphabetically, so
@@ -141,9 +141,8 @@ export const bootPrimaryBackup = (
   self: NodeId,
   peers: readonly NodeId[],
   savedDisk: PrimaryBackupDisk | undefined,
-  partialConfig: Partial<PrimaryBackupConfig>,
+  config: PrimaryBackupConfig,
 ): PrimaryBackupState => {
-  const config = primaryBackupOptions.withDefaults(partialConfig)
   const disk = savedDisk ?? emptyDisk(self, configuredPrimary({ self, peers, config }))
   const memory: PrimaryBackupMemory = {
     self,

@@ -38,7 +38,7 @@ import { clientRequestToCall } from '../shared/call.ts'
 import { countDotsOfWriter } from '../shared/causal-context.ts'
 import { timerSubject } from '../shared/timer.ts'
 import { formatItemVersion, visibleValue } from '../shared/versioned-item.ts'
-import { type QuorumConfig, quorumOptions } from './config.ts'
+import type { QuorumConfig } from './config.ts'
 import {
   handleReplicaTimeout,
   handleRequestTimeout,
@@ -145,7 +145,7 @@ const handleStart = (state: QuorumState, restarted: boolean, now: number, out: Q
 
 const on = (
   state: QuorumState,
-  event: NodeEvent<QuorumMessage, QuorumTimer, Partial<QuorumConfig>>,
+  event: NodeEvent<QuorumMessage, QuorumTimer, QuorumConfig>,
   out: QuorumOutbox,
 ): void => {
   const { memory } = state
@@ -163,7 +163,7 @@ const on = (
       handleTimer(state, event.timer, event.now, out)
       break
     case 'configured':
-      memory.config = quorumOptions.withDefaults(event.config)
+      memory.config = event.config
       armAntiEntropyTimer(state.memory.config, out)
       armPingTimer(state, out)
       break
@@ -225,7 +225,7 @@ const quorumDetails = ({ disk, memory }: QuorumState): QuorumDetails => {
 }
 
 /** A node of a leaderless, Dynamo-style store with read and write quorums. */
-export const quorumStore: Protocol<QuorumDisk, QuorumMemory, QuorumMessage, QuorumTimer, Partial<QuorumConfig>> = {
+export const quorumStore: Protocol<QuorumDisk, QuorumMemory, QuorumMessage, QuorumTimer, QuorumConfig> = {
   name: 'quorum',
   revision: 2,
   boot: bootQuorum,

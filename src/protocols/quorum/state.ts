@@ -5,7 +5,7 @@ import type { Call } from '../shared/call.ts'
 import type { Dot } from '../shared/causal-context.ts'
 import { ringOrderForKey } from '../shared/ring.ts'
 import type { VersionedItem } from '../shared/versioned-item.ts'
-import { type QuorumConfig, quorumOptions } from './config.ts'
+import type { QuorumConfig } from './config.ts'
 import type { QuorumMessage } from './messages.ts'
 
 /** Versions of a key that this node holds for an unreachable replica, until hinted handoff delivers them. */
@@ -107,7 +107,7 @@ export const bootQuorum = (
   self: NodeId,
   peers: readonly NodeId[],
   disk: QuorumDisk | undefined,
-  config: Partial<QuorumConfig>,
+  config: QuorumConfig,
 ): QuorumState => ({
   disk: disk ?? {
     actor: self,
@@ -120,7 +120,7 @@ export const bootQuorum = (
   memory: {
     self,
     nodes: [self, ...peers].sort(),
-    config: quorumOptions.withDefaults(config),
+    config,
     pending: {},
     suspects: [],
     heardUs: {},

@@ -46,7 +46,7 @@ import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { relayReply } from '../shared/forwarding.ts'
 import { advancePendingReads, receiveRaftCall } from './clients.ts'
-import { hasLeaderStickiness, type RaftConfig, raftOptions } from './config.ts'
+import { hasLeaderStickiness, type RaftConfig } from './config.ts'
 import {
   armElectionTimer,
   becomeFollower,
@@ -147,7 +147,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
       receiveRaftCall(state, memory.self, clientRequestToCall(event.request), event.now, out)
       break
     case 'configured':
-      memory.config = raftOptions.withDefaults(event.config)
+      memory.config = event.config
       break
     case 'synced':
       handleSyncCompleted(memory, out)
@@ -225,11 +225,11 @@ const view = ({ disk, memory }: RaftState): NodeView => {
  */
 const ENTRIES_BEYOND_SEARCH = 1000
 
-const mayTakeSnapshotInSearch = ({ compactAfter }: Partial<RaftConfig>): boolean =>
+const mayTakeSnapshotInSearch = ({ compactAfter }: RaftConfig): boolean =>
   (compactAfter ?? ENTRIES_BEYOND_SEARCH) < ENTRIES_BEYOND_SEARCH
 
 /** A server of a key-value store whose log is replicated by Raft. The top of this file has the rules. */
-export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partial<RaftConfig>> = {
+export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, RaftConfig> = {
   name: 'raft',
   revision: 3,
   boot: bootRaft,

@@ -5,7 +5,7 @@ import type { Call } from '../shared/call.ts'
 import { createDiskSyncState, type DiskSyncState } from '../shared/disk-sync.ts'
 import type { ForwardedCall } from '../shared/forwarding.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
-import { type RaftConfig, raftOptions } from './config.ts'
+import type { RaftConfig } from './config.ts'
 import type { RaftEntry, RaftMessage } from './messages.ts'
 import type { FollowerProgress } from './progress.ts'
 
@@ -93,7 +93,7 @@ export type RaftMemory = {
 export type RaftTimer = 'election' | 'heartbeat'
 export type RaftState = ProtocolState<RaftDisk, RaftMemory>
 export type RaftOutbox = Outbox<RaftMessage, RaftTimer>
-export type RaftEvent = NodeEvent<RaftMessage, RaftTimer, Partial<RaftConfig>>
+export type RaftEvent = NodeEvent<RaftMessage, RaftTimer, RaftConfig>
 
 const emptyDisk = (): RaftDisk => ({
   currentTerm: 0,
@@ -112,9 +112,8 @@ export const bootRaft = (
   self: NodeId,
   peers: readonly NodeId[],
   savedDisk: RaftDisk | undefined,
-  partialConfig: Partial<RaftConfig>,
+  config: RaftConfig,
 ): RaftState => {
-  const config = raftOptions.withDefaults(partialConfig)
   const storedDisk = savedDisk ?? emptyDisk()
   const disk = config.breakRule === 'forget-vote' ? { ...storedDisk, votedFor: null } : storedDisk
   const { lastIncludedIndex, data } = disk.snapshot

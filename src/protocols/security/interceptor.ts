@@ -258,7 +258,7 @@ const receive = (memory: Memory, from: NodeId, message: SecurityMessage, out: Ou
 
 const on = (
   { memory }: ProtocolState<null, Memory>,
-  event: NodeEvent<SecurityMessage, never, Partial<Config>>,
+  event: NodeEvent<SecurityMessage, never, Config>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -269,7 +269,7 @@ const on = (
       startAttack(memory, event.request, event.now, out)
       break
     case 'configured':
-      memory.config = interceptorOptions.withDefaults(event.config)
+      memory.config = event.config
       break
     case 'timer':
     case 'started':
@@ -307,7 +307,7 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => ({
  * A simulated attacker between a client and a service, which reads, changes, replays and forges requests.
  * `interceptorOptions` has the details.
  */
-export const interceptor: Protocol<null, Memory, SecurityMessage, never, Partial<Config>> = {
+export const interceptor: Protocol<null, Memory, SecurityMessage, never, Config> = {
   name: 'interceptor',
   revision: 2,
   noteSentences: {
@@ -319,7 +319,7 @@ export const interceptor: Protocol<null, Memory, SecurityMessage, never, Partial
     disk: null,
     memory: {
       self,
-      config: interceptorOptions.withDefaults(config),
+      config,
       interceptions: {},
       pendingRequests: [],
       lastRequest: null,

@@ -188,7 +188,7 @@ const receiveReply = (memory: Memory, from: NodeId, { conn, body }: SecureReplyM
   } else completeOperation(memory, conn, { outcome: 'unknown', reason: 'an answer without proof' }, out)
 }
 
-const on = (state: Client, event: NodeEvent<SecurityMessage, Timer, Partial<Config>>, out: Out): void => {
+const on = (state: Client, event: NodeEvent<SecurityMessage, Timer, Config>, out: Out): void => {
   const { memory } = state
   switch (event.type) {
     case 'request':
@@ -210,7 +210,7 @@ const on = (state: Client, event: NodeEvent<SecurityMessage, Timer, Partial<Conf
       break
     }
     case 'configured':
-      memory.config = secureClientOptions.withDefaults(event.config)
+      memory.config = event.config
       break
     case 'started':
     case 'synced':
@@ -236,14 +236,14 @@ const view = ({ memory }: Client): NodeView => ({
  * A client on an untrusted network, which can encrypt and sign its requests and verify the server.
  * `secureClientOptions` has the details.
  */
-export const secureClient: Protocol<Disk, Memory, SecurityMessage, Timer, Partial<Config>> = {
+export const secureClient: Protocol<Disk, Memory, SecurityMessage, Timer, Config> = {
   name: 'secure-client',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { lastNonce: 0 },
     memory: {
       self,
-      config: secureClientOptions.withDefaults(config),
+      config,
       pending: {},
       lastCertificateSigner: '',
       tokens: {},

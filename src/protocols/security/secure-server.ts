@@ -257,7 +257,7 @@ const receiveRequest = (state: Server, from: NodeId, message: SecureRequestMessa
   out.send(from, { t: 'reply', conn, body })
 }
 
-const on = (state: Server, event: NodeEvent<SecurityMessage, never, Partial<Config>>, out: Out): void => {
+const on = (state: Server, event: NodeEvent<SecurityMessage, never, Config>, out: Out): void => {
   switch (event.type) {
     case 'message':
       if (event.message.t === 'hello') openConnection(state, event.from, event.message, out)
@@ -267,7 +267,7 @@ const on = (state: Server, event: NodeEvent<SecurityMessage, never, Partial<Conf
       out.complete(event.request.id, { outcome: 'fail', reason: 'it asks nobody' })
       break
     case 'configured':
-      state.memory.config = secureServerOptions.withDefaults(event.config)
+      state.memory.config = event.config
       break
     case 'timer':
     case 'started':
@@ -299,16 +299,13 @@ const initialValues = (pairs: readonly string[]): UnreplicatedStore['values'] =>
  * A service on an untrusted network, with optional defences against eavesdropping, forgery, replay and unauthorised
  * access. `secureServerOptions` has the details.
  */
-export const secureServer: Protocol<Disk, Memory, SecurityMessage, never, Partial<Config>> = {
+export const secureServer: Protocol<Disk, Memory, SecurityMessage, never, Config> = {
   name: 'secure-server',
   revision: 3,
-  boot: (self, _peers, disk, partialConfig) => {
-    const config = secureServerOptions.withDefaults(partialConfig)
-    return {
-      disk: disk ?? { applied: 0, values: initialValues(config.holds), noncesSeenUs: {}, connectionCount: 0 },
-      memory: { self, config, nextRecordBySession: {}, refusals: {} },
-    }
-  },
+  boot: (self, _peers, disk, config) => ({
+    disk: disk ?? { applied: 0, values: initialValues(config.holds), noncesSeenUs: {}, connectionCount: 0 },
+    memory: { self, config, nextRecordBySession: {}, refusals: {} },
+  }),
   on,
   view,
   describe: describeSecureMessage,

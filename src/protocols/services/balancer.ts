@@ -273,20 +273,16 @@ const handleTimer = (state: BalancerState, timer: BalancerTimer, out: Out): void
   else handleTimeout(state, subject, out)
 }
 
-const reconfigure = (memory: BalancerMemory, config: Partial<BalancerConfig>, out: Out): void => {
+const reconfigure = (memory: BalancerMemory, config: BalancerConfig, out: Out): void => {
   const previous = memory.config
-  memory.config = balancerOptions.withDefaults(config)
+  memory.config = config
   reconfigureBackendPool(memory.pool, memory.config)
   if (memory.config.checkMs === previous.checkMs) return
   out.cancelTimer('check')
   if (memory.config.checkMs > 0) sendHealthChecks(memory, out)
 }
 
-const on = (
-  state: BalancerState,
-  event: NodeEvent<ServiceMessage, BalancerTimer, Partial<BalancerConfig>>,
-  out: Out,
-): void => {
+const on = (state: BalancerState, event: NodeEvent<ServiceMessage, BalancerTimer, BalancerConfig>, out: Out): void => {
   const { memory } = state
   const previousAdmissions = state.disk.admissions
   switch (event.type) {
@@ -334,29 +330,20 @@ const view = ({ memory }: BalancerState): NodeView => {
 }
 
 /** A load balancer that forwards each call to one server, or fans it out to all. `balancerOptions` has the details. */
-export const loadBalancer: Protocol<
-  BalancerDisk,
-  BalancerMemory,
-  ServiceMessage,
-  BalancerTimer,
-  Partial<BalancerConfig>
-> = {
+export const loadBalancer: Protocol<BalancerDisk, BalancerMemory, ServiceMessage, BalancerTimer, BalancerConfig> = {
   name: 'balancer',
   revision: 3,
-  boot: (self, _peers, disk, config) => {
-    const full = balancerOptions.withDefaults(config)
-    return {
-      disk: disk ?? { admissions: emptyAdmissionRecord },
-      memory: {
-        self,
-        config: full,
-        pool: createBackendPool(full),
-        pendingCalls: {},
-        succeededCalls: 0,
-        unsuccessfulCalls: 0,
-      },
-    }
-  },
+  boot: (self, _peers, disk, config) => ({
+    disk: disk ?? { admissions: emptyAdmissionRecord },
+    memory: {
+      self,
+      config,
+      pool: createBackendPool(config),
+      pendingCalls: {},
+      succeededCalls: 0,
+      unsuccessfulCalls: 0,
+    },
+  }),
   on,
   view,
   describe: describeServiceMessage,

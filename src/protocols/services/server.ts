@@ -250,11 +250,7 @@ const handleTimer = (state: ServerState, timer: ServerTimer, now: number, out: O
   startWork(state, now, out)
 }
 
-const on = (
-  state: ServerState,
-  event: NodeEvent<ServiceMessage, ServerTimer, Partial<ServerConfig>>,
-  out: Out,
-): void => {
+const on = (state: ServerState, event: NodeEvent<ServiceMessage, ServerTimer, ServerConfig>, out: Out): void => {
   const { now } = event
   switch (event.type) {
     case 'message':
@@ -268,7 +264,7 @@ const on = (
       handleTimer(state, event.timer, now, out)
       break
     case 'configured':
-      state.memory.config = singleServerOptions.withDefaults(event.config)
+      state.memory.config = event.config
       startWork(state, now, out)
       break
     case 'started':
@@ -306,14 +302,14 @@ const view = ({ disk, memory }: ServerState): NodeView => {
 }
 
 /** A server with the only copy of the data, which can deduplicate and order calls. See `singleServerOptions`. */
-export const singleServer: Protocol<ServerDisk, ServerMemory, ServiceMessage, ServerTimer, Partial<ServerConfig>> = {
+export const singleServer: Protocol<ServerDisk, ServerMemory, ServiceMessage, ServerTimer, ServerConfig> = {
   name: 'server',
   revision: 2,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { applied: 0, values: {}, sessions: {}, expectedSeq: {}, admissions: emptyAdmissionRecord },
     memory: {
       self,
-      config: singleServerOptions.withDefaults(config),
+      config,
       queue: createWorkQueue(disk?.admissions),
       heldBack: {},
     },
@@ -321,5 +317,5 @@ export const singleServer: Protocol<ServerDisk, ServerMemory, ServiceMessage, Se
   on,
   view,
   describe: describeServiceMessage,
-  ignoresClock: ({ expireMs = 0 }) => expireMs === 0,
+  ignoresClock: ({ expireMs }) => expireMs === 0,
 }

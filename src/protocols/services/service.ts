@@ -59,7 +59,7 @@ import {
 import { breakerNoteSentences, recordDependencyOutcome, tryAcquireDependencyPermit } from './dependency-breakers.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 import { cachedResult, fallbackResult, rememberRead } from './read-cache.ts'
-import { type ServiceConfig, serviceOptions } from './service-options.ts'
+import type { ServiceConfig } from './service-options.ts'
 import {
   type JobInProgress,
   type ServiceDisk,
@@ -361,7 +361,7 @@ const handleTimer = (memory: ServiceMemory, timer: ServiceTimer, now: number, ou
 
 const on = (
   { disk, memory }: ServiceState,
-  event: NodeEvent<ServiceMessage, ServiceTimer, Partial<ServiceConfig>>,
+  event: NodeEvent<ServiceMessage, ServiceTimer, ServiceConfig>,
   out: Out,
 ): void => {
   const { now } = event
@@ -381,7 +381,7 @@ const on = (
       handleTimer(memory, event.timer, now, out)
       break
     case 'configured':
-      memory.config = serviceOptions.withDefaults(event.config)
+      memory.config = event.config
       if (memory.currentBackend === null || !memory.config.downstream.includes(memory.currentBackend))
         memory.currentBackend = memory.config.downstream[0] ?? null
       startWork(memory, now, out)
@@ -400,33 +400,24 @@ const on = (
  * The protocol `service`: a gateway or other middle tier that passes its callers' requests on to backends, with a pool
  * of workers, timeouts and retries. The top of this file has the details.
  */
-export const middleTierService: Protocol<
-  ServiceDisk,
-  ServiceMemory,
-  ServiceMessage,
-  ServiceTimer,
-  Partial<ServiceConfig>
-> = {
+export const middleTierService: Protocol<ServiceDisk, ServiceMemory, ServiceMessage, ServiceTimer, ServiceConfig> = {
   name: 'service',
   revision: 3,
-  boot: (self, _peers, disk, partialConfig) => {
-    const config = serviceOptions.withDefaults(partialConfig)
-    return {
-      disk: disk ?? { admissions: emptyAdmissionRecord },
-      memory: {
-        self,
-        config,
-        queue: createWorkQueue(disk?.admissions),
-        retry: createRetryState(config),
-        currentBackend: config.downstream[0] ?? null,
-        dependencyBreakers: {},
-        backendRequestCount: 0,
-        lastReadValues: {},
-        freshUntilUs: {},
-        omittedDependencies: [],
-      },
-    }
-  },
+  boot: (self, _peers, disk, config) => ({
+    disk: disk ?? { admissions: emptyAdmissionRecord },
+    memory: {
+      self,
+      config,
+      queue: createWorkQueue(disk?.admissions),
+      retry: createRetryState(config),
+      currentBackend: config.downstream[0] ?? null,
+      dependencyBreakers: {},
+      backendRequestCount: 0,
+      lastReadValues: {},
+      freshUntilUs: {},
+      omittedDependencies: [],
+    },
+  }),
   on,
   view: serviceView,
   details: serviceDetails,

@@ -79,7 +79,7 @@ export const createRetryState = ({ timeoutMs }: RetryPolicy): RetryState => ({
  * Whether a caller with this policy never reads its clock, so that an exhaustive search of a lab's states can ignore
  * when things happened. Adaptive timeouts and circuit breakers do read the clock.
  */
-export const retryPolicyIgnoresClock = ({ timeout, breakerFailures = 0 }: Partial<RetryPolicy>): boolean =>
+export const retryPolicyIgnoresClock = ({ timeout, breakerFailures }: RetryPolicy): boolean =>
   timeout !== 'adaptive' && breakerFailures === 0
 
 /** The story's sentence for the note `asks again`. `{asks|ask}` is the verb for one subject or for several. */

@@ -238,7 +238,7 @@ const receive = (state: ConnectionState, from: NodeId, m: ConnectionMessage, now
 
 const on = (
   state: ConnectionState,
-  event: NodeEvent<ConnectionMessage, ConnectionTimer, Partial<ConnectionConfig>>,
+  event: NodeEvent<ConnectionMessage, ConnectionTimer, ConnectionConfig>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -255,7 +255,7 @@ const on = (
       retransmit(state, event.now, out)
       break
     case 'configured':
-      state.memory.config = tcpLikeConnectionOptions.withDefaults(event.config)
+      state.memory.config = event.config
       break
     case 'synced':
       break
@@ -310,7 +310,7 @@ export const tcpLikeConnection: Protocol<
   ConnectionMemory,
   ConnectionMessage,
   ConnectionTimer,
-  Partial<ConnectionConfig>
+  ConnectionConfig
 > = {
   name: 'connection',
   revision: 1,
@@ -318,7 +318,7 @@ export const tcpLikeConnection: Protocol<
     disk: disk ?? { connectionId: 0, unacked: [], delivered: {} },
     memory: {
       self,
-      config: tcpLikeConnectionOptions.withDefaults(config),
+      config,
       phase: 'closed',
       firstSeq: 1,
       lastProgressUs: 0,

@@ -166,7 +166,7 @@ const receive = (memory: MiddleboxMemory, packet: IpPacket, now: number, out: Ou
 
 const on = (
   { memory }: ProtocolState<MiddleboxDisk, MiddleboxMemory>,
-  event: NodeEvent<IpPacket, MiddleboxTimer, Partial<MiddleboxConfig>>,
+  event: NodeEvent<IpPacket, MiddleboxTimer, MiddleboxConfig>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -177,7 +177,7 @@ const on = (
       expireFlows(memory, event.now, out)
       break
     case 'configured':
-      memory.config = middleboxOptions.withDefaults(event.config)
+      memory.config = event.config
       expireFlows(memory, event.now, out)
       break
     case 'request':
@@ -210,14 +210,14 @@ const view = ({ memory }: ProtocolState<MiddleboxDisk, MiddleboxMemory>): NodeVi
  * A router, firewall or balancer that forwards packets between a web client and its servers. `middleboxOptions` has the
  * details.
  */
-export const middlebox: Protocol<MiddleboxDisk, MiddleboxMemory, IpPacket, MiddleboxTimer, Partial<MiddleboxConfig>> = {
+export const middlebox: Protocol<MiddleboxDisk, MiddleboxMemory, IpPacket, MiddleboxTimer, MiddleboxConfig> = {
   name: 'middlebox',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? {},
     memory: {
       self,
-      config: middleboxOptions.withDefaults(config),
+      config,
       flows: {},
       nextServer: 0,
       expiredFlows: 0,

@@ -280,11 +280,7 @@ const handleTimer = (state: WebClientState, timer: WebClientTimer, now: number, 
   else if (handleRetransmitTimeout(connection, out) === 'abandon') handleReset(state, connection, now, out)
 }
 
-const on = (
-  state: WebClientState,
-  event: NodeEvent<IpPacket, WebClientTimer, Partial<WebClientConfig>>,
-  out: Out,
-): void => {
+const on = (state: WebClientState, event: NodeEvent<IpPacket, WebClientTimer, WebClientConfig>, out: Out): void => {
   switch (event.type) {
     case 'request':
       handleRequest(state, event.request, event.now, out)
@@ -296,7 +292,7 @@ const on = (
       handleTimer(state, event.timer, event.now, out)
       break
     case 'configured':
-      state.memory.config = webClientOptions.withDefaults(event.config)
+      state.memory.config = event.config
       break
     case 'started':
     case 'synced':
@@ -326,14 +322,14 @@ const view = ({ disk, memory }: WebClientState): NodeView => {
 }
 
 /** An HTTP client that keeps its connections alive and can negotiate encodings. `webClientOptions` has the details. */
-export const webClient: Protocol<WebClientDisk, WebClientMemory, IpPacket, WebClientTimer, Partial<WebClientConfig>> = {
+export const webClient: Protocol<WebClientDisk, WebClientMemory, IpPacket, WebClientTimer, WebClientConfig> = {
   name: 'web-client',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { flows: 0 },
     memory: {
       self,
-      config: webClientOptions.withDefaults(config),
+      config,
       connections: {},
       pending: {},
       serverEncodings: null,

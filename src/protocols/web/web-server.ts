@@ -215,11 +215,7 @@ const handleTimer = (state: WebServerState, timer: WebServerTimer, out: Out): vo
   memory.latestMssBytes = maxPayloadBytes(end)
 }
 
-const on = (
-  state: WebServerState,
-  event: NodeEvent<IpPacket, WebServerTimer, Partial<WebServerConfig>>,
-  out: Out,
-): void => {
+const on = (state: WebServerState, event: NodeEvent<IpPacket, WebServerTimer, WebServerConfig>, out: Out): void => {
   switch (event.type) {
     case 'message':
       receive(state, event.message, out)
@@ -228,7 +224,7 @@ const on = (
       handleTimer(state, event.timer, out)
       break
     case 'configured':
-      state.memory.config = webServerOptions.withDefaults(event.config)
+      state.memory.config = event.config
       break
     case 'request':
       out.complete(event.request.id, { outcome: 'fail', reason: 'a web server asks for nothing' })
@@ -264,12 +260,12 @@ const view = ({ disk, memory }: WebServerState): NodeView => {
  * An HTTP server that stores texts by key, such as the orders of a shop. A client may use an API version or a text
  * encoding that the server does not support. `webServerOptions` has the details.
  */
-export const webServer: Protocol<WebServerDisk, WebServerMemory, IpPacket, WebServerTimer, Partial<WebServerConfig>> = {
+export const webServer: Protocol<WebServerDisk, WebServerMemory, IpPacket, WebServerTimer, WebServerConfig> = {
   name: 'web-server',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { texts: {}, puts: 0, gifts: 0 },
-    memory: { self, config: webServerOptions.withDefaults(config), connections: {}, refused: 0, latestMssBytes: 0 },
+    memory: { self, config, connections: {}, refused: 0, latestMssBytes: 0 },
   }),
   on,
   view,

@@ -2,7 +2,7 @@ import { checkLinearizable } from '../../../src/check/linearizable.ts'
 import { objectModels } from '../../../src/check/model.ts'
 import { type NodeId, nodeId } from '../../../src/kernel/ids.ts'
 import type { History, OperationKind } from '../../../src/kernel/operation.ts'
-import type { RaftConfig } from '../../../src/protocols/raft/config.ts'
+import { type RaftConfig, raftOptions } from '../../../src/protocols/raft/config.ts'
 import { raft } from '../../../src/protocols/raft/raft.ts'
 import type { RaftState } from '../../../src/protocols/raft/state.ts'
 import { applyAction, createWorld, nextEventUs, runNextEvent } from '../../../src/sim/simulator.ts'
@@ -59,7 +59,7 @@ export const specOf = (run: FaultRun): { spec: SimSpec; servers: readonly NodeId
     ...common,
     id,
     protocol: raft,
-    config,
+    config: raftOptions.withDefaults(config),
     peers: servers.filter(other => other !== id),
     kind: 'server',
     syncMs,

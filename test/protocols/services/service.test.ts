@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import { singleServer } from '../../../src/protocols/services/server.ts'
 import { middleTierService } from '../../../src/protocols/services/service.ts'
+import { serviceOptions } from '../../../src/protocols/services/service-options.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 
 describe('layers of services', () => {
@@ -27,7 +28,7 @@ describe('layers of services', () => {
 
   test('a service shows its version only if it has one', () => {
     const factsOf = (config: object) =>
-      middleTierService.view(middleTierService.boot(nodeId('n1'), [], null, config)).facts
+      middleTierService.view(middleTierService.boot(nodeId('n1'), [], null, serviceOptions.withDefaults(config))).facts
     expect(factsOf({ version: 'v2' })).toContainEqual({ label: 'version', value: 'v2' })
     expect(factsOf({}).map(({ label }) => label)).not.toContain('version')
   })
