@@ -2,12 +2,12 @@ import { keyActionOf } from '../keymap.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
 import { CERTAINTY_KEYS } from '../quiz/answer-input.ts'
 import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from '../quiz/quiz-keys.ts'
-import type { QuestionSequenceState } from '../quiz/quiz-state.ts'
+import type { QuizState } from '../quiz/quiz-state.ts'
 import { selectableItemsByLetter } from '../sandbox/sandbox-state.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { type AppModel, currentScreen, keyScopesOf } from './model.ts'
 
-const isCertaintyOrMinusKey = (quiz: QuestionSequenceState | null, id: string): boolean =>
+const isCertaintyOrMinusKey = (quiz: QuizState | null, id: string): boolean =>
   CERTAINTY_KEYS.some(({ key }) => key === id) || (id === '-' && quiz?.input.format === 'number')
 
 /**

@@ -17,7 +17,8 @@ import { editState } from '../edit-state.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { toGradableQuestions } from '../quiz/gradable-question.ts'
-import { type AnsweredQuestion, type QuestionSequenceState, startQuiz } from '../quiz/quiz-state.ts'
+import { type AnsweredQuestion, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
+import { isSameJsonIncludingKeyOrder } from '../same-json.ts'
 import {
   createStageRun,
   pauseStageRunKeepingAutoPause,
@@ -77,7 +78,7 @@ export type PageTaskState =
       readonly kind: 'questions'
       /** Whether these are the lesson's optional questions rather than its main ones. */
       readonly optional?: boolean
-      readonly quiz: QuestionSequenceState | null
+      readonly quiz: QuizState | null
       readonly results: readonly AnsweredQuestion[]
     }
 
@@ -357,9 +358,6 @@ export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
   const index = indexOfStoredId(lesson.pages, storedId)
   return index >= 0 && !lesson.pages[index]?.skipped ? index : lesson.pages.findIndex(({ skipped }) => !skipped)
 }
-
-/** The order of keys matters in a lab's file, where it gives the order of the knobs and of their values. */
-export const isSameJsonIncludingKeyOrder = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /**
  * Updates the state after the lesson's files have changed. The learner stays on the page with the same id or, if that

@@ -5,17 +5,13 @@ import type { Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from './line-blocks.ts'
-import { currentQuizQuestion, type QuestionSequenceState } from './quiz-state.ts'
+import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
 /**
  * The mark before an option of an answered question: a tick if it is right, and a cross if it was wrongly chosen. In a
  * multiple-answer question, a right option that was left out gets a circle.
  */
-export const optionMarkOf = (
-  { right, chosen }: OptionFeedback,
-  { input }: QuestionSequenceState,
-  { glyph }: Theme,
-): TextSpan =>
+export const optionMarkOf = ({ right, chosen }: OptionFeedback, { input }: QuizState, { glyph }: Theme): TextSpan =>
   right && !chosen && input.format === 'multiple'
     ? { text: `${glyph.open} `, style: 'unknown' }
     : right
@@ -49,14 +45,14 @@ const displayedSteps = (steps: readonly OptionFeedback[], picked: readonly numbe
   })
 }
 
-const displayedOptions = ({ input, feedback }: QuestionSequenceState): readonly DisplayedOption[] => {
+const displayedOptions = ({ input, feedback }: QuizState): readonly DisplayedOption[] => {
   const options = feedback?.grade.options ?? []
   if (input.format === 'order') return displayedSteps(options, input.picked)
   const ordered = input.format === 'number' ? options : input.displayOrder.flatMap(index => options[index] ?? [])
   return ordered.map(option => ({ ...option, showsExplanation: option.chosen || option.right }))
 }
 
-const gradedOptionsOf = (quiz: QuestionSequenceState, theme: Theme): readonly GradedOption[] =>
+const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[] =>
   displayedOptions(quiz).map((option, position) => {
     const number = quiz.input.format === 'number' ? [] : line(`${position + 1} `, 'dim')
     return { ...option, prefix: [...number, optionMarkOf(option, quiz, theme)] }
@@ -66,7 +62,7 @@ const gradedOptionsOf = (quiz: QuestionSequenceState, theme: Theme): readonly Gr
  * An option's explanation. If the learner got the option wrong, it starts with a phrase such as "Not quite.", because a
  * ✗ directly before the explanation would seem to mark the explanation as false.
  */
-const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuestionSequenceState): Line => {
+const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizState): Line => {
   const lead = !right ? 'Not quite. ' : input.format === 'multiple' && !chosen ? 'You left this out. ' : ''
   return [{ text: lead, style: 'strong' }, { text: sanitizeLine(why) }]
 }
@@ -75,7 +71,7 @@ const explanationOf = ({ right, chosen, why }: GradedOption, { input }: Question
  * Tells a learner who was sure but wrong that the question comes back early in the spaced-repetition review. Generated
  * questions never come back.
  */
-const drawReviewNotice = (quiz: QuestionSequenceState, columns: number): LineBlock =>
+const drawReviewNotice = (quiz: QuizState, columns: number): LineBlock =>
   quiz.feedback?.certainty === CERTAINTY_SURE && !quiz.feedback.grade.right && !currentQuizQuestion(quiz).isGenerated
     ? wrapAfterPrefix([], line('You were sure, so this comes back early in your review.', 'unknown'), columns)
     : []
@@ -83,7 +79,7 @@ const drawReviewNotice = (quiz: QuestionSequenceState, columns: number): LineBlo
 /**
  * One block for each explained option: its number, its tick or cross, and the explanation. Wrong choices come first.
  */
-const explanationBlocks = (quiz: QuestionSequenceState, columns: number, theme: Theme): readonly LineBlock[] =>
+const explanationBlocks = (quiz: QuizState, columns: number, theme: Theme): readonly LineBlock[] =>
   gradedOptionsOf(quiz, theme)
     .filter(({ showsExplanation }) => showsExplanation)
     .sort((a, b) => Number(a.right) - Number(b.right))
@@ -94,11 +90,7 @@ const explanationBlocks = (quiz: QuestionSequenceState, columns: number, theme: 
  * learner who was sure but wrong also gets a note that the question will come back. Blank rows separate these parts if
  * there is room.
  */
-export const drawOptionExplanations = (
-  quiz: QuestionSequenceState,
-  { columns, rows }: Size,
-  theme: Theme,
-): LineBlock => {
+export const drawOptionExplanations = (quiz: QuizState, { columns, rows }: Size, theme: Theme): LineBlock => {
   const blocks = [...explanationBlocks(quiz, columns, theme), drawReviewNotice(quiz, columns)]
   return joinWithBlankRows(blocks).length <= rows ? joinWithBlankRows(blocks) : blocks.flat()
 }
@@ -108,7 +100,7 @@ export const drawOptionExplanations = (
  * rows are dropped first, then the options without an explanation, and then the question.
  */
 export const drawAnsweredQuestion = (
-  quiz: QuestionSequenceState,
+  quiz: QuizState,
   parts: 'options' | 'explanations' | 'both',
   { columns, rows }: Size,
   theme: Theme,

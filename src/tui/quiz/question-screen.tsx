@@ -17,7 +17,7 @@ import { CERTAINTY_KEYS } from './answer-input.ts'
 import { drawAnsweredQuestion, drawOptionExplanations, optionMarkOf } from './feedback.ts'
 import { figurePanel } from './figure.ts'
 import type { GradableQuestion } from './gradable-question.ts'
-import { currentQuizQuestion, type QuestionSequenceState } from './quiz-state.ts'
+import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
 const INSTRUCTIONS = {
   single: 'answer',
@@ -28,7 +28,7 @@ const INSTRUCTIONS = {
 } as const
 
 /** The hints for the keys that answer the question and mark how sure the learner is. Empty once it is answered. */
-export const questionKeyHints = (quiz: QuestionSequenceState): readonly KeyHint[] => {
+export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
   const { input, feedback } = quiz
   if (feedback !== null) return []
   const question = currentQuizQuestion(quiz)
@@ -45,7 +45,7 @@ export const questionKeyHints = (quiz: QuestionSequenceState): readonly KeyHint[
  * The hint for enter, if the question's answer has to be submitted with that key: several marked options, or a typed
  * number.
  */
-export const keyHintsForSubmitting = ({ input: { format } }: QuestionSequenceState): readonly KeyHint[] =>
+export const keyHintsForSubmitting = ({ input: { format } }: QuizState): readonly KeyHint[] =>
   format === 'multiple' || format === 'number' ? [{ key: 'enter', label: 'done' }] : []
 
 /** The number being typed, in a question that asks for an estimate instead of offering options. */
@@ -53,7 +53,7 @@ const TypedNumber = ({
   quiz,
   question,
 }: {
-  readonly quiz: QuestionSequenceState
+  readonly quiz: QuizState
   readonly question: Extract<GradableQuestion, { kind: 'estimate' }>
 }): ReactNode => (
   <StyledText style="accent">{`${quiz.input.typed}${quiz.input.phase === 'answer' ? '_' : ''} ${question.unit}`}</StyledText>
@@ -71,12 +71,12 @@ const MAX_COLUMNS = 100
  * The width of a question's prose. Where the panes are side by side, a question without code or a figure also takes the
  * stage's columns, up to `MAX_COLUMNS`.
  */
-export const questionProseWidth = (quiz: QuestionSequenceState, layout: Layout): number =>
+export const questionProseWidth = (quiz: QuizState, layout: Layout): number =>
   layout.isSideBySide && !needsStage(currentQuizQuestion(quiz))
     ? Math.min(MAX_COLUMNS, stageStartColumn(layout) + layout.stageColumns - 2)
     : layout.proseColumns
 
-const Answers = ({ quiz }: { readonly quiz: QuestionSequenceState }): ReactNode => {
+const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
   const question = currentQuizQuestion(quiz)
   const { input } = quiz
   const texts = optionTexts(question).map(sanitizeLine)
@@ -107,7 +107,7 @@ const Answers = ({ quiz }: { readonly quiz: QuestionSequenceState }): ReactNode 
 const LESSON_PROSE_ROWS = { sideBySide: 17, singlePane: 12 }
 
 interface QuestionProseProps {
-  readonly quiz: QuestionSequenceState
+  readonly quiz: QuizState
   readonly isSideBySide: boolean
   readonly isRunOnStage?: boolean
   readonly rows?: number
@@ -149,7 +149,7 @@ export const QuestionProse = ({
 
 /** Draws the code of a "choose a line" question, with a number on each line that can be chosen. */
 const drawCodeChoices = (
-  quiz: QuestionSequenceState,
+  quiz: QuizState,
   question: Extract<GradableQuestion, { kind: 'line' }>,
   theme: Theme,
 ): readonly Line[] => {
@@ -171,7 +171,7 @@ const drawCodeChoices = (
 const panelOf = (rows: readonly Line[]): readonly Panel[] => (rows.length === 0 ? [] : [rowsPanel(rows)])
 
 /** The question's figure and code, followed by the explanations. If both do not fit, the explanations take priority. */
-const questionPanels = (quiz: QuestionSequenceState, layout: Layout, theme: Theme): readonly Panel[] => {
+const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly Panel[] => {
   const question = currentQuizQuestion(quiz)
   if (question.kind === 'line') return panelOf(drawCodeChoices(quiz, question, theme))
   const figure = question.figure === undefined ? [] : [figurePanel(question.figure, layout.stageColumns)]
@@ -185,5 +185,5 @@ const questionPanels = (quiz: QuestionSequenceState, layout: Layout, theme: Them
  * Draws the current question's figure and code. Empty if it has neither. If the panes are side by side, an answered
  * question's explanations follow, except in a "choose a line" question.
  */
-export const drawQuestionStage = (quiz: QuestionSequenceState, layout: Layout, theme: Theme): readonly Line[] =>
+export const drawQuestionStage = (quiz: QuizState, layout: Layout, theme: Theme): readonly Line[] =>
   drawPanelStack(questionPanels(quiz, layout, theme), layout.stageColumns, layout.rows, theme)

@@ -10,7 +10,7 @@ import {
   confirmsAnswerSaved,
   countQuestionAttempts,
   currentQuizQuestion,
-  type QuestionSequenceState,
+  type QuizState,
   withGradedAnswer,
 } from './quiz-state.ts'
 import {
@@ -32,14 +32,14 @@ import { paginateWeakLessons } from './topic-result.ts'
  * that saves it under `ownerId` (see `ownerIdOfQuestion`). Keys are ignored while an answer is being saved.
  */
 export const onCurrentQuestionKey = (
-  quiz: QuestionSequenceState,
+  quiz: QuizState,
   key: string,
   ownerId: string,
   progress: Progress,
-): { readonly quiz: QuestionSequenceState; readonly events: readonly NewProgressEvent[] } => {
+): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
   if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
   const { input, answered } = onAnswerInputKey(quiz.input, key)
-  const next: QuestionSequenceState = { ...quiz, input, answerBeingSaved: answered }
+  const next: QuizState = { ...quiz, input, answerBeingSaved: answered }
   if (answered === null) return { quiz: next, events: [] }
   const question = currentQuizQuestion(quiz)
   const { right } = gradeAnswer(question, answered.answer)

@@ -8,7 +8,7 @@ import { areShallowEqual } from '../memoize-last.ts'
 import { type AnswerFormat, type AnswerInput, createAnswerInput } from './answer-input.ts'
 import type { GradableQuestion } from './gradable-question.ts'
 
-/** The part of a `QuestionSequenceState` that carries over from one question to the next. */
+/** The part of a `QuizState` that carries over from one question to the next. */
 interface QuizSoFar {
   readonly questions: readonly GradableQuestion[]
   /**
@@ -31,10 +31,10 @@ interface QuizSoFar {
 }
 
 /**
- * Questions that are asked in turn, with immediate feedback. A lesson's page has one sequence for all its questions,
- * whereas the quiz screen (`TopicQuizState`) creates a sequence of one for each question.
+ * A quiz: questions that are asked in turn, with immediate feedback. A lesson's page of questions holds one. For the
+ * screen that asks about a topic outside a lesson, see `TopicQuizState`.
  */
-export interface QuestionSequenceState extends QuizSoFar {
+export interface QuizState extends QuizSoFar {
   readonly questionIndex: number
   readonly input: AnswerInput
   /** The submitted answer while it is being saved to the learner's progress. The feedback waits until it is saved. */
@@ -83,7 +83,7 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
 }
 
 /** The quiz with the question at `questionIndex` open and still unanswered. Undefined past the last question. */
-export const questionSequenceAt = (quiz: QuizSoFar, questionIndex: number): QuestionSequenceState | undefined => {
+export const quizAtQuestion = (quiz: QuizSoFar, questionIndex: number): QuizState | undefined => {
   const question = quiz.questions[questionIndex]
   if (question === undefined) return undefined
   const input = createAnswerInput(answerFormatOf(question), optionOrderOf(question, quiz.timesAsked[questionIndex]))
@@ -93,27 +93,27 @@ export const questionSequenceAt = (quiz: QuizSoFar, questionIndex: number): Ques
 /** Starts a quiz at its first question. Undefined if it has none. */
 export const startQuiz = (
   questions: readonly GradableQuestion[],
-  options: Partial<Pick<QuestionSequenceState, 'id' | 'timesAsked'>> = {},
-): QuestionSequenceState | undefined =>
-  questionSequenceAt({ questions, timesAsked: questions.map(() => 0), isResumed: false, results: [], ...options }, 0)
+  options: Partial<Pick<QuizState, 'id' | 'timesAsked'>> = {},
+): QuizState | undefined =>
+  quizAtQuestion({ questions, timesAsked: questions.map(() => 0), isResumed: false, results: [], ...options }, 0)
 
 /** How many times the learner has answered this question of the lesson with the id `lesson`. */
 export const countQuestionAttempts = (progress: Progress, lesson: string, { id }: GradableQuestion): number =>
   lessonProgress(progress, lesson).answers.get(id)?.attempts ?? 0
 
-export const currentQuizQuestion = (quiz: QuestionSequenceState): GradableQuestion => {
+export const currentQuizQuestion = (quiz: QuizState): GradableQuestion => {
   const question = quiz.questions[quiz.questionIndex]
   if (!question) throw new Error(`a quiz of ${quiz.questions.length} questions stands at ${quiz.questionIndex}`)
   return question
 }
 
 /** Whether these events, which have just been saved, include the answer for which the quiz is waiting. */
-export const confirmsAnswerSaved = (events: readonly NewProgressEvent[], quiz: QuestionSequenceState): boolean =>
+export const confirmsAnswerSaved = (events: readonly NewProgressEvent[], quiz: QuizState): boolean =>
   quiz.answerBeingSaved !== null &&
   events.some(event => event.kind === 'answered' && event.item === currentQuizQuestion(quiz).id)
 
 /** Grades the submitted answer, and adds it to `feedback` and `results`. Call it once the answer has been saved. */
-export const withGradedAnswer = (quiz: QuestionSequenceState): QuestionSequenceState => {
+export const withGradedAnswer = (quiz: QuizState): QuizState => {
   if (!quiz.answerBeingSaved) return quiz
   const grade = gradeAnswer(currentQuizQuestion(quiz), quiz.answerBeingSaved.answer)
   const { certainty } = quiz.answerBeingSaved
@@ -126,5 +126,4 @@ export const withGradedAnswer = (quiz: QuestionSequenceState): QuestionSequenceS
 }
 
 /** Moves to the next question. Undefined after the last one. */
-export const advanceQuiz = (quiz: QuestionSequenceState): QuestionSequenceState | undefined =>
-  questionSequenceAt(quiz, quiz.questionIndex + 1)
+export const advanceQuiz = (quiz: QuizState): QuizState | undefined => quizAtQuestion(quiz, quiz.questionIndex + 1)

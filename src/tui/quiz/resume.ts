@@ -5,7 +5,7 @@ import type { LessonState } from '../lesson/lesson-state.ts'
 import { withTaskChanges } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { AnsweredQuestion } from './quiz-state.ts'
-import { countQuestionAttempts, questionSequenceAt } from './quiz-state.ts'
+import { countQuestionAttempts, quizAtQuestion } from './quiz-state.ts'
 
 /**
  * Applies the learner's saved answers to a lesson's quiz that has just opened. The quiz resumes where they left off,
@@ -33,6 +33,6 @@ export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { rol
     if (answer === undefined) break
     results.push({ question, right: answer.right, certainty: answer.certainty })
   }
-  const quiz = questionSequenceAt({ ...task.quiz, isResumed: true, timesAsked, results }, results.length) ?? null
+  const quiz = quizAtQuestion({ ...task.quiz, isResumed: true, timesAsked, results }, results.length) ?? null
   return withTaskChanges(state, task, { quiz, results })
 }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import { type AnswerEvent, answersSinceQuizRestart, answersTo } from '../../course/quiz/answer-history.ts'
@@ -14,7 +15,7 @@ import type { LessonState } from '../lesson/lesson-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { isAnswerInputEmpty } from './answer-input.ts'
 import type { GradableQuestion } from './gradable-question.ts'
-import { countQuestionAttempts, currentQuizQuestion, type QuestionSequenceState, startQuiz } from './quiz-state.ts'
+import { countQuestionAttempts, currentQuizQuestion, type QuizState, startQuiz } from './quiz-state.ts'
 
 /**
  * What the `load-question` effect yields: a question with what is needed to show it. For a prediction, `predictionPage`
@@ -23,7 +24,10 @@ import { countQuestionAttempts, currentQuizQuestion, type QuestionSequenceState,
  */
 export type LoadedQuestion = GradableQuestion & { readonly predictionPage?: LessonState }
 
-/** The state of a stand-alone quiz on a topic, such as a track or a lesson. It loads one question at a time. */
+/**
+ * The state of the screen that asks about a topic, such as a track, outside a lesson. Its questions come from many
+ * lessons or are generated, so unlike a `QuizState` it holds only references to them, and loads one at a time.
+ */
 export interface TopicQuizState {
   readonly topic: QuizTopic
   /** Names this quiz in saved answers, such as `cap` (the topic's full quiz), `cap#2` (a round) or `retry`. */
@@ -34,10 +38,10 @@ export interface TopicQuizState {
   /** Identifies the current question. Null once the quiz is over and shows its result screen. */
   readonly currentRef: QuestionRef | null
   /**
-   * The current question, as a sequence of one, so that the code for a lesson's questions can ask and grade it. Null
-   * while that question is loading, and on the result screen.
+   * The current question, as a quiz of one question, so that a lesson's code for asking and grading serves here too.
+   * Null while that question is loading, and on the result screen.
    */
-  readonly currentQuestion: QuestionSequenceState | null
+  readonly currentQuestion: QuizState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
   /**
@@ -61,7 +65,7 @@ interface TopicAnswerResult extends ScorableAnswer {
   readonly misconceptions?: readonly string[]
 }
 
-const misconceptionsOf = (quiz: QuestionSequenceState): readonly string[] => {
+const misconceptionsOf = (quiz: QuizState): readonly string[] => {
   const question = currentQuizQuestion(quiz)
   if (!('options' in question)) return question.misconceptions
   return quiz.input.picked.flatMap(index => question.options[index]?.misconception ?? [])
@@ -154,9 +158,7 @@ export const effectsToLoadQuestion = ({ currentRef }: TopicQuizState): readonly 
   currentRef === null ? [] : [{ type: 'load-question', questionRef: currentRef }]
 
 const isLoadingQuestion = (state: TopicQuizState, ref: QuestionRef): boolean =>
-  state.currentQuestion === null &&
-  state.currentRef !== null &&
-  JSON.stringify(state.currentRef) === JSON.stringify(ref)
+  state.currentQuestion === null && isDeepStrictEqual(state.currentRef, ref)
 
 /** Shows a question that has been loaded, unless the quiz is no longer waiting for it. */
 export const withLoadedQuestion = (

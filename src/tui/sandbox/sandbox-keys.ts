@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
@@ -19,7 +20,6 @@ import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
   countWaitingCommandsFromKeyPresses,
   currentCommandMenuPage,
-  isSameSelection,
   NORMAL_SANDBOX_MODE,
   type SandboxState,
   selectableItems,
@@ -43,7 +43,9 @@ const applyRunAfterKeyPress = (state: SandboxState, { run, notice }: RunAfterKey
 
 /** Drops a selection that no longer exists, such as a message that has arrived. */
 const validSelection = (selection: SelectableMapItem | null, run: StageRun): SelectableMapItem | null =>
-  selection !== null && selectableItems(run).some(candidate => isSameSelection(candidate, selection)) ? selection : null
+  selection !== null && selectableItems(run).some(candidate => isDeepStrictEqual(candidate, selection))
+    ? selection
+    : null
 
 /** Presses one of the lab's keyboard keys. A key that schedules several commands in sequence also starts playback. */
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
@@ -55,7 +57,7 @@ export const pressSandboxLabKey = (state: SandboxState, letter: string): Sandbox
 /** Selects the next or previous item in the list of all machines, messages and links, wrapping around at its ends. */
 const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransition => {
   const all = selectableItems(state.run)
-  const index = all.findIndex(candidate => isSameSelection(candidate, state.selection))
+  const index = all.findIndex(candidate => isDeepStrictEqual(candidate, state.selection))
   const next = all[(index + direction + all.length) % all.length]
   return change(state, { selection: next ?? null, menuPage: 0 })
 }

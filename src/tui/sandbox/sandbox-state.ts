@@ -160,9 +160,6 @@ export const selectableItemsByLetter = (run: DrawableRun): ReadonlyMap<string, S
     ),
   )
 
-export const isSameSelection = (a: SelectableMapItem, b: SelectableMapItem | null): boolean =>
-  JSON.stringify(a) === JSON.stringify(b)
-
 /** One for each of the digits 1 to 9. */
 export const COMMANDS_PER_MENU_PAGE = 9
 

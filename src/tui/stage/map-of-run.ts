@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { formatNodeId } from '../../check/format.ts'
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
@@ -44,9 +45,8 @@ const selectionMarksOf = (
   target: SelectableMapItem,
 ): { readonly selected: boolean; readonly letter: string | null } => {
   if (selection === null && letters.size === 0) return { selected: false, letter: null }
-  const text = JSON.stringify(target)
-  const letter = [...letters].find(([, candidate]) => JSON.stringify(candidate) === text)?.[0] ?? null
-  return { selected: JSON.stringify(selection) === text, letter }
+  const letter = [...letters].find(([, candidate]) => isDeepStrictEqual(candidate, target))?.[0] ?? null
+  return { selected: isDeepStrictEqual(selection, target), letter }
 }
 
 /**

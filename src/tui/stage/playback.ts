@@ -20,8 +20,12 @@ interface PlaybackTimers {
   readonly sinceStoryLineMs: number
 }
 
-/** While `spaceKeepsPlaying`, space does not pause playback (see `SPACE_KEEPS_PLAYING_MS`). */
-export type ActivePlayback<Run> = Run & PlaybackTimers & { readonly playing: true; readonly spaceKeepsPlaying: boolean }
+export type ActivePlayback<Run> = Run &
+  PlaybackTimers & {
+    readonly playing: true
+    /** True for a moment after a lab's key has started playback, when a learner who presses space means "play". */
+    readonly spaceKeepsPlaying: boolean
+  }
 
 export type PausedPlayback<Run> = Run & {
   readonly playing: false
@@ -161,10 +165,7 @@ const advanceAtPace = <Run>(
 
 /** How long playback waits, at its initial speed, for the learner to read a new story line. */
 const READING_MS = 900
-/**
- * A key that the lab defines starts playback by itself, but a learner who presses `space` straight afterwards means
- * "play". So for this long after such a key, `space` does not pause.
- */
+/** How long `spaceKeepsPlaying` stays true. */
 const SPACE_KEEPS_PLAYING_MS = 1500
 /** After playing for this long without a key press, a run starts to double its speed every `SPEED_DOUBLING_MS`. */
 const SPEEDUP_AFTER_MS = 6000

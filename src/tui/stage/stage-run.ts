@@ -57,7 +57,10 @@ const withoutPlaybackState = ({
   setupEndUs,
 })
 
-/** Starts or resumes playback. For `spaceKeepsPlaying`, see `ActivePlayback`. */
+/**
+ * Starts or resumes playback. Pass `spaceKeepsPlaying` if a lab's key starts it: a learner who presses space straight
+ * afterwards means "play", so for a moment space does not pause.
+ */
 export const playStageRun = (run: StageRunData, spaceKeepsPlaying = false): ActivePlayback<StageRunData> =>
   startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
 

@@ -1,13 +1,13 @@
-import { currentQuizQuestion, type QuestionSequenceState } from '../../../src/tui/quiz/quiz-state.ts'
+import { currentQuizQuestion, type QuizState } from '../../../src/tui/quiz/quiz-state.ts'
 import type { Trial } from '../app/trial.ts'
 
-export const quizOf = ({ screen }: Trial): QuestionSequenceState | null => {
+export const quizOf = ({ screen }: Trial): QuizState | null => {
   if (screen.kind === 'quiz') return screen.state.currentQuestion
   return screen.kind === 'lesson' && screen.state.task.kind === 'questions' ? screen.state.task.quiz : null
 }
 
 /** The keys of a right or a wrong answer. The wrong one to a multiple choice marks every wrong option and no other. */
-export const keysFor = (quiz: QuestionSequenceState, isRight: boolean): string => {
+export const keysFor = (quiz: QuizState, isRight: boolean): string => {
   const item = currentQuizQuestion(quiz)
   const { displayOrder } = quiz.input
   if (item.kind === 'estimate') return [...`${isRight ? item.answer : item.answer * 100}`, 'enter'].join(' ')
