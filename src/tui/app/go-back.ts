@@ -1,25 +1,7 @@
 import { editState } from '../edit-state.ts'
-import { showsTextInsteadOfReplay } from '../exercise/exercise-state.ts'
 import { isAtEndOfMainPathOrLesson } from '../lesson/lesson-state.ts'
 import { pauseStageRunKeepingAutoPause } from '../stage/stage-run.ts'
-import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
-
-/** Whether the screen's own key handler gets the escape key. If not, escape calls `goBack`. */
-export const handlesEscape = (screen: AppScreen): boolean => {
-  switch (screen.kind) {
-    case 'exercise':
-      // With the starter code, an exercise opens on its instructions, so there is no earlier mode to return to.
-      return showsTextInsteadOfReplay(screen.state) && !(screen.state.mode === 'task' && screen.state.attempt.isStarter)
-    case 'incident':
-      return screen.state.phase.kind !== 'evidence' && screen.state.phase.kind !== 'debrief-cause'
-    // These two decide for themselves whether to close something first, or to return `leaves: 'back'`.
-    case 'sandbox':
-    case 'quiz':
-      return true
-    default:
-      return false
-  }
-}
+import { type AppModel, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /**
  * Goes back one level: collapses the home screen's expanded track, returns from further reading to the help menu, or

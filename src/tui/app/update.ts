@@ -1,28 +1,18 @@
-import { onAtlasSystemKey, onComparisonKey } from '../atlas/atlas-keys.ts'
-import { onExerciseKey } from '../exercise/exercise-keys.ts'
-import { tickExercise } from '../exercise/exercise-state.ts'
-import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts'
-import { helpTextScrollOffsetAfterKey } from '../home/further-reading-screen.tsx'
-import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { exerciseKeyOffers } from '../lesson/exercise-offer.ts'
-import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
-import { onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
-import { tickQuizPredictionRun } from '../quiz/prediction-run.ts'
-import { onTopicQuizKey } from '../quiz/quiz-keys.ts'
 import { effectsToScheduleReview } from '../review/review.ts'
-import { onTrackRecapKey } from '../review/track-recap.ts'
 import { isSameJsonIncludingKeyOrder } from '../same-json.ts'
-import { onSandboxClick, onSandboxKey } from '../sandbox/sandbox-keys.ts'
-import { initialSandboxState, initialSandboxStateForGallery, tickSandbox } from '../sandbox/sandbox-state.ts'
+import { onSandboxClick } from '../sandbox/sandbox-keys.ts'
+import { initialSandboxState, initialSandboxStateForGallery } from '../sandbox/sandbox-state.ts'
 import { sanitize } from '../sanitize.ts'
 import { isBelowMinTerminalSize, layoutOf, stageStartColumn } from '../screen/layout.ts'
 import { paneTopRowAllowingForNotice } from '../screen/screen.tsx'
 import { onShareKey } from '../share/share-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
 import type { TerminalKey } from '../terminal/key.ts'
-import { isPrefixOfPageOrExerciseNumber, onGoToKey } from '../workshop/go-to.ts'
+import { isPrefixOfPageOrExerciseNumber } from '../workshop/go-to.ts'
+import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { onWorkshopKey, pasteUnlockCode } from '../workshop/workshop-keys.ts'
 import type { AppMessage, AppMessageOf, AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
@@ -34,9 +24,8 @@ import {
   onQuizQuestionLoaded,
   onSweepProgress,
 } from './background-messages.ts'
-import { goBack, handlesEscape } from './go-back.ts'
-import { isKeyBound } from './is-key-bound.ts'
-import { applyExerciseTransition, applyLessonTransition, onLessonLoaded } from './lesson-transitions.ts'
+import { goBack } from './go-back.ts'
+import { applyLessonTransition, onLessonLoaded } from './lesson-transitions.ts'
 import { onMenuChosen, onMenuHighlighted } from './menu-choices.ts'
 import {
   type AppModel,
@@ -48,11 +37,10 @@ import {
   pushScreen,
   replaceCurrentScreen,
   stageRunOfScreen,
-  underlyingScreenOf,
 } from './model.ts'
 import { onTabKey } from './on-tab.ts'
 import { openGoToScreen, openReview } from './open.ts'
-import { onRouteOverviewKey } from './route-transitions.ts'
+import { currentScreenHandlers } from './screen-handlers.ts'
 import { changeSpeed } from './speed.ts'
 import { updateFocus } from './update-focus.ts'
 
@@ -81,7 +69,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
     case 'resize':
       return [{ ...model, size: { ...model.size, ...message.size } }, []]
     case 'tick':
-      return onTick(model, message.elapsedMs)
+      return currentScreenHandlers(model).onTick?.(message.elapsedMs * model.settings.speed) ?? [model, []]
     case 'highlighted':
       return [onMenuHighlighted(model, message.value), []]
     case 'chosen':
@@ -137,6 +125,18 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
   }
 }
 
+/**
+ * Whether the keymap or the current screen has a use for this letter or symbol. If not, `resolveIntendedKey` may treat
+ * the key as a slip caused by caps lock or by another keyboard layout.
+ */
+const isKeyBound = (model: AppModel, id: string): boolean => {
+  const screen = currentScreen(model)
+  // An unlock code is digits, and AZERTY's unshifted 6 types `-`, which is normally bound. Report all keys as unbound,
+  // so that the learner is told to hold shift. Letters such as `q` still work.
+  if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
+  return keyActionOf(id, keyScopesOf(screen)) !== undefined || (currentScreenHandlers(model).bindsKey?.(id) ?? false)
+}
+
 const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): AppUpdateResult => {
   const screen = currentScreen(model)
   const isTyping = screen.kind === 'search' && (key.text !== undefined || key.id === 'backspace')
@@ -186,49 +186,12 @@ const offerKeyToGlobalActions = (model: AppModel, screen: AppScreen, key: Presse
   const tabbed = action === 'next-mode' ? onTabKey(model, screen) : null
   if (tabbed !== null) return [tabbed, []]
   if (action === 'faster' || action === 'slower') return changeSpeed(model, action)
-  if (action === 'leave' && !handlesEscape(screen)) return [goBack(model), []]
+  const { onKey, handlesEscape } = currentScreenHandlers(model)
+  if (action === 'leave' && !handlesEscape) return [goBack(model), []]
   const offer =
     screen.kind === 'lesson' && exerciseKeyOffers(screen.state, model).find(candidate => candidate.key === key.id)
   if (offer) return [model, [{ type: 'open-exercise', id: offer.id }]]
-  return passKeyToScreen(model, screen, key)
-}
-
-const passKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): AppUpdateResult => {
-  switch (screen.kind) {
-    case 'lesson':
-      return applyLessonTransition(
-        model,
-        onFullWidthPageKey(screen.state, key, model) ?? onLessonKey(screen.state, key, model.progress),
-      )
-    case 'exercise':
-      return applyExerciseTransition(model, onExerciseKey(screen.state, key, model))
-    case 'existing-solution':
-      return applyScreenTransition(model, screen.kind, onExistingSolutionKey(screen.state, key))
-    case 'incident':
-      return applyScreenTransition(model, screen.kind, onIncidentKey(screen.state, key, model))
-    case 'sandbox':
-      return applyScreenTransition(model, screen.kind, onSandboxKey(screen.state, key, model))
-    case 'go-to':
-      return applyScreenTransition(model, screen.kind, onGoToKey(screen.state, key, model))
-    case 'track-recap':
-      return applyScreenTransition(model, screen.kind, onTrackRecapKey(screen.state, key))
-    case 'route-overview':
-      return onRouteOverviewKey(model, screen.state, key)
-    case 'atlas-system':
-      return applyScreenTransition(model, screen.kind, onAtlasSystemKey(screen.state, key, model))
-    case 'comparison':
-      return applyScreenTransition(model, screen.kind, onComparisonKey(screen.state, key))
-    case 'quiz':
-      return applyScreenTransition(model, screen.kind, onTopicQuizKey(screen.state, key, model))
-    case 'help': {
-      const scrolledRows = helpTextScrollOffsetAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
-      return [replaceCurrentScreen({ ...model, focus: 'prose' }, { ...screen, scrolledRows }), []]
-    }
-    default:
-      // The remaining screens are menus. Ink handles their cursor keys, and any other key focuses the prose pane, where
-      // the menu is drawn.
-      return [{ ...model, focus: 'prose' }, []]
-  }
+  return onKey(key)
 }
 
 const MAX_QUERY_LENGTH = 60
@@ -263,20 +226,6 @@ const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppMo
     row - paneTopRowAllowingForNotice(model),
   )
   return replaceCurrentScreen(model, { kind: 'sandbox', state })
-}
-
-const onTick = (model: AppModel, realMs: number): AppUpdateResult => {
-  const elapsedMs = realMs * model.settings.speed
-  const screen = currentScreen(model)
-  if (screen.kind === 'lesson') return applyLessonTransition(model, tickLesson(screen.state, elapsedMs, model.progress))
-  if (screen.kind === 'exercise')
-    return applyScreenTransition(model, screen.kind, { state: tickExercise(screen.state, elapsedMs) })
-  if (screen.kind === 'incident')
-    return applyScreenTransition(model, screen.kind, tickIncident(screen.state, elapsedMs))
-  if (screen.kind === 'quiz')
-    return applyScreenTransition(model, screen.kind, { state: tickQuizPredictionRun(screen.state, elapsedMs) })
-  if (screen.kind !== 'sandbox') return [model, []]
-  return [replaceCurrentScreen(model, { ...screen, state: tickSandbox(screen.state, elapsedMs) }), []]
 }
 
 /**

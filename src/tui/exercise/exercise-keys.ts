@@ -108,6 +108,13 @@ const onReplayKey = (
   }
 }
 
+/**
+ * Whether escape closes a text instead of leaving the exercise. With the starter code, an exercise opens on its
+ * instructions, so there is no earlier mode to return to.
+ */
+export const exerciseHandlesEscape = (state: ExerciseState): boolean =>
+  showsTextInsteadOfReplay(state) && !(state.mode === 'task' && state.attempt.isStarter)
+
 /** Handles a key in an exercise. `restart` resets the learner's file, but only if it is pressed twice in a row. */
 export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
   const state = { ...before, awaitsResetConfirmation: false }

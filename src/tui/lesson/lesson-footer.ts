@@ -5,6 +5,7 @@ import { findRoute } from '../../course/route/route.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { keyHintsForSubmitting, questionKeyHints } from '../quiz/question-screen.tsx'
+import { QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
@@ -38,7 +39,9 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
   const { task, run } = state
   if (task.kind === 'questions') {
     if (task.quiz !== null) return questionKeyHints(task.quiz)
-    return wronglyAnsweredQuestions(task.results).length === 0 ? [] : [{ key: '!', label: 'try the wrong ones again' }]
+    return wronglyAnsweredQuestions(task.results).length === 0
+      ? []
+      : [{ key: QUIZ_RETRY_KEY, label: 'try the wrong ones again' }]
   }
   if (task.kind === 'incidents') return [{ key: task.incidents.join(' '), label: 'take an incident' }]
   if (task.kind === 'predict') {

@@ -8,8 +8,8 @@ import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
-import { onCurrentQuestionKey } from '../quiz/quiz-keys.ts'
+import { answerInputBindsKey, isAnswerInputEmpty } from '../quiz/answer-input.ts'
+import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
 import { advanceQuiz, confirmsAnswerSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
 import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
@@ -229,7 +229,7 @@ const onQuestionsPageKey = (
   if (isAsking) return answerQuestion(withoutSkipWarning(state), id, progress)
   if (action === 'next') return advanceLesson(state, progress)
   const again =
-    task.quiz === null && id === '!'
+    task.quiz === null && id === QUIZ_RETRY_KEY
       ? startQuiz(wronglyAnsweredQuestions(task.results), { id: RETRY_QUIZ_ID })
       : undefined
   return again === undefined ? { state } : { state: withTaskChanges(state, task, { quiz: again }) }
@@ -279,6 +279,12 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   const letter = offeredKeyFor(state, key.id)
   if (task.kind === 'puzzle') return onPuzzleLabKeyOrDigit({ ...withoutSkipWarning(state), task }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLabKey(state, letter)
+}
+
+export const lessonBindsKey = (state: LessonState, id: string): boolean => {
+  const { task } = state
+  if (task.kind !== 'questions') return currentPageOf(state).offeredKeys.includes(id)
+  return task.quiz === null ? id === QUIZ_RETRY_KEY : answerInputBindsKey(task.quiz.input, id)
 }
 
 /**

@@ -72,6 +72,12 @@ const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {
   return next.picked.length === displayOrder.length ? submit(next) : withoutAnswer(next)
 }
 
+const NUMBER_KEY = /^[0-9.-]$/
+
+/** Whether the key marks certainty or is part of a typed number. */
+export const answerInputBindsKey = ({ format }: AnswerInput, key: string): boolean =>
+  CERTAINTY_KEYS.some(entry => entry.key === key) || (format === 'number' && NUMBER_KEY.test(key))
+
 /**
  * Handles a key press in a question. A single choice is submitted at once, and an ordering question as soon as every
  * option has been picked. The other forms wait for enter.
@@ -87,7 +93,7 @@ export const onAnswerInputKey = (input: AnswerInput, key: string): AnswerInputUp
     return withoutAnswer({ ...input, typed: input.typed.slice(0, -1), picked: input.picked.slice(0, -1) })
   if (format === 'number')
     return withoutAnswer(
-      /^[0-9.-]$/.test(key) && input.typed.length < 12 ? { ...input, typed: input.typed + key } : input,
+      NUMBER_KEY.test(key) && input.typed.length < 12 ? { ...input, typed: input.typed + key } : input,
     )
   return /^[1-9]$/.test(key) ? pickOption(input, Number(key)) : withoutAnswer(input)
 }

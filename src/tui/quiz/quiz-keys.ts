@@ -4,7 +4,7 @@ import { gradeAnswer } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { onAnswerInputKey } from './answer-input.ts'
+import { answerInputBindsKey, onAnswerInputKey } from './answer-input.ts'
 import { playQuizPredictionRun } from './prediction-run.ts'
 import {
   confirmsAnswerSaved,
@@ -62,8 +62,13 @@ export const onCurrentQuestionKey = (
 
 /** The key that starts or resumes a round: a short quiz of just `QUESTIONS_PER_ROUND` of a large topic's questions. */
 export const QUIZ_ROUND_KEY = 'r'
-/** The key on the result screen that asks the wrongly answered questions again. */
+/** The key that asks the wrongly answered questions again once a quiz is over. */
 export const QUIZ_RETRY_KEY = '!'
+
+export const topicQuizBindsKey = ({ currentQuestion }: TopicQuizState, id: string): boolean =>
+  id === QUIZ_ROUND_KEY ||
+  id === QUIZ_RETRY_KEY ||
+  (currentQuestion !== null && answerInputBindsKey(currentQuestion.input, id))
 
 const withQuestionLoading = (state: TopicQuizState): ScreenTransition<TopicQuizState> => ({
   state,

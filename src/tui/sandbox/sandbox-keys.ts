@@ -210,6 +210,12 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
     : applyRunAfterKeyPress(state, applyRunControlAction(state.run, action))
 }
 
+export const sandboxBindsKey = ({ run, mode }: SandboxState, id: string): boolean => {
+  if (mode.kind === 'letters') return selectableItemsByLetter(run).has(id)
+  const { keys, knobs } = run.session.lab
+  return keys.some(({ letter }) => letter === id) || knobs.some(({ key }) => key === id)
+}
+
 const idOf = (selection: Exclude<SelectableMapItem, { type: 'link' }>): string =>
   selection.type === 'node' ? selection.node : selection.message
 

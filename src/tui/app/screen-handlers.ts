@@ -1,0 +1,101 @@
+import { onAtlasSystemKey, onComparisonKey } from '../atlas/atlas-keys.ts'
+import { exerciseHandlesEscape, onExerciseKey } from '../exercise/exercise-keys.ts'
+import { tickExercise } from '../exercise/exercise-state.ts'
+import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts'
+import { helpTextScrollOffsetAfterKey } from '../home/further-reading-screen.tsx'
+import type { MenuState } from '../home/menus.ts'
+import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
+import type { PressedKey } from '../keymap.ts'
+import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
+import { lessonBindsKey, onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
+import { tickQuizPredictionRun } from '../quiz/prediction-run.ts'
+import { onTopicQuizKey, topicQuizBindsKey } from '../quiz/quiz-keys.ts'
+import { onTrackRecapKey } from '../review/track-recap.ts'
+import { onSandboxKey, sandboxBindsKey } from '../sandbox/sandbox-keys.ts'
+import { tickSandbox } from '../sandbox/sandbox-state.ts'
+import { onGoToKey } from '../workshop/go-to.ts'
+import type { AppUpdateResult } from './app-message.ts'
+import { applyScreenTransition } from './apply-screen-transition.ts'
+import { applyExerciseTransition, applyLessonTransition } from './lesson-transitions.ts'
+import { type AppModel, currentScreen, replaceCurrentScreen, type StateByScreen, underlyingScreenOf } from './model.ts'
+import { onRouteOverviewKey } from './route-transitions.ts'
+
+/** How an open screen responds to keys and to the passing of time. */
+interface ScreenHandlers {
+  readonly onKey: (key: PressedKey) => AppUpdateResult
+  /** Advances what the screen is playing. Ticks arrive only while `isScreenPlaying`. */
+  readonly onTick?: (elapsedMs: number) => AppUpdateResult
+  /** Whether `onKey` uses this key from outside the keymap. Needed for keys that could be taken for a typing slip. */
+  readonly bindsKey?: (id: string) => boolean
+  /** Whether `onKey` gets the escape key. By default, escape calls `goBack`. */
+  readonly handlesEscape?: boolean
+}
+
+const HANDLERS_BY_SCREEN: {
+  readonly [Kind in keyof StateByScreen]: (model: AppModel, state: StateByScreen[Kind]) => ScreenHandlers
+} = {
+  lesson: (model, state) => ({
+    onKey: key =>
+      applyLessonTransition(model, onFullWidthPageKey(state, key, model) ?? onLessonKey(state, key, model.progress)),
+    onTick: elapsedMs => applyLessonTransition(model, tickLesson(state, elapsedMs, model.progress)),
+    bindsKey: id => lessonBindsKey(state, id),
+  }),
+  sandbox: (model, state) => ({
+    onKey: key => applyScreenTransition(model, 'sandbox', onSandboxKey(state, key, model)),
+    onTick: elapsedMs => applyScreenTransition(model, 'sandbox', { state: tickSandbox(state, elapsedMs) }),
+    bindsKey: id => sandboxBindsKey(state, id),
+    handlesEscape: true,
+  }),
+  incident: (model, state) => ({
+    onKey: key => applyScreenTransition(model, 'incident', onIncidentKey(state, key, model)),
+    onTick: elapsedMs => applyScreenTransition(model, 'incident', tickIncident(state, elapsedMs)),
+    handlesEscape: state.phase.kind !== 'evidence' && state.phase.kind !== 'debrief-cause',
+  }),
+  exercise: (model, state) => ({
+    onKey: key => applyExerciseTransition(model, onExerciseKey(state, key, model)),
+    onTick: elapsedMs => applyScreenTransition(model, 'exercise', { state: tickExercise(state, elapsedMs) }),
+    handlesEscape: exerciseHandlesEscape(state),
+  }),
+  quiz: (model, state) => ({
+    onKey: key => applyScreenTransition(model, 'quiz', onTopicQuizKey(state, key, model)),
+    onTick: elapsedMs => applyScreenTransition(model, 'quiz', { state: tickQuizPredictionRun(state, elapsedMs) }),
+    bindsKey: id => topicQuizBindsKey(state, id),
+    handlesEscape: true,
+  }),
+  'existing-solution': (model, state) => ({
+    onKey: key => applyScreenTransition(model, 'existing-solution', onExistingSolutionKey(state, key)),
+  }),
+  'atlas-system': (model, state) => ({
+    onKey: key => applyScreenTransition(model, 'atlas-system', onAtlasSystemKey(state, key, model)),
+  }),
+  comparison: (model, state) => ({
+    onKey: key => applyScreenTransition(model, 'comparison', onComparisonKey(state, key)),
+  }),
+  'track-recap': (model, state) => ({
+    onKey: key => applyScreenTransition(model, 'track-recap', onTrackRecapKey(state, key)),
+  }),
+  'route-overview': (model, state) => ({ onKey: key => onRouteOverviewKey(model, state, key) }),
+  'go-to': (model, state) => ({ onKey: key => applyScreenTransition(model, 'go-to', onGoToKey(state, key, model)) }),
+}
+
+/** Ink handles a menu's cursor keys. Any other key focuses the prose pane, where the menu is drawn. */
+const onMenuKey = (model: AppModel, menu: MenuState, key: PressedKey): AppModel => {
+  const focused: AppModel = { ...model, focus: 'prose' }
+  if (menu.kind !== 'help') return focused
+  const scrolledRows = helpTextScrollOffsetAfterKey(menu, underlyingScreenOf(model).lesson, key, model)
+  return replaceCurrentScreen(focused, { ...menu, scrolledRows })
+}
+
+/** The type parameter lets the compiler see that `state` belongs to `kind`. */
+const handlersOf = <Kind extends keyof StateByScreen>(
+  model: AppModel,
+  kind: Kind,
+  state: StateByScreen[Kind],
+): ScreenHandlers => HANDLERS_BY_SCREEN[kind](model, state)
+
+export const currentScreenHandlers = (model: AppModel): ScreenHandlers => {
+  const screen = currentScreen(model)
+  return 'state' in screen
+    ? handlersOf(model, screen.kind, screen.state)
+    : { onKey: key => [onMenuKey(model, screen, key), []] }
+}
