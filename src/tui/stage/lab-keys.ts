@@ -92,7 +92,8 @@ export const onLabKey = (run: StageRun, letter: string): RunAfterKeyPress => {
   if (key !== undefined && !isLabKeyUsable(key, session.lab, [...session.servers, ...session.clients]))
     return { run, notice: `"${key.label}" only works with other switch settings.` }
   const next = session.advanceTo(session.nowUs + 1).press(letter)
-  const entry = next.commandLog.at(-1)
+  const press = next.commands.at(-1)
+  const entry = next.commandLog.find(({ command }) => command === press)
   const moved = stageRunWithSession(run, next)
   const pressed = run.playing || run.autoPaused ? playStageRun(moved, true) : moved
   return entry?.state === 'skipped' && entry.why !== null

@@ -51,3 +51,11 @@ it('starts again with the switches of the learner, and not with those that the r
   expect(later.session.settings).toEqual({ mine: 'b', hidden: 'b' })
   expect(applyRunControlAction(later, 'restart').run.session.settings).toEqual({ mine: 'b', hidden: 'a' })
 })
+
+it.each(['restart(store)', 'restart(store) crash(store)@500'])('says why the key "%s" is refused', commands => {
+  const run = createStageRun(
+    resolveLab({ ...quietLab.definition, id: 'test/refused', keys: { x: commands } }, registry),
+  )
+  const started = { ...run, session: run.session.advanceTo(100_000) }
+  expect(onLabKey(started, 'x').notice).toMatch(/^Nothing happened: store /)
+})
