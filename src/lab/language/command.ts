@@ -83,6 +83,8 @@ export type Command =
   /** Routes the messages for a logical address, such as `store`, to `node`. If `node` is null, they go nowhere. */
   | { readonly verb: 'address'; readonly address: string; readonly node: string | null }
 
+export const isHealOfAllLinks = (command: Command): boolean => command.verb === 'heal' && command.sides.length === 0
+
 /**
  * A position between two events of a run. It is given by simulated time, because an event's index shifts whenever a
  * fault adds or removes earlier events. In a script, `@500+2` is the position after the first two events at 500 ms. A

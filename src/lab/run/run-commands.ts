@@ -1,8 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { applyAction } from '../../sim/simulator.ts'
 import { expandKeyPress } from '../definition/key-press.ts'
-import type { Command, CommandTiming, ScheduledCommand } from '../language/command.ts'
-import { formatCommand } from '../language/command-text.ts'
+import { type Command, type CommandTiming, isHealOfAllLinks, type ScheduledCommand } from '../language/command.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { narrateCommand } from '../story/narrate-run.ts'
 import { conditionHolds } from './condition-holds.ts'
@@ -10,9 +9,10 @@ import { resolveCommand } from './resolve-command.ts'
 import type { CommandLogEntry, CommandStep, RunState, WaitingCommand } from './run-state.ts'
 import { RunView } from './run-view.ts'
 
-const createLogEntry = (id: string, command: ScheduledCommand, isScheduledByKeyPress: boolean): CommandLogEntry => ({
+const createLogEntry = (id: string, command: ScheduledCommand, parentId: string | null): CommandLogEntry => ({
   id,
-  isScheduledByKeyPress,
+  parentId,
+  isScheduledByKeyPress: parentId !== null,
   command,
   text: formatScheduledCommand(command),
   state: 'waiting',
@@ -31,34 +31,37 @@ const createWaitingCommand = ({ id, command }: CommandLogEntry): WaitingCommand 
 /** Schedules a command. It runs after the commands already scheduled for the same moment. */
 export const scheduleCommand = (run: RunState, command: ScheduledCommand): void => {
   const commandsBefore = run.commandLog.filter(entry => !entry.isScheduledByKeyPress).length
-  const entry = createLogEntry(String(commandsBefore), command, false)
+  const entry = createLogEntry(String(commandsBefore), command, null)
   run.commandLog = [...run.commandLog, entry]
   run.waitingCommands = [...run.waitingCommands, createWaitingCommand(entry)]
 }
 
 /**
- * Marks the entry `id` of `run.commandLog` as done, records the command's event, if any, and adds a line to the story.
- * If a key press scheduled the command, the entry of that key press (the parent) is marked as done too. For example,
- * the parent of entry `2.0` is entry `2`.
+ * The command that the story tells of when `entry` takes effect, if any. A key press gets one line, when the first of
+ * its commands takes effect. Its later commands are told only in the lab's own words (see `narrateDelayedFault`),
+ * because the key's line usually announces them, as in "The bank is down for 1 s". A repair of the whole network is the
+ * exception, and gets a default line if the lab has no words for it.
+ */
+const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | undefined => {
+  if (entry.state === 'done') return undefined
+  const parent = run.commandLog.find(({ id }) => id === entry.parentId)
+  if (parent?.state !== 'done') return (parent ?? entry).command.do
+  const isLaterRepair = parent.atUs !== run.world.nowUs && isHealOfAllLinks(entry.command.do)
+  return isLaterRepair && !run.constants.lab.story['after heal'] ? entry.command.do : undefined
+}
+
+/**
+ * Marks the entry `id` of `run.commandLog` and its parent as done, records the command's event, if any, and adds a line
+ * to the story.
  */
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
-  const [parentId] = id.split('.')
-  const { nowUs } = run.world
-  const parentEntry = run.commandLog.find(entry => entry.id === parentId)
-  if (run.constants.collectsDisplayData && parentEntry && parentEntry.state !== 'done')
-    run.story = narrateCommand(run, parentEntry.command.do, event)
-  // A key press normally gets only one story line, when the first of its commands takes effect. If the key later heals
-  // the whole network, that `heal` gets a second line. Otherwise the story would not tell the learner that the network
-  // was repaired.
-  else if (run.constants.collectsDisplayData && id !== parentId && (parentEntry?.atUs ?? nowUs) < nowUs) {
-    const delayedEntry = run.commandLog.find(entry => entry.id === id)
-    if (delayedEntry && formatCommand(delayedEntry.command.do) === 'heal' && delayedEntry.state !== 'done')
-      run.story = narrateCommand(run, delayedEntry.command.do, event)
-  }
+  const done = run.commandLog.find(entry => entry.id === id) as CommandLogEntry
+  const narrated = run.constants.collectsDisplayData ? commandToNarrate(run, done) : undefined
+  if (narrated !== undefined) run.story = narrateCommand(run, narrated, event)
   run.commandLog = run.commandLog.map(entry => {
-    if (entry.id !== id && entry.id !== parentId) return entry
+    if (entry !== done && entry.id !== done.parentId) return entry
     const events = event === null ? entry.events : [...entry.events, event.index]
-    return { ...entry, state: 'done', why: null, atUs: entry.atUs ?? nowUs, events }
+    return { ...entry, state: 'done', why: null, atUs: entry.atUs ?? run.world.nowUs, events }
   })
 }
 
@@ -111,7 +114,7 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   const delayed = parts
     .filter(part => !isImmediate(part))
     .map((part, index) =>
-      createLogEntry(`${id}.${index}`, { ...part, when: toAbsoluteTime(run.world.nowUs, part.when) }, true),
+      createLogEntry(`${id}.${index}`, { ...part, when: toAbsoluteTime(run.world.nowUs, part.when) }, id),
     )
   run.commandLog = run.commandLog.flatMap(entry => (entry.id === id ? [entry, ...delayed] : entry))
   replace(delayed.map(createWaitingCommand))

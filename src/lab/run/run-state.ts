@@ -71,9 +71,11 @@ export interface CommandLogEntry {
    */
   readonly id: string
   /**
-   * Whether a key press scheduled this command for later, with a delay or a condition. The commands that a key runs
-   * immediately share the key press's entry.
+   * The id of the key press that scheduled this command for later, with a delay or a condition; null for any other
+   * command. The commands that a key runs immediately share the key press's entry.
    */
+  readonly parentId: string | null
+  /** Whether the entry has a parent. */
   readonly isScheduledByKeyPress: boolean
   readonly command: ScheduledCommand
   readonly text: string

@@ -23,8 +23,10 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   unanswered: '{client} {gives|give} up without an answer',
   'passes on': '',
   'after crash': '',
+  'after restart': '',
   'after pause': '',
   'after resume': '',
+  'after heal': '',
   'after drop': '',
   'cannot reach': '{from} cannot reach {to}',
   'lost answer': "{from}'s answer is lost",
@@ -45,7 +47,7 @@ export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: strin
   'acked-write-lost': "{by}'s confirmed {write is|writes are} gone",
   'unacked-but-kept': "{by}'s {write counts|writes count} after all",
   'dirty-read': '{by} {reads|read} a value that is rolled back',
-  // Names no client: `{by}` is the one whose write was acknowledged first, and that write may be the one that survives.
+  // Names no client: while the replicas disagree, `{by}` is only a guess at whose write will be lost.
   'lost-update': 'One change overwrites another unseen',
   'invariant-broken': '{nodes} {breaks|break} an invariant',
   'split-brain': '{nodes} both act as the one in charge',

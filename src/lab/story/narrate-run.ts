@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { isLinkCut } from '../../sim/simulator.ts'
 import { labKeyBindingOf } from '../definition/key-press.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
-import type { Command, ScheduledCommand } from '../language/command.ts'
+import { type Command, isHealOfAllLinks, type ScheduledCommand } from '../language/command.ts'
 import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.ts'
 import { DEFAULT_SENTENCE_TEMPLATES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
@@ -64,8 +64,7 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
   const description = key?.label ?? describeCommand(command)
   // Scripted commands were not issued by the learner, so their sentences do not start with "You".
   const isByLearner = ![...lab.script, ...run.constants.commands].some(scripted => scripted.do === command)
-  const isRepair = command.verb === 'heal' && command.sides.length === 0
-  const defaultText = isRepair
+  const defaultText = isHealOfAllLinks(command)
     ? 'The network is repaired'
     : formatSentence(isByLearner ? `You ${description}` : description, {})
   const text = key?.storyTextOverride ?? describeKnobChange(run.constants, run.settings, command) ?? defaultText
