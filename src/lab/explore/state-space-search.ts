@@ -1,14 +1,6 @@
 import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
-import {
-  decodeTransition,
-  KIND_DELIVER,
-  KIND_END_ISOLATION,
-  KIND_TIMER,
-  KIND_WITHHOLD_ISOLATED,
-  type SearchTransition,
-  TRANSITION_KIND_COUNT,
-} from './transitions.ts'
+import { decodeTransition, type SearchTransition, typeOfTransition } from './transitions.ts'
 import { VisitedStates } from './visited-states.ts'
 
 /** Where a search of a state space stops, even if it has not visited everything. */
@@ -27,9 +19,9 @@ export interface SearchLimits {
  * come first.
  */
 const transitionCost = (transition: number): number => {
-  const kind = transition % TRANSITION_KIND_COUNT
-  if (kind === KIND_DELIVER || kind === KIND_WITHHOLD_ISOLATED || kind === KIND_END_ISOLATION) return 0
-  return kind === KIND_TIMER ? 2 : 1
+  const type = typeOfTransition(transition)
+  if (type === 'deliver' || type === 'withhold-isolated' || type === 'end-isolation') return 0
+  return type === 'timer' ? 2 : 1
 }
 
 /**

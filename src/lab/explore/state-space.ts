@@ -18,24 +18,7 @@ import {
   StateVectorCodec,
 } from './state-vectors.ts'
 import { isBlockedDiskSyncTimer } from './sync-timers.ts'
-import {
-  KIND_CRASH,
-  KIND_CUT,
-  KIND_DELIVER,
-  KIND_DROP,
-  KIND_EMPTY_RESTART,
-  KIND_END_ISOLATION,
-  KIND_HEAL,
-  KIND_ISOLATE,
-  KIND_REQUEST,
-  KIND_RESTART,
-  KIND_TIMER,
-  KIND_WITHHOLD,
-  KIND_WITHHOLD_ISOLATED,
-  type StateSpaceOptions,
-  TRANSITION_KIND_COUNT,
-  type TransitionTables,
-} from './transitions.ts'
+import { encodeTransition, KIND, type StateSpaceOptions, type TransitionTables } from './transitions.ts'
 
 /**
  * Receives a transition, encoded as an integer (see transitions.ts), and the state that it leads to. `state` is a
@@ -153,7 +136,7 @@ export class StateSpace {
       // The client's slot holds `2 * requestsMade`, plus 1 while the client waits. Only an idle client sends.
       const inputId = progress % 2 === 0 ? inputIds[progress / 2] : undefined
       if (inputId !== undefined)
-        this.#applyInput(state, node, inputId, KIND_REQUEST + TRANSITION_KIND_COUNT * index, visit, {
+        this.#applyInput(state, node, inputId, encodeTransition(KIND.request, index), visit, {
           requestingClient: index,
         })
     }
@@ -175,7 +158,7 @@ export class StateSpace {
     const isolatedNode = this.#isolatedNodeOf(state)
     if (firstMessage === state.length) {
       if (isolatedNode !== undefined) {
-        this.#visitSuccessor(state, KIND_END_ISOLATION, visit, { blockedLinksId: 0 })
+        this.#visitSuccessor(state, encodeTransition(KIND['end-isolation']), visit, { blockedLinksId: 0 })
         return
       }
       this.#expandTimers(state, firstMessage, visit)
@@ -185,7 +168,9 @@ export class StateSpace {
     }
     const { from, to } = localTransitions.messages.at(state[firstMessage] as number)
     if (from === isolatedNode || to === isolatedNode) {
-      this.#visitSuccessor(state, KIND_WITHHOLD_ISOLATED, visit, { removedMessageSlot: firstMessage })
+      this.#visitSuccessor(state, encodeTransition(KIND['withhold-isolated']), visit, {
+        removedMessageSlot: firstMessage,
+      })
       return
     }
     for (let index = firstMessage; index < state.length; index++)
@@ -196,9 +181,11 @@ export class StateSpace {
         this.#expandMessage(state, firstMessage, index, visit)
     // Withhold only the first message in `state`. Any other can be withheld later, once those before it are gone.
     if (this.mayWithholdMessages) {
-      this.#visitSuccessor(state, KIND_WITHHOLD, visit, { removedMessageSlot: firstMessage })
+      this.#visitSuccessor(state, encodeTransition(KIND.withhold), visit, { removedMessageSlot: firstMessage })
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
-        this.#visitSuccessor(state, KIND_ISOLATE, visit, { blockedLinksId: this.#blockedLinksIdIsolating(from) })
+        this.#visitSuccessor(state, encodeTransition(KIND.isolate), visit, {
+          blockedLinksId: this.#blockedLinksIdIsolating(from),
+        })
     }
     if (isolatedNode === undefined) this.#expandFaults(state, visit, to)
   }
@@ -216,7 +203,7 @@ export class StateSpace {
     if (this.#codec.isQueuedBehindAnother(state, firstMessage, index)) return
     this.#deliver(state, index, this.#bounds.keepsMessages ? {} : { removedMessageSlot: index }, visit)
     if (this.#bounds.faults.includes('drop') && (state[FAULT_COUNT_SLOT] as number) < this.#bounds.maxFaults)
-      this.#visitSuccessor(state, KIND_DROP + TRANSITION_KIND_COUNT * (state[index] as number), visit, {
+      this.#visitSuccessor(state, encodeTransition(KIND.drop, state[index] as number), visit, {
         removedMessageSlot: index,
         injectedFaults: 1,
       })
@@ -226,17 +213,9 @@ export class StateSpace {
     const { localTransitions } = this
     const message = state[index] as number
     const { to } = localTransitions.messages.at(message)
-    if (this.#codec.isDown(state, to))
-      this.#visitSuccessor(state, KIND_DELIVER + TRANSITION_KIND_COUNT * message, visit, change)
-    else
-      this.#applyInput(
-        state,
-        to,
-        localTransitions.deliveryInputId(message),
-        KIND_DELIVER + TRANSITION_KIND_COUNT * message,
-        visit,
-        change,
-      )
+    const transition = encodeTransition(KIND.deliver, message)
+    if (this.#codec.isDown(state, to)) this.#visitSuccessor(state, transition, visit, change)
+    else this.#applyInput(state, to, localTransitions.deliveryInputId(message), transition, visit, change)
   }
 
   #expandTimers(state: Int32Array, end: number, visit: SuccessorVisitor): void {
@@ -266,7 +245,7 @@ export class StateSpace {
 
   #fire(state: Int32Array, { node, name, earliestInUs }: EnabledTimer, visit: SuccessorVisitor): void {
     const timerId = this.#timerIdOf(name)
-    const transition = KIND_TIMER + TRANSITION_KIND_COUNT * (timerId * this.#ids.length + node)
+    const transition = encodeTransition(KIND.timer, timerId * this.#ids.length + node)
     this.#applyInput(state, node, this.#timerInputIds[timerId] as number, transition, visit, {
       elapsedUs: earliestInUs,
     })
@@ -287,12 +266,12 @@ export class StateSpace {
     const { faults: allowed, maxFaults } = this.#bounds
     const mayAddFault = (state[FAULT_COUNT_SLOT] as number) < maxFaults
     const isCut = state[BLOCKED_LINKS_SLOT] !== 0
-    if (isCut) this.#visitSuccessor(state, KIND_HEAL, visit, { blockedLinksId: 0 }, 'heal')
+    if (isCut) this.#visitSuccessor(state, encodeTransition(KIND.heal), visit, { blockedLinksId: 0 }, 'heal')
     else if (mayAddFault && allowed.includes('cut'))
       for (let index = 0; index < this.#partitions.length; index++)
         this.#visitSuccessor(
           state,
-          KIND_CUT + TRANSITION_KIND_COUNT * index,
+          encodeTransition(KIND.cut, index),
           visit,
           { blockedLinksId: index + 1, injectedFaults: 1 },
           'cut',
@@ -303,18 +282,18 @@ export class StateSpace {
       if (onlyNodeIndex !== undefined && node !== onlyNodeIndex) continue
       if (!this.#codec.isDown(state, node)) {
         if (mayAddFault)
-          this.#applyInput(state, node, this.#crashInputId, KIND_CRASH + TRANSITION_KIND_COUNT * node, visit, {
+          this.#applyInput(state, node, this.#crashInputId, encodeTransition(KIND.crash, node), visit, {
             injectedFaults: 1,
           })
         continue
       }
-      this.#applyInput(state, node, this.#restartInputId, KIND_RESTART + TRANSITION_KIND_COUNT * node, visit, {})
+      this.#applyInput(state, node, this.#restartInputId, encodeTransition(KIND.restart, node), visit, {})
       if (allowed.includes('disk'))
         this.#applyInput(
           state,
           node,
           this.#emptyRestartInputId,
-          KIND_EMPTY_RESTART + TRANSITION_KIND_COUNT * node,
+          encodeTransition(KIND['empty restart'], node),
           visit,
           {},
         )

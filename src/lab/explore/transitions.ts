@@ -67,27 +67,23 @@ const KINDS = [
   'end-isolation',
 ] as const
 
+type TransitionType = SearchTransition['type']
+
+/** The number that stands for each type of transition: its index in `KINDS`. */
+export const KIND = Object.fromEntries(KINDS.map((type, kind) => [type, kind])) as {
+  readonly [type in (typeof KINDS)[number]]: number
+}
+
 /**
- * A search encodes a transition as one integer, `operand * TRANSITION_KIND_COUNT + kind`. The operand is the index of
- * its message, client, node or partition. For a timer, it is `timerId * nodeCount + node`.
+ * Packs a transition into one integer. The operand is the index of its message, client, node or partition. For a timer,
+ * it is `timerId * nodeCount + node`.
  */
-export const TRANSITION_KIND_COUNT = KINDS.length
-/** The kinds of transition, as indexes into `KINDS`. */
-export const [
-  KIND_DELIVER,
-  KIND_DROP,
-  KIND_TIMER,
-  KIND_REQUEST,
-  KIND_CRASH,
-  KIND_RESTART,
-  KIND_EMPTY_RESTART,
-  KIND_CUT,
-  KIND_HEAL,
-  KIND_WITHHOLD,
-  KIND_ISOLATE,
-  KIND_WITHHOLD_ISOLATED,
-  KIND_END_ISOLATION,
-] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
+export const encodeTransition = (kind: number, operand = 0): number => operand * KINDS.length + kind
+
+export const typeOfTransition = (transition: number): TransitionType =>
+  KINDS[transition % KINDS.length] as TransitionType
+
+const operandOf = (transition: number): number => Math.floor(transition / KINDS.length)
 
 /**
  * The lookup tables for decoding a transition. An encoded transition refers to its node, message, timer, client or
@@ -103,17 +99,28 @@ export interface TransitionTables {
 
 /** Returns -1 if the encoded transition happens at no node, as with `cut` and `heal`. */
 export const nodeIndexOfTransition = (transition: number, { nodeIds, messages, clients }: TransitionTables): number => {
-  const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
-  const kind = transition % TRANSITION_KIND_COUNT
-  if (kind === KIND_DELIVER || kind === KIND_DROP) return messages.at(operand).to
-  if (kind === KIND_REQUEST) return clients[operand]?.node ?? -1
-  return kind >= KIND_CUT ? -1 : operand % nodeIds.length
+  const operand = operandOf(transition)
+  switch (typeOfTransition(transition)) {
+    case 'deliver':
+    case 'drop':
+      return messages.at(operand).to
+    case 'request':
+      return clients[operand]?.node ?? -1
+    case 'timer':
+      return operand % nodeIds.length
+    case 'crash':
+    case 'restart':
+    case 'empty restart':
+      return operand
+    default:
+      return -1
+  }
 }
 
-/** Unpacks a transition from its integer form (see `TRANSITION_KIND_COUNT`). */
+/** Unpacks a transition from its integer form (see `encodeTransition`). */
 export const decodeTransition = (transition: number, tables: TransitionTables): SearchTransition => {
-  const type = KINDS[transition % TRANSITION_KIND_COUNT] as (typeof KINDS)[number]
-  const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
+  const type = typeOfTransition(transition)
+  const operand = operandOf(transition)
   const node = tables.nodeIds[nodeIndexOfTransition(transition, tables)] as NodeId
   switch (type) {
     case 'deliver':
