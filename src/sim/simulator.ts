@@ -10,7 +10,7 @@ import { heapPop, heapPush } from './queue.ts'
 import type { ActionRefusal, LinkSpec, NodeSpec, SimAction, SimSpec } from './spec.ts'
 import { createStepContext, endStep } from './step.ts'
 import { TIMER_DRAW_COUNTERS_PER_NODE } from './timers.ts'
-import type { InFlightMessage, LinkState, NodeState, World } from './world.ts'
+import type { Envelope, InFlightMessage, LinkState, NodeState, World } from './world.ts'
 
 /** Creates the initial world of a run, in which every node is scheduled to start at time 0. */
 export const createWorld = (spec: SimSpec): World => {
@@ -99,30 +99,31 @@ export const nodeView = (spec: SimSpec, world: World, id: NodeId): NodeView => {
   return compiledNode.protocol.view(state)
 }
 
-/** The messages in flight, in order of arrival, followed by those that a `hold` action has stopped. */
-export const messagesInFlight = (world: World): readonly InFlightMessage[] => {
-  const entries = world.queue.filter(({ event }) => event.type === 'deliver')
-  return [
-    ...entries
-      .sort((a, b) => a.us - b.us || a.seq - b.seq)
-      .flatMap(({ us, event }) =>
-        event.type === 'deliver' ? [{ message: event.envelope.record, arrivesUs: us }] : [],
-      ),
-    ...world.held.map(({ envelope }) => ({ message: envelope.record, arrivesUs: null })),
-  ]
-}
+/**
+ * The messages in flight, in order of arrival, followed by those that a `hold` action has stopped. A held message has
+ * no time of arrival.
+ */
+export const envelopesInFlight = (
+  world: World,
+): readonly { readonly envelope: Envelope; readonly arrivesUs: number | null }[] => [
+  ...world.queue
+    .flatMap(({ us, seq, event }) => (event.type === 'deliver' ? { envelope: event.envelope, arrivesUs: us, seq } : []))
+    .sort((a, b) => a.arrivesUs - b.arrivesUs || a.seq - b.seq),
+  ...world.held.map(({ envelope }) => ({ envelope, arrivesUs: null })),
+]
+
+/** Like `envelopesInFlight`, but without the messages' contents. */
+export const messagesInFlight = (world: World): readonly InFlightMessage[] =>
+  envelopesInFlight(world).map(({ envelope, arrivesUs }) => ({ message: envelope.record, arrivesUs }))
 
 /** Whether a message that is in flight or held has a payload in which a bit could be flipped. */
-export const canGarble = (world: World, id: MessageId): boolean => {
-  const envelopes = [
-    ...world.queue.flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope] : [])),
-    ...world.held.map(({ envelope }) => envelope),
-  ]
-  const envelope = envelopes.find(candidate => candidate.record.id === id)
-  return envelope !== undefined && garble(envelope.content) !== undefined
-}
+export const canGarble = (world: World, id: MessageId): boolean =>
+  envelopesInFlight(world).some(({ envelope }) => envelope.record.id === id && garble(envelope.content) !== undefined)
 
-/** Counts the matching messages that are in flight or held. */
+/**
+ * Counts the matching messages that are in flight or held. Detectors may ask after every event, so this function avoids
+ * the sorted copy that `envelopesInFlight` makes.
+ */
 export const countUndeliveredMessages = (world: World, matches: (message: MessageRecord) => boolean): number => {
   let count = 0
   for (const { event } of world.queue) if (event.type === 'deliver' && matches(event.envelope.record)) count++

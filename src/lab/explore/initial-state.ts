@@ -1,8 +1,9 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
+import { envelopesInFlight } from '../../sim/simulator.ts'
 import { toSimulationTimeRange } from '../../sim/timers.ts'
 import type { LocalTransitionCache } from './local-transition-cache.ts'
-import { envelopesInFlight, type SearchOrigin } from './search-origin.ts'
+import type { SearchOrigin } from './search-origin.ts'
 import { FINDING_MONITOR_SLOT, FIRST_CLIENT_SLOT, NEVER_US, NOW_SLOT, type StateVectorCodec } from './state-vectors.ts'
 import { pendingSyncs } from './sync-timers.ts'
 
@@ -54,7 +55,7 @@ export const initialStateVectorOf = (
   head[FINDING_MONITOR_SLOT] = initialMonitorStateId
   if (isTimed) head[NOW_SLOT] = world.nowUs
   const messages = envelopesInFlight(world).flatMap(
-    ({ record, content }) => localTransitions.internMessage(record.from, record.to, content) ?? [],
+    ({ envelope: { record, content } }) => localTransitions.internMessage(record.from, record.to, content) ?? [],
   )
   return codec.withMessages([...head, ...waiting, ...localStates, ...timerRangesUs], messages)
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
-import { nextEventUs } from '../../sim/simulator.ts'
+import { messagesInFlight, nextEventUs } from '../../sim/simulator.ts'
 import type { QueueEntry } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
@@ -122,13 +122,8 @@ class PathReplayer {
    * sender, receiver and display label.
    */
   #findMessageId({ record }: ModelCheckerMessage): string | undefined {
-    const { queue, held } = this.#run.world
-    const envelopes = [
-      ...queue.flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope] : [])),
-      ...held.map(entry => entry.envelope),
-    ]
-    return envelopes
-      .map(({ record }) => record)
+    return messagesInFlight(this.#run.world)
+      .map(({ message }) => message)
       .filter(({ from, to, info }) => from === record.from && to === record.to && info.label === record.info.label)
       .sort((a, b) => a.sentAt - b.sentAt)[0]?.id
   }

@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { Outbox, TimerRange } from '../../kernel/protocol.ts'
 import type { NodeSpec, SimSpec } from '../../sim/spec.ts'
-import type { Envelope, World } from '../../sim/world.ts'
+import type { World } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
 import { advanceClockAndEndIfDue, advanceRunByOneEvent } from '../run/scheduler.ts'
@@ -65,11 +65,3 @@ const observingOutbox = (
   seal: (readers, payload) => out.seal(readers, payload),
   open: sealed => out.open(sealed),
 })
-
-/** Like `messagesInFlight`, held messages included, but with each message's content. */
-export const envelopesInFlight = ({ queue, held }: World): readonly Envelope[] => [
-  ...queue
-    .toSorted((a, b) => a.us - b.us || a.seq - b.seq)
-    .flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope] : [])),
-  ...held.map(({ envelope }) => envelope),
-]
