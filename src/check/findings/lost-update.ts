@@ -1,5 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
@@ -51,6 +52,15 @@ const updatesOf = (op: Operation, lastRead: string | undefined): readonly ReadMo
   )
 }
 
+/** Whether this update is the only write of its key that any replica holds. */
+const hasSurvived = ({ key, op }: ReadModifyWrite, context: DetectorContext): boolean => {
+  const writers = context.servers.flatMap(node => {
+    const copy = lookup(context.view(node).values, key)
+    return [copy, ...(copy?.siblings ?? [])].flatMap(version => version?.op ?? [])
+  })
+  return writers.length > 0 && writers.every(id => id === op.id)
+}
+
 const detect = (
   update: ReadModifyWrite,
   earlier: readonly ReadModifyWrite[],
@@ -69,14 +79,17 @@ const detect = (
   // The initial value counts as a write.
   if (possibleWritesOf(context.history, key, valueRead).length > (valueRead === canonicalJson(context.initial) ? 0 : 1))
     return undefined
+  // The update that was confirmed first is presumed lost, unless the replicas show that it won. That happens if the
+  // other update was applied earlier but its reply was slow.
+  const [lost, kept] = hasSurvived(conflicting, context) ? [op, conflicting.op] : [conflicting.op, op]
   return {
     name: 'lost-update',
     atUs: context.nowUs,
     atIndex,
-    by: conflicting.op.client,
+    by: lost.client,
     nodes: [],
     key,
-    ops: [conflicting.op.id, op.id],
+    ops: [lost.id, kept.id],
     final: true,
     evidence:
       `${formatNodeId(conflicting.op.client)} and ${formatNodeId(op.client)} both built on ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(JSON.parse(valueRead))}, and both had their update confirmed ` +

@@ -36,7 +36,8 @@ export type DetectorClusterView = Pick<
 
 /**
  * The findings whose detectors inspect the current state of the cluster. The other detectors need only the events, and
- * at most the state of the node at which an event happens.
+ * at most the state of the node at which an event happens. `lost-update` reads the replicas only to name the victim,
+ * which the search ignores.
  */
 const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
   'acked-write-lost',

@@ -40,11 +40,11 @@ test('new-then-old does not say that one client made both reads', () => {
   ])
 })
 
-test('lost-update names no loser, because the first write to be confirmed may survive', () => {
+test('lost-update is by the client whose write is gone, even if that write was confirmed last', () => {
   const script = `read(alice x)@100 read(bob x)@100 link(n1>alice latencyMs=150)@200
     write(alice x A)@300 write(bob x B)@350 read(bob x)@1000`
   const { run, sentences } = runOf('lost-update', twoReplicas(), script)
-  expect(run.findingsOf('lost-update')).toMatchObject([{ by: 'bob' }])
+  expect(run.findingsOf('lost-update')).toMatchObject([{ by: 'alice', ops: ['alice#2', 'bob#2'] }])
   expect(run.history.at(-1)?.output).toBe('B')
   expect(sentences).toEqual(['One change overwrites another unseen'])
 })
