@@ -28,8 +28,8 @@ const resolveTable = (
  * `COUNTED_NODES_BY_RATE_MEASURE`, without a statistic such as `p99`.
  */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureExpression => {
-  const selector = withLabErrorPath(path, () => parseMeasureExpression(measure, names))
-  if (selector.name in COUNTED_NODES_BY_RATE_MEASURE && selector.statistic === undefined) return selector
+  const expression = withLabErrorPath(path, () => parseMeasureExpression(measure, names))
+  if (expression.name in COUNTED_NODES_BY_RATE_MEASURE && expression.statistic === undefined) return expression
   throw new LabError(
     path,
     `"${measure}" has no rate; use one of ${Object.keys(COUNTED_NODES_BY_RATE_MEASURE).join(', ')}, without a statistic.`,

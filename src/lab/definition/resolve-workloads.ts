@@ -20,7 +20,8 @@ export const resolveWorkloads = (definition: LabDefinition, names: NodeNames): r
     const path = ['workloads', name, 'clients']
     const clients = parseStaticNodeIdsFromList(workload.clients, names, path)
     const server = clients.find(id => names.servers.includes(id))
-    if (server !== undefined) throw new LabError(path, `${server} is a server; a workload is for clients.`)
+    if (server !== undefined)
+      throw new LabError(path, `${server} is a server; name a client, or give its role "kind: client".`)
     return {
       name,
       clients,

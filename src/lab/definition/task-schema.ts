@@ -64,10 +64,7 @@ const deadEnds = z
   .exactOptional()
   .describe('Dead ends at which the run stops. A count that has passed its limit stops it without an entry here.')
 
-/**
- * An entry of a lab file's `goals`. In `Goal`, `knobs` becomes `requiredSettings`, `needs` becomes
- * `knobsThatMustChange`, `tradeoff` becomes `mustResistShortcuts`, and `lost` becomes `deadEnds`.
- */
+/** An entry of a lab file's `goals`. */
 export const goalSchema = z
   .strictObject({
     id,
@@ -179,7 +176,7 @@ const share = z.number().min(0).max(1)
 /** An entry of a lab file's `claims`: a statement that simulation verifies. The lesson can quote the results. */
 export const claimSchema = z
   .strictObject({
-    id,
+    id: id.describe('Names it where a page quotes its figures: `{{ID.percent}}`.'),
     say: z.string().exactOptional().describe('The claim in words, for readers of the file.'),
     run: z
       .strictObject({

@@ -86,6 +86,16 @@ export interface MeasureExpression {
   readonly statistic?: Statistic
 }
 
+/** Parses the optional statistic that ends a measure expression. */
+const scanStatistic = (scanner: Scanner): Statistic | undefined => {
+  const word = scanner.peekWord()
+  // A number, `and` or `or` means that a condition lacks its comparison, which the condition's parser reports.
+  if (word === undefined || /^([-\d]|and$|or$)/.test(word)) return undefined
+  return (
+    scanner.eatOneOf(STATISTICS) ?? scanner.fail(`"${word}" is not a statistic; use one of ${STATISTICS.join(', ')}.`)
+  )
+}
+
 /** Parses the measure expression at the cursor, such as `latency of alice p99` or `cost of traffic`. */
 export const scanMeasureExpression = (scanner: Scanner): MeasureExpression => {
   const name = scanner.expectOneOf('measure', Object.keys(MEASURES) as readonly MeasureName[])
@@ -101,12 +111,12 @@ export const scanMeasureExpression = (scanner: Scanner): MeasureExpression => {
     ...withoutUndefined({
       fact: name === 'fact' ? String(scanner.value('the label of the fact')) : undefined,
       ...scanner.optionalClause('of', scanSubject),
-      statistic: scanner.eatOneOf(STATISTICS),
+      statistic: scanStatistic(scanner),
     }),
   }
 }
 
-/** Formats a selector as a lab file writes it, such as `latency of alice p99` or `cost of traffic`. */
+/** Formats an expression as a lab file writes it, such as `latency of alice p99` or `cost of traffic`. */
 export const formatMeasureExpression = ({ name, fact, of, price, statistic }: MeasureExpression): string =>
   [
     name,
@@ -124,9 +134,9 @@ export const formatMeasureExpression = ({ name, fact, of, price, statistic }: Me
  */
 export const parseMeasureExpression = (text: string, names: LabNames | null = null): MeasureExpression => {
   const scanner = new Scanner(text, names)
-  const selector = scanMeasureExpression(scanner)
+  const expression = scanMeasureExpression(scanner)
   scanner.expectEnd('the measure ends here; a statistic like p99 comes last.')
-  return selector
+  return expression
 }
 
 /**

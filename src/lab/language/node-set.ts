@@ -66,7 +66,11 @@ export const scanNodeSet = (scanner: Scanner, what: string): NodeSetExpression =
 /** Returns `set`, or throws ScriptError at the text offset `start` if the set names a server. */
 export const requireOnlyClients = (scanner: Scanner, set: NodeSetExpression, start: number): NodeSetExpression => {
   const server = scanner.names?.servers.find(node => set.includes(node))
-  if (server !== undefined) scanner.fail(`${server} is a server and cannot make requests; name a client.`, start)
+  if (server !== undefined)
+    scanner.fail(
+      `${server} is a server and cannot make requests; name a client, or give its role "kind: client".`,
+      start,
+    )
   return set
 }
 

@@ -56,10 +56,10 @@ const compileOperand = (
 ): AmountEvaluator => {
   if (typeof operand === 'number') return () => operand
   if (typeof operand === 'string') {
-    const selector = withLabErrorPath(path, () =>
+    const expression = withLabErrorPath(path, () =>
       parseMeasureExpression(replaceWildcardWithNode(operand, context.wildcardNode), context.names),
     )
-    return run => run.measure(selector)
+    return run => run.measure(expression)
   }
   const index = context.addRunningTotal(compileIncrement(operand, context, path))
   return (_, totals) => totals[index] ?? 0

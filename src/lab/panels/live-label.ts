@@ -53,12 +53,12 @@ const knobPlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placehol
 
 const measurePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const [measure = '', name = 'count'] = text.split('|').map(part => part.trim())
-  const selector = withLabErrorPath(path, () => parseMeasureExpression(measure, lab.names))
+  const expression = withLabErrorPath(path, () => parseMeasureExpression(measure, lab.names))
   const unit = QUANTITY_UNITS.find(candidate => candidate === name)
   if (unit === undefined)
     throw new LabError(path, `there is no unit "${name}"; ${formatSuggestion(name, QUANTITY_UNITS)}`)
   return run => {
-    const value = run.measure(selector)
+    const value = run.measure(expression)
     return value === null ? undefined : formatQuantity(value, unit)
   }
 }

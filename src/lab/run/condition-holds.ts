@@ -32,7 +32,7 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
   isCut(from: NodeId, to: NodeId): boolean
   findingsOf(name: FindingName): readonly Finding[]
   verdict(consistency: ConsistencyModelName): ConsistencyVerdict
-  measure(selector: MeasureExpression): number | null
+  measure(expression: MeasureExpression): number | null
   /** How many operations match the condition. The required number (`condition.min`) is ignored. */
   countOperations(condition: OperationCondition): number
 }

@@ -138,23 +138,23 @@ const onePerOperation = (history: History): readonly number[] => history.map(() 
  * operations, such as `ok`, has a 1 for each of them.
  */
 export const samplesOfMeasure = (
-  selector: MeasureExpression,
+  expression: MeasureExpression,
   history: History,
   counters: RunCounters,
   context: MeasureContext,
 ): readonly number[] => {
-  const selectedNodes = selector.of && new Set<string>(resolveNodeSetLeniently(selector.of, context))
+  const selectedNodes = expression.of && new Set<string>(resolveNodeSetLeniently(expression.of, context))
   const isIncluded: NodeFilter = node => selectedNodes === undefined || selectedNodes.has(node)
   // Filtered on demand: a measure may be evaluated after every event, and many do not need the history at all.
   const selectedHistory = (): History =>
     selectedNodes === undefined ? history : history.filter(op => isIncluded(op.client))
-  switch (selector.name) {
+  switch (expression.name) {
     case 'operations':
       return onePerOperation(selectedHistory())
     case 'ok':
     case 'fail':
     case 'unknown':
-      return onePerOperation(selectedHistory().filter(op => op.outcome === selector.name))
+      return onePerOperation(selectedHistory().filter(op => op.outcome === expression.name))
     case 'unserved':
       return onePerOperation(selectedHistory().filter(op => op.outcome === 'fail' || (op.gaveUpUs ?? null) !== null))
     case 'latency':
@@ -168,17 +168,17 @@ export const samplesOfMeasure = (
     case 'attempts':
       return attemptsOf(counters, isIncluded)
     case 'fact':
-      return factsOf(selector.fact, context, isIncluded)
+      return factsOf(expression.fact, context, isIncluded)
     case 'cost':
       return (context.prices ?? [])
-        .filter(({ id }) => selector.price === undefined || id === selector.price)
+        .filter(({ id }) => expression.price === undefined || id === expression.price)
         .map(price => costSoFarUsd(price, counters, context))
     case 'downtime':
       return context.clients.filter(isIncluded).map(node => context.downtimeMs(node))
     case 'term':
       return context.servers.filter(isIncluded).flatMap(node => context.view(node).term ?? [])
     default:
-      return countsOf(COUNTER_BY_MEASURE[selector.name](counters), isIncluded)
+      return countsOf(COUNTER_BY_MEASURE[expression.name](counters), isIncluded)
   }
 }
 
@@ -191,12 +191,12 @@ export const selectedStatisticOf = (expression: MeasureExpression): Statistic =>
  * the statistic is `count` or `sum`.
  */
 export const evaluateMeasure = (
-  selector: MeasureExpression,
+  expression: MeasureExpression,
   history: History,
   counters: RunCounters,
   context: MeasureContext,
 ): number | null =>
-  computeStatistic(samplesOfMeasure(selector, history, counters, context), selectedStatisticOf(selector))
+  computeStatistic(samplesOfMeasure(expression, history, counters, context), selectedStatisticOf(expression))
 
 /** The bins have equal width, and reach from the smallest value to the largest. */
 export const countValuesInBins = (

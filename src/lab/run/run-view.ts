@@ -258,12 +258,12 @@ export class RunView implements ConditionContext {
     return verdict
   }
   /** The value of a measure, such as the median latency; null if there is nothing to measure yet. */
-  measure(selector: MeasureExpression): number | null {
-    const cached = this.run.measureCache.get(selector)
+  measure(expression: MeasureExpression): number | null {
+    const cached = this.run.measureCache.get(expression)
     if (cached !== undefined) return cached
-    const value = evaluateMeasure(selector, this.history, this.counters, this)
-    if (HISTORY_ONLY_MEASURES.includes(selector.name) && isStaticNodeSet(selector.of, this))
-      this.run.measureCache.set(selector, value)
+    const value = evaluateMeasure(expression, this.history, this.counters, this)
+    if (HISTORY_ONLY_MEASURES.includes(expression.name) && isStaticNodeSet(expression.of, this))
+      this.run.measureCache.set(expression, value)
     return value
   }
   /**

@@ -31,10 +31,10 @@ const COUNT_MEASURES: readonly MeasureExpression['name'][] = [
 const SAMPLED_MEASURES: readonly MeasureExpression['name'][] = ['latency', 'attempts', 'staleness']
 
 /** Whether the measure's value can only grow as the run goes on. */
-const isMonotonic = (selector: MeasureExpression): boolean =>
-  selectedStatisticOf(selector) === 'sum'
-    ? COUNT_MEASURES.includes(selector.name)
-    : selectedStatisticOf(selector) === 'max' && SAMPLED_MEASURES.includes(selector.name)
+const isMonotonic = (expression: MeasureExpression): boolean =>
+  selectedStatisticOf(expression) === 'sum'
+    ? COUNT_MEASURES.includes(expression.name)
+    : selectedStatisticOf(expression) === 'max' && SAMPLED_MEASURES.includes(expression.name)
 
 /** Whether the condition is certain to keep the value `truth` from now on. Conservative: false when unsure. */
 const isPermanently = (truth: boolean, c: Condition, context: ConditionContext): boolean => {

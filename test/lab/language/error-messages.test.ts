@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { parseCondition } from '../../../src/lab/language/condition-text.ts'
+import { parseMeasureExpression } from '../../../src/lab/language/measure-expression.ts'
+import { parseScript } from '../../../src/lab/language/script-text.ts'
+import { quietLab } from '../mini-labs.ts'
+
+test('an unknown statistic is answered with the valid ones', () => {
+  const message = '"p50" is not a statistic; use one of count, sum, mean, median, p90, p95, p99, max, min.'
+  expect(() => parseMeasureExpression('latency of alice p50')).toThrow(message)
+  expect(() => parseCondition('measure latency of alice p50 <= 3', quietLab.names)).toThrow(message)
+})
+
+test('other mistakes in a measure are not taken for a statistic', () => {
+  expect(() => parseMeasureExpression('latency p99 of alice')).toThrow('comes last')
+  for (const text of ['measure ok 3', 'measure ok and ended'])
+    expect(() => parseCondition(text, quietLab.names)).toThrow('must be followed by >=')
+})
+
+test('a request of a server is answered with how to make it a client', () => {
+  expect(() => parseScript('write(store x)', quietLab.names)).toThrow('give its role "kind: client"')
+})
