@@ -1,0 +1,213 @@
+import type { Operation } from '../kernel/operation.ts'
+import { MAX_SEARCH_BYTES } from './linearizable.ts'
+import type { ObjectModel, ObjectState, ObjectTransition } from './model.ts'
+import type { ProgramOrder } from './program-order.ts'
+
+/**
+ * A state of the search for a sequential order, which builds the order by appending (placing) one operation at a time.
+ * It records which operations have been placed, and the resulting value of each key.
+ *
+ * A client may have several operations in progress at once, which form an overlap group (see
+ * `ClientProgram`). The groups are placed one after the other. Within a group, two operations may go in
+ * either order unless one finished before the other began.
+ */
+interface SearchState {
+  /**
+   * For each client, the index in its `ClientProgram` of the first overlap group that is not fully placed.
+   */
+  readonly overlapGroupIndexes: readonly number[]
+  /**
+   * For each client, a bit mask over its current group of overlapping operations (`overlapGroupIndexes[client]`). A bit
+   * is set if that operation has been placed in the sequential order.
+   */
+  readonly placedMasks: readonly number[]
+  readonly objectStates: ReadonlyMap<string, ObjectState>
+  /** A bit mask of the operations without a response that have been placed in the sequential order. */
+  readonly placedIndeterminateMask: bigint
+}
+
+type Placeable = { readonly op: Operation; readonly transition: ObjectTransition; readonly key: string }
+
+const DEFAULT_STATES_PER_YIELD = 100
+/** The memory that a visited search state takes: a fixed part, and a part for each client. */
+const BYTES_PER_SEARCH_STATE = 500
+const BYTES_PER_CLIENT = 16
+
+/** Searches for an order of all operations that respects each client's program order and makes every response legal. */
+export class SequentialOrderSearch {
+  steps = 0
+  #bytes = 0
+  /**
+   * How many search states have been generated since the last yield. One step can generate many, so this count tracks
+   * the running time better than `steps` does.
+   */
+  #generatedSinceYield = 0
+  readonly #model: ObjectModel
+  readonly #initial: ObjectState
+  readonly #programs: readonly (readonly (readonly Placeable[])[])[]
+  readonly #indeterminate: readonly (Placeable & { readonly client: number; readonly precedingOverlapGroups: number })[]
+  readonly #stack: SearchState[] = []
+  readonly #visited = new Map<string, bigint[]>()
+
+  // With `isOneObject`, all keys share one state. `multiRegisterModel` needs that, because a transaction spans keys.
+  constructor(
+    { programs, indeterminate }: ProgramOrder,
+    model: ObjectModel,
+    initial: ObjectState,
+    isOneObject: boolean,
+  ) {
+    this.#model = model
+    this.#initial = initial
+    const placeable = (op: Operation): readonly Placeable[] => {
+      const transition = this.#model.transitionOf(op)
+      return transition === undefined ? [] : [{ op, transition, key: isOneObject ? '' : op.key }]
+    }
+    this.#programs = programs.map(program => program.map(group => group.flatMap(placeable)))
+    this.#indeterminate = indeterminate.flatMap(({ op, client, precedingOverlapGroups }) =>
+      placeable(op).flatMap(entry =>
+        entry.transition.isReadOnly ? [] : [{ ...entry, client, precedingOverlapGroups }],
+      ),
+    )
+    const zeros = programs.map(() => 0)
+    this.#push({ overlapGroupIndexes: zeros, placedMasks: zeros, objectStates: new Map(), placedIndeterminateMask: 0n })
+  }
+
+  /**
+   * Continues the search, and yields each time that it has generated `yieldEvery` search states. Returns `found` or
+   * `none` once it knows whether an order exists. Returns `unfinished` if `steps` reaches `maxSteps` first, or memory
+   * runs out.
+   */
+  *runUntil(
+    maxSteps: number,
+    yieldEvery = DEFAULT_STATES_PER_YIELD,
+  ): Generator<void, 'found' | 'none' | 'unfinished', void> {
+    for (; this.steps < maxSteps && !this.isOutOfMemory; this.steps += 1) {
+      if (this.#generatedSinceYield >= yieldEvery) {
+        this.#generatedSinceYield = 0
+        yield
+      }
+      const current = this.#stack.pop()
+      if (current === undefined) return 'none'
+      if (this.#programs.every((program, client) => (current.overlapGroupIndexes[client] as number) >= program.length))
+        return 'found'
+      this.#expand(current)
+    }
+    return 'unfinished'
+  }
+
+  get isOutOfMemory(): boolean {
+    return this.#bytes > MAX_SEARCH_BYTES
+  }
+
+  #state(current: SearchState, key: string): ObjectState {
+    return current.objectStates.get(key) ?? this.#initial
+  }
+
+  /**
+   * Appends one operation to the order: the one at index `at` of the client's current overlap group (see
+   * `ClientProgram`). Returns undefined if the operation's response would be illegal there, or if an
+   * operation that precedes it in program order is not placed yet.
+   *
+   * Program order matters even within a group. If A overlaps both B and C, the three form one group, although B may
+   * have finished before C began.
+   */
+  #place(current: SearchState, client: number, at: number): SearchState | undefined {
+    const group = this.#programs[client]?.[current.overlapGroupIndexes[client] as number] as readonly Placeable[]
+    const mask = current.placedMasks[client] as number
+    const { op, transition, key } = group[at] as Placeable
+    const mustWait = group.some(
+      (other, nth) =>
+        (mask & (1 << nth)) === 0 && nth !== at && (other.op.returnedUs ?? Infinity) <= op.invokedUs && nth < at,
+    )
+    const before = this.#state(current, key)
+    const after = mustWait ? undefined : transition.apply(before)
+    if (after === undefined) return undefined
+    const placedMasks = current.placedMasks.with(client, mask | (1 << at))
+    return {
+      ...current,
+      placedMasks,
+      objectStates: after === before ? current.objectStates : new Map(current.objectStates).set(key, after),
+    }
+  }
+
+  /**
+   * Appends every read-only operation that can come next and whose response is legal now. A read changes no state, so
+   * placing it at once rules out no order. Also moves a client past an overlap group (see `SearchState`) that is fully
+   * placed.
+   */
+  #placeReads(start: SearchState): SearchState {
+    let current = start
+    for (let moved = true; moved; ) {
+      moved = false
+      for (const [client, program] of this.#programs.entries()) {
+        const groupIndex = current.overlapGroupIndexes[client] as number
+        const group = program[groupIndex]
+        if (group === undefined) continue
+        if (current.placedMasks[client] === (1 << group.length) - 1) {
+          current = {
+            ...current,
+            overlapGroupIndexes: current.overlapGroupIndexes.with(client, groupIndex + 1),
+            placedMasks: current.placedMasks.with(client, 0),
+          }
+          moved = true
+          continue
+        }
+        for (const [at, { transition }] of group.entries()) {
+          if (!transition.isReadOnly || ((current.placedMasks[client] as number) & (1 << at)) !== 0) continue
+          const next = this.#place(current, client, at)
+          if (next === undefined) continue
+          current = next
+          moved = true
+        }
+      }
+    }
+    return current
+  }
+
+  #push(current: SearchState): void {
+    this.#generatedSinceYield += 1
+    const settled = this.#placeReads(current)
+    const states = JSON.stringify([...settled.objectStates].sort(([a], [b]) => (a < b ? -1 : 1)))
+    const key = `${settled.overlapGroupIndexes.join()} ${settled.placedMasks.join()} ${states}`
+    const known = this.#visited.get(key)
+    if (known === undefined) this.#visited.set(key, [settled.placedIndeterminateMask])
+    else if (known.some(used => (used & ~settled.placedIndeterminateMask) === 0n)) return
+    else known.push(settled.placedIndeterminateMask)
+    this.#bytes += BYTES_PER_SEARCH_STATE + key.length + BYTES_PER_CLIENT * settled.overlapGroupIndexes.length
+    this.#stack.push(settled)
+  }
+
+  #expand(current: SearchState): void {
+    for (const [at, { transition, client, precedingOverlapGroups, key }] of this.#indeterminate.entries()) {
+      if (
+        (current.placedIndeterminateMask & (1n << BigInt(at))) !== 0n ||
+        (current.overlapGroupIndexes[client] as number) < precedingOverlapGroups
+      )
+        continue
+      const before = this.#state(current, key)
+      const state = transition.apply(before)
+      if (state === undefined || state === before) continue
+      this.#push({
+        ...current,
+        placedIndeterminateMask: current.placedIndeterminateMask | (1n << BigInt(at)),
+        objectStates: new Map(current.objectStates).set(key, state),
+      })
+    }
+    const choices: (readonly [number, SearchState])[] = []
+    for (const [client, program] of this.#programs.entries()) {
+      for (const [at, { transition, op }] of (program[current.overlapGroupIndexes[client] as number] ?? []).entries()) {
+        if (transition.isReadOnly || ((current.placedMasks[client] as number) & (1 << at)) !== 0) continue
+        const next = this.#place(current, client, at)
+        if (next !== undefined) choices.push([op.invokedUs, next])
+      }
+    }
+    // The stack pops the last entry first, so the operation that was invoked earliest is tried first.
+    for (const [, next] of choices.sort(([a], [b]) => b - a)) this.#push(next)
+  }
+}
+
+/**
+ * The largest group of overlapping operations that one client may have. `SearchState.placedMasks` has a bit for each
+ * operation, and `1 << size` must stay positive as a signed 32-bit integer.
+ */
+export const MAX_OVERLAP_GROUP_SIZE = 30
