@@ -1,5 +1,6 @@
-import type { Claim, Lab } from '../../lab/definition/lab.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
+import type { Claim } from '../../lab/definition/tasks.ts'
 import { puzzleErrors } from '../../lab/tasks/check-puzzle.ts'
 import type { ClaimResult } from '../../lab/tasks/claim.ts'
 import { goalErrors } from '../../lab/tasks/goal.ts'

@@ -1,6 +1,7 @@
-import type { Claim, Lab } from '../../lab/definition/lab.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { resolveLab } from '../../lab/definition/resolve-lab.ts'
+import type { Claim } from '../../lab/definition/tasks.ts'
 import type { LabNames } from '../../lab/language/lab-names.ts'
 import { CLAIM_STATISTICS, type ClaimResult, checkClaim, valueOfClaimStatistic } from '../../lab/tasks/claim.ts'
 import { protocolsByName } from '../../protocols/registry.ts'

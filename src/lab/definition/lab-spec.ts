@@ -1,7 +1,8 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from '../../sim/spec.ts'
-import type { KnobSettings, KnobValue, Lab, LabNode, ProtocolConfig } from './lab.ts'
+import type { KnobSettings } from '../language/knob-text.ts'
+import type { KnobValue, Lab, LabNode, ProtocolConfig } from './lab.ts'
 
 /** A knob that is missing from `chosen` gets its initial value. */
 export const settingsForEveryKnob = (lab: Lab, chosen: KnobSettings): KnobSettings =>

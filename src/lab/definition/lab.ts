@@ -1,4 +1,3 @@
-import type { FindingName } from '../../check/finding.ts'
 import type { ObjectModelName } from '../../check/model.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
@@ -6,16 +5,13 @@ import type { OperationKind } from '../../kernel/operation.ts'
 import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import type { ClockSpec, DurationDistributionMs, LinkSpec } from '../../sim/spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import type { Condition } from '../language/condition.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
 import type { labDefaults } from './defaults.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ChartUnit, PriceDefinition } from './numbers-schema.ts'
 import type { PanelDefinition } from './panels/panel-schema.ts'
-
-/** The name of each knob's chosen value, keyed by the knob's name. */
-export type KnobSettings = { readonly [knob: string]: string }
+import type { Claim, Goal, PredictionQuestion, Puzzle } from './tasks.ts'
 
 /**
  * Values for some of the options that a protocol declares. A role, a node and a knob value can each set some, and
@@ -32,7 +28,10 @@ export interface LabNode {
   /** The name of the node's `LabRole`, the template that supplies its protocol and options. */
   readonly role: string
   readonly kind: 'server' | 'client'
-  /** The server, if any, to which a client has a low-latency link, and on whose side it stays in a partition. */
+  /**
+   * The server, if any, to which a client has a low-latency link, and on whose side it stays in a partition.
+   * YAML: `at`.
+   */
   readonly homeServer: NodeId | null
   /** The protocol options in which this node differs from its role. */
   readonly config: ProtocolConfig
@@ -69,8 +68,9 @@ export interface Zone {
 /** A billing rate, such as dollars per GB, and the links or nodes that it applies to. A run's cost adds these up. */
 export interface ResourcePrice {
   readonly id: string
+  /** YAML: `usd`. */
   readonly usdPerUnit: number
-  /** A GB sent, an hour of CPU time, or a million calls. */
+  /** A GB sent, an hour of CPU time, or a million calls. YAML: `per`. */
   readonly unit: PriceDefinition['per']
   /** The directed links to whose traffic the price applies, such as `n1>n2`. */
   readonly links: readonly string[]
@@ -83,10 +83,11 @@ export interface KnobValue {
   /** What `KnobSettings` stores when this value is chosen. */
   readonly name: string
   readonly label: string
-  /** Replacement protocols, keyed by the name of the `LabRole` whose nodes run them. */
+  /** Replacement protocols, keyed by the name of the `LabRole` whose nodes run them. YAML: `roles`. */
   readonly protocolByRole: { readonly [role: string]: ProtocolWithOptions }
+  /** YAML: `roles` and `set`. */
   readonly optionsByRole: { readonly [role: string]: ProtocolConfig }
-  /** Overrides of protocol options for single nodes. */
+  /** Overrides of protocol options for single nodes. YAML: `set`. */
   readonly optionsByNode: { readonly [node: string]: ProtocolConfig }
   readonly network: Partial<LinkSpec>
   /** The link properties that this value overrides, by directed link, such as `n1>n2`. */
@@ -111,12 +112,13 @@ export interface Knob {
   readonly values: readonly KnobValue[]
   /**
    * Whether the knob can change in mid-run. If not, the learner's change starts a new run, and a scripted `set` command
-   * is refused.
+   * is refused. YAML: `restarts`.
    */
   readonly canChangeDuringRun: boolean
   /**
    * Whether the lab asks for a new run when `key` is pressed, even if `canChangeDuringRun` is true. A scripted `set`
    * command never restarts the run. To learn what a press does, call `restartsRunWhenPressed`.
+   * YAML: `restarts: on-screen`.
    */
   readonly forcesRestartOnKeyPress: boolean
 }
@@ -127,9 +129,10 @@ export interface LabKeyBinding {
   readonly label: string
   /**
    * Replaces the story's sentence about the key press, which is otherwise built from `label`. An empty text leaves the
-   * press out of the story.
+   * press out of the story. YAML: `tells`.
    */
   readonly storyTextOverride: string | null
+  /** YAML: `do`. */
   readonly commands: readonly ScheduledCommand[]
 }
 
@@ -140,7 +143,7 @@ export interface Workload {
   /**
    * How the requests are paced. Under `open` load, each client sends at a given rate without waiting for replies, and
    * the requests are spaced evenly or at random. Under `closed` load, a client waits for each reply, and then for
-   * another `thinkMs`.
+   * another `thinkMs`. YAML: `ratePerS`, `every` and `thinkMs`.
    */
   readonly load:
     | { readonly type: 'open'; readonly ratePerS: number; readonly even: boolean }
@@ -151,162 +154,13 @@ export interface Workload {
   readonly keys: readonly string[]
   readonly startUs: number
   readonly endUs: number
+  /** YAML: `count`. */
   readonly maxOperationsPerClient: number
-}
-
-/**
- * A run from a lab file, such as a goal's solution, with its commands parsed and its defaults filled in. It can be
- * passed as `RunInputs`.
- */
-export interface ResolvedRunDefinition {
-  /**
-   * The run's name among a claim's variants, such as `machines=three`. Empty if the run is not one of several variants.
-   */
-  readonly label: string
-  readonly settings: KnobSettings
-  readonly commands: readonly ScheduledCommand[]
-  /** The source text of `commands`. */
-  readonly text: string
-  readonly seed: number
-  readonly untilUs: number
-}
-
-/** A plausible attempt that does not reach the goal, with the reason why it fails. */
-export interface WrongAttempt extends ResolvedRunDefinition {
-  readonly because: string
-}
-
-/**
- * A multiple-choice question about what will happen in `run`. The learner answers first, and then watches the run to
- * see which option is right.
- */
-export interface PredictionQuestion {
-  readonly id: string
-  readonly question: string
-  readonly run: ResolvedRunDefinition
-  readonly options: readonly {
-    readonly id: string
-    /** The option's text. */
-    readonly say: string
-    /** Explains to the learner why this option is right or wrong. */
-    readonly why: string
-    /** The answer is right if this condition holds at the end of the run. Null for an answer that is always wrong. */
-    readonly rightWhen: Condition | null
-    /** For a wrong option, the misconceptions behind it, by their names in `misconceptions.yaml`. */
-    readonly misconceptions: readonly string[]
-  }[]
-}
-
-/**
- * One of the conditions that make up a goal, shown with its own check mark. A lab file calls it a step, but the parts
- * have no order: they must all hold at the same moment.
- */
-export interface GoalPart {
-  readonly description: string
-  readonly when: Condition
-  /**
-   * A text that shows how close the learner is to meeting the condition, or null. Its placeholders are filled in with
-   * numbers measured in the run. For example, `{waiting of alice} s so far` may become `3 s so far`.
-   */
-  readonly progressTemplate: string | null
-}
-
-/** Something that the learner has to make happen in a run. The goal is reached once the condition `when` holds. */
-export interface Goal {
-  readonly id: string
-  readonly description: string
-  /** The conditions that `when` joins with "and". Empty if the lab file gives the goal as a single condition. */
-  readonly parts: readonly GoalPart[]
-  readonly when: Condition
-  readonly requiredSettings: KnobSettings
-  /** `lesson check` verifies that the learner must change each of these knobs to reach the goal (YAML: `needs`). */
-  readonly knobsThatMustChange: readonly string[]
-  /**
-   * Whether the goal must take a trade-off (YAML: `tradeoff`). If so, `lesson check` fails if it can be reached by
-   * turning everything on (`settingsAtLastListedValues`), or by pressing each offered key once.
-   */
-  readonly mustResistShortcuts: boolean
-  /** The text that is shown when the goal is reached. Its author must word it to fit every way of reaching the goal. */
-  readonly successExplanation: string | null
-  /**
-   * Conditions that end the attempt as a failure, each with the reason that the learner is given.
-   *
-   * A goal's upper limit needs no entry here: if the goal allows at most 10 messages, the attempt fails automatically
-   * at the 11th.
-   */
-  readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
-  readonly tips: readonly string[]
-  /** A run that reaches the goal. */
-  readonly solution: ResolvedRunDefinition
-  readonly wrongAttempts: readonly WrongAttempt[]
-}
-
-/** A scripted run of a puzzle. The learner's knob settings must reach the `goal` of every scenario. */
-export interface PuzzleScenario {
-  readonly description: string
-  readonly run: ResolvedRunDefinition
-  /** The puzzle's goal, reduced to the conditions that apply to this scenario. It is checked when the run ends. */
-  readonly goal: Goal
-}
-
-/** The challenge that ends a lesson: a goal for which the learner is told what to achieve, but not what to press. */
-export interface Puzzle extends Goal {
-  /**
-   * In a `break` puzzle, the learner breaks the system with a few key presses. In a `hold` puzzle, the learner sets the
-   * knobs so that the goal holds in every scenario.
-   */
-  readonly kind: 'break' | 'hold'
-  /** The scripted runs on which the learner's knob settings are tried. Empty exactly if `kind` is `break`. */
-  readonly scenarios: readonly PuzzleScenario[]
-  /** Null if the puzzle has no `why` in the lab file. */
-  readonly explanation: PuzzleExplanation | null
-}
-
-/**
- * The explanation that is shown once the learner has solved a puzzle or asked for its solution. It says why the
- * solution `works`, why the most `tempting` wrong attempt fails, and what to do in `production`. The other fields
- * control the replay that accompanies it.
- */
-export interface PuzzleExplanation {
-  readonly works: string
-  readonly tempting: string
-  readonly production: string
-  /** The replay stops when this condition first holds. Null to let it reach its end. */
-  readonly decisiveMoment: Condition | null
-  /**
-   * The index of the scenario to replay. The author may name the hardest scenario, and the default is the last. A
-   * puzzle without scenarios has 0 here.
-   */
-  readonly scenarioIndex: number
-}
-
-/** A statement about many runs, such as "reads are sometimes stale", which is verified by simulation. */
-export interface Claim {
-  readonly id: string
-  /** The claim must hold for each of these runs, such as one for each value of a knob. */
-  readonly variants: readonly ResolvedRunDefinition[]
-  /** How many consecutive seeds each of the `variants` is simulated with, starting at that variant's `seed`. */
-  readonly seedCount: number
-  /**
-   * The finding to look for in every interleaving of the requests and their messages; null to check over seeds. If set,
-   * `expectedFrequency` counts interleavings, and `seedCount`, `expect` and `measure` are ignored.
-   */
-  readonly findingInAllInterleavings: FindingName | null
-  /** The condition that is tested at the end of each run. Null if only `measure` is checked. */
-  readonly expect: Condition | null
-  /** In how many runs `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. */
-  readonly expectedFrequency: 'always' | 'sometimes' | 'never' | readonly [number, number]
-  /**
-   * The quantity that must lie between `atLeast` and `atMost`, if any. If its statistic is a sum or a count, that is
-   * averaged over the runs. Any other, such as a p99, is taken over the samples of all runs together.
-   */
-  readonly measure: MeasureExpression | null
-  readonly atLeast: number | null
-  readonly atMost: number | null
 }
 
 /** One series in a chart of events per time bucket. `measure` says what to count, such as successful operations. */
 export interface RateSeries {
+  /** YAML: `say`. */
   readonly label: string
   readonly measure: MeasureExpression
 }
@@ -323,9 +177,10 @@ export interface LabChart {
   readonly intervalUs: number
   readonly title: string
   readonly unit: ChartUnit
-  /** A bar shows a measured number, or a constant for comparison. */
+  /** A bar shows a measured number, or a constant for comparison. YAML: `say`, and `measure` or `value`. */
   readonly bars: readonly { readonly label: string; readonly quantity: MeasureExpression | number }[]
   readonly table: {
+    /** A column's `label` is its heading. YAML: `say`. */
     readonly columns: readonly { readonly label: string; readonly unit: ChartUnit }[]
     /** Each row has one measure for each column. */
     readonly rows: readonly { readonly label: string; readonly measures: readonly MeasureExpression[] }[]
@@ -333,9 +188,8 @@ export interface LabChart {
 }
 
 /**
- * How to compute the chart of request latency against stale reads (a lab file's top-level `tradeoff`). Each value of
- * `knob` gives one point: `writer` writes `key` to a quorum store, and `readers` read it `afterMs` after the write is
- * acknowledged.
+ * How to compute the chart of request latency against stale reads. Each value of `knob` gives one point: `writer`
+ * writes `key` to a quorum store, and `readers` read it `afterMs` after the write is acknowledged.
  */
 export interface TradeoffChartSetup {
   readonly knob: Knob
@@ -358,7 +212,10 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly roles: { readonly [role: string]: LabRole }
   /** The default properties of every link. */
   readonly network: LinkSpec
-  /** The properties in which individual links differ from `network`, keyed by directed link, such as `n1>n2`. */
+  /**
+   * The properties in which individual links differ from `network`, keyed by directed link, such as `n1>n2`.
+   * YAML: `network.links` and `network.local`.
+   */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   readonly groups: { readonly [name: string]: readonly NodeId[] }
   /**
@@ -369,11 +226,11 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly map: MapPositions
   /** The labelled outlines around groups of nodes on the map. */
   readonly zones: readonly Zone[]
-  /** The names of places along the upper edge of the map. */
+  /** The names of places along the upper edge of the map. YAML: `titles`. */
   readonly placeNames: readonly string[]
-  /** What the screen calls a node, where that is not its id. */
+  /** What the screen calls a node, where that is not its id. YAML: `called`. */
   readonly displayNames: { readonly [node: string]: string }
-  /** What the screen shows in place of a value, role or state. */
+  /** What the screen shows in place of a value, role or state. YAML: `words`. */
   readonly valueLabels: { readonly [value: string]: string }
   /** When a non-interactive run ends. */
   readonly untilUs: number
@@ -396,6 +253,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** The panels by name: those of the lab file, or else the default ones of the lab's protocols. */
   readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
+  /** YAML: `tradeoff`. */
   readonly tradeoffChart: TradeoffChartSetup | null
   readonly prices: readonly ResourcePrice[]
   readonly predictions: readonly PredictionQuestion[]

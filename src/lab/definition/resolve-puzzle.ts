@@ -1,9 +1,9 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import type { Puzzle, PuzzleExplanation, PuzzleScenario, ResolvedRunDefinition } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
 import { parseConditionAtPath, type RunDefinitionContext, resolveGoal, resolveRunDefinition } from './resolve-tasks.ts'
 import type { PuzzleDefinition } from './task-schema.ts'
+import type { Puzzle, PuzzleExplanation, PuzzleScenario, ResolvedRunDefinition } from './tasks.ts'
 
 /**
  * Rejects commands that a learner could not enter on the screen. Only key presses are allowed, with fixed times in

@@ -3,15 +3,16 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
-import { parseKnobSettings } from '../language/knob-text.ts'
+import { type KnobSettings, parseKnobSettings } from '../language/knob-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { parseMeasureExpression, splitPlaceholders } from '../language/measure-expression.ts'
 import { parseScript } from '../language/script-text.ts'
 import { findingsMentionedIn } from '../run/condition-holds.ts'
-import type { Claim, Goal, KnobSettings, Lab, PredictionQuestion, ResolvedRunDefinition } from './lab.ts'
+import type { Lab } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
+import type { Claim, Goal, PredictionQuestion, ResolvedRunDefinition } from './tasks.ts'
 
 /**
  * The parts of a lab that are needed to resolve a `RunDefinition` or a condition: the names that may be used, and a

@@ -1,6 +1,9 @@
 import type { LabNames } from './lab-names.ts'
 import { Scanner } from './scanner.ts'
 
+/** The name of each knob's chosen value, keyed by the knob's name. */
+export type KnobSettings = { readonly [knob: string]: string }
+
 /** Scans one `knob=value`. Rejects a knob or value that the lab lacks, unless the scanner was given no `names`. */
 export const scanKnobSetting = (scanner: Scanner): { readonly knob: string; readonly value: string } => {
   const { names } = scanner
@@ -15,7 +18,7 @@ export const scanKnobSetting = (scanner: Scanner): { readonly knob: string; read
 }
 
 /** Scans knob settings such as `policy=AP conflict=siblings`, and stops at anything else. */
-export const scanKnobSettings = (scanner: Scanner): { readonly [knob: string]: string } => {
+export const scanKnobSettings = (scanner: Scanner): KnobSettings => {
   const values: { [knob: string]: string } = {}
   while (/^[\s,]*[\w-]+\s*=/.test(scanner.text.slice(scanner.at))) {
     while (scanner.eat(','));
@@ -26,7 +29,7 @@ export const scanKnobSettings = (scanner: Scanner): { readonly [knob: string]: s
 }
 
 /** Parses a text such as `policy=AP conflict=siblings`. Throws ScriptError, also for unknown knobs and values. */
-export const parseKnobSettings = (text: string, names: LabNames): { readonly [knob: string]: string } => {
+export const parseKnobSettings = (text: string, names: LabNames): KnobSettings => {
   const scanner = new Scanner(text, names)
   const values = scanKnobSettings(scanner)
   scanner.expectEnd('write knob=value, as in policy=AP.')

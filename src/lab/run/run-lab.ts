@@ -1,5 +1,6 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
-import type { Goal, Lab } from '../definition/lab.ts'
+import type { Lab } from '../definition/lab.ts'
+import type { Goal } from '../definition/tasks.ts'
 import { findingsMentionedIn } from './condition-holds.ts'
 import type { AnalysisOptions, RunInputs } from './run-state.ts'
 import { RunView } from './run-view.ts'

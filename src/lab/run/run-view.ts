@@ -17,8 +17,9 @@ import {
   nodeView,
 } from '../../sim/simulator.ts'
 import type { InFlightMessage, World } from '../../sim/world.ts'
-import type { KnobSettings, Lab } from '../definition/lab.ts'
+import type { Lab } from '../definition/lab.ts'
 import { buildSimSpec } from '../definition/lab-spec.ts'
+import type { KnobSettings } from '../language/knob-text.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
 import { isStaticNodeSet } from '../language/node-set.ts'
 import type { KindAndOrdinalLookup } from '../language/operation-selector.ts'

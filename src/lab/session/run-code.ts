@@ -1,8 +1,8 @@
 import { fnv1a64 } from '../../sim/fnv.ts'
-import type { KnobSettings, Lab } from '../definition/lab.ts'
+import type { Lab } from '../definition/lab.ts'
 import { settingsForEveryKnob } from '../definition/lab-spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import { parseKnobSettings } from '../language/knob-text.ts'
+import { type KnobSettings, parseKnobSettings } from '../language/knob-text.ts'
 import { ScriptError } from '../language/scanner.ts'
 import { formatScheduledCommand, formatScript, parseScript } from '../language/script-text.ts'
 

@@ -1,5 +1,6 @@
-import type { Goal, Knob } from '../definition/lab.ts'
+import type { Knob } from '../definition/lab.ts'
 import { settingsForEveryKnob } from '../definition/lab-spec.ts'
+import type { Goal } from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { runUntilGoalOrEnd } from '../run/run-lab.ts'
 import type { LabSession } from '../session/session.ts'

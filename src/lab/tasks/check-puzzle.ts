@@ -1,5 +1,7 @@
-import type { Goal, Knob, KnobSettings, Lab, Puzzle, ResolvedRunDefinition } from '../definition/lab.ts'
+import type { Knob, Lab } from '../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
+import type { Goal, Puzzle, ResolvedRunDefinition } from '../definition/tasks.ts'
+import type { KnobSettings } from '../language/knob-text.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { LabSession } from '../session/session.ts'
 import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from './knob-settings.ts'

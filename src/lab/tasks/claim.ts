@@ -1,6 +1,7 @@
 import type { FindingName } from '../../check/finding.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import type { Claim, Lab, ResolvedRunDefinition } from '../definition/lab.ts'
+import type { Lab } from '../definition/lab.ts'
+import type { Claim, ResolvedRunDefinition } from '../definition/tasks.ts'
 import { countLabInterleavings } from '../explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../explore/requests.ts'
 import { formatMeasureExpression } from '../language/measure-expression.ts'

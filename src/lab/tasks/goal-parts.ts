@@ -1,4 +1,4 @@
-import type { Goal } from '../definition/lab.ts'
+import type { Goal } from '../definition/tasks.ts'
 import { parseMeasureExpression, splitPlaceholders } from '../language/measure-expression.ts'
 import { type ConditionContext, conditionHolds, goalHoldsNow } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'

@@ -1,5 +1,6 @@
-import type { Goal, Lab, ResolvedRunDefinition } from '../definition/lab.ts'
+import type { Lab } from '../definition/lab.ts'
 import { LabError } from '../definition/lab-error.ts'
+import type { Goal, ResolvedRunDefinition } from '../definition/tasks.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { runUntilGoalOrEnd } from '../run/run-lab.ts'
 import { attemptGoal, whyGoalIsUnreachable } from './unreachable-goal.ts'

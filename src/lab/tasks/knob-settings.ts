@@ -1,4 +1,5 @@
-import type { Knob, KnobSettings } from '../definition/lab.ts'
+import type { Knob } from '../definition/lab.ts'
+import type { KnobSettings } from '../language/knob-text.ts'
 
 /** The name of the value after `current`, wrapping round after the last. Undefined if the knob has no values. */
 export const nextKnobValue = ({ values }: Knob, current: string | undefined): string | undefined =>

@@ -1,5 +1,6 @@
-import type { Lab, PredictionQuestion } from '../definition/lab.ts'
+import type { Lab } from '../definition/lab.ts'
 import { LabError } from '../definition/lab-error.ts'
+import type { PredictionQuestion } from '../definition/tasks.ts'
 import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { runLab } from '../run/run-lab.ts'

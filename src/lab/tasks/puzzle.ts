@@ -1,5 +1,7 @@
-import type { KnobSettings, Lab, Puzzle, PuzzleScenario, ResolvedRunDefinition } from '../definition/lab.ts'
+import type { Lab } from '../definition/lab.ts'
+import type { Puzzle, PuzzleScenario, ResolvedRunDefinition } from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
+import type { KnobSettings } from '../language/knob-text.ts'
 import { attemptGoal, type GoalAttemptResult } from './unreachable-goal.ts'
 
 /** A press of one of the lab's keys at a simulated time. */

@@ -1,5 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
-import type { Goal, Lab } from '../definition/lab.ts'
+import type { Lab } from '../definition/lab.ts'
+import type { Goal } from '../definition/tasks.ts'
 import type { Condition } from '../language/condition.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
 import { isStaticNodeSet } from '../language/node-set.ts'

@@ -1,6 +1,7 @@
 import { foldProgress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
-import type { Goal, Lab } from '../../lab/definition/lab.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { Goal } from '../../lab/definition/tasks.ts'
 import { LabSession } from '../../lab/session/session.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'

@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import type { GoalPart } from '../../lab/definition/lab.ts'
+import type { GoalPart } from '../../lab/definition/tasks.ts'
 import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
 import { isPermanentlyFalse } from '../../lab/tasks/unreachable-goal.ts'
 import { HangingIndent } from '../prose/prose.tsx'

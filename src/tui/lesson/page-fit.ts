@@ -1,4 +1,4 @@
-import type { Goal } from '../../lab/definition/lab.ts'
+import type { Goal } from '../../lab/definition/tasks.ts'
 import { maxProseRows } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import type { Layout } from '../screen/layout.ts'

@@ -2,9 +2,11 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Page } from '../../course/lesson/page.ts'
 import { inlinesOfBlock } from '../../course/lesson/prose.ts'
 import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
-import type { Knob, KnobSettings, Lab, PredictionQuestion } from '../../lab/definition/lab.ts'
+import type { Knob, Lab } from '../../lab/definition/lab.ts'
 import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
+import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
+import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 
 /** The faults that a page may show before the learner predicts. Any other fault waits until the run is played. */

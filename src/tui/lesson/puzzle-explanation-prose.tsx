@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import { type ReactNode, useContext } from 'react'
-import type { PuzzleExplanation } from '../../lab/definition/lab.ts'
+import type { PuzzleExplanation } from '../../lab/definition/tasks.ts'
 import { ProseColumnsContext, WrappedText } from '../prose/prose.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { layoutOf, MIN_TERMINAL_SIZE } from '../screen/layout.ts'

@@ -1,5 +1,5 @@
 import { formatCount } from '../../kernel/plural.ts'
-import type { KnobSettings } from '../../lab/definition/lab.ts'
+import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'

@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import type { Goal } from '../../lab/definition/lab.ts'
+import type { Goal } from '../../lab/definition/tasks.ts'
 import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
 import { countPuzzleMoves } from '../../lab/tasks/puzzle.ts'
 import { isPermanentlyFalse } from '../../lab/tasks/unreachable-goal.ts'

@@ -1,7 +1,8 @@
 import type { QuestionFigure } from '../../course/generated/generated-question.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { QuizQuestion, SelfContainedQuestion } from '../../course/quiz/quiz-question.ts'
-import type { Lab, PredictionQuestion } from '../../lab/definition/lab.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 
 /**

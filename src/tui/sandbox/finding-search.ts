@@ -1,7 +1,7 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
-import type { KnobSettings } from '../../lab/definition/lab.ts'
 import { requestsToInterleave } from '../../lab/explore/requests.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
+import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
 import type { LabSession } from '../../lab/session/session.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import type { Goal } from '../../../src/lab/definition/lab.ts'
+import type { Goal } from '../../../src/lab/definition/tasks.ts'
 import { adviceForGoal } from '../../../src/lab/tasks/advice.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { unreachedGoalNotice } from '../../../src/tui/lesson/tips.ts'

@@ -1,5 +1,5 @@
 import { type InlineText, type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
-import type { Goal } from '../../../lab/definition/lab.ts'
+import type { Goal } from '../../../lab/definition/tasks.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import type { PuzzleTaskState } from '../../../tui/lesson/puzzle-state.ts'
 import type { GradableQuestion } from '../../../tui/quiz/gradable-question.ts'

@@ -1,6 +1,7 @@
 import type { Page } from '../../../course/lesson/page.ts'
-import type { Goal, Lab, ResolvedRunDefinition } from '../../../lab/definition/lab.ts'
+import type { Lab } from '../../../lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../../lab/definition/lab-spec.ts'
+import type { Goal, ResolvedRunDefinition } from '../../../lab/definition/tasks.ts'
 import type { ScheduledCommand } from '../../../lab/language/command.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 

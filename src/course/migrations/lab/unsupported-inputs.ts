@@ -1,5 +1,5 @@
-import type { KnobSettings } from '../../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../../lab/language/command.ts'
+import type { KnobSettings } from '../../../lab/language/knob-text.ts'
 
 /** A knob as the legacy lab file defined it, before the migration removed any of its values. */
 export interface KnobBeforeMigration {

@@ -1,0 +1,178 @@
+import type { FindingName } from '../../check/finding.ts'
+import type { ScheduledCommand } from '../language/command.ts'
+import type { Condition } from '../language/condition.ts'
+import type { KnobSettings } from '../language/knob-text.ts'
+import type { MeasureExpression } from '../language/measure-expression.ts'
+
+/**
+ * A run from a lab file, such as a goal's solution, with its commands parsed and its defaults filled in. It can be
+ * passed as `RunInputs`.
+ */
+export interface ResolvedRunDefinition {
+  /**
+   * The run's name among a claim's variants, such as `machines=three`. Empty if the run is not one of several variants.
+   */
+  readonly label: string
+  /** YAML: `knobs`. */
+  readonly settings: KnobSettings
+  /** YAML: `do`. */
+  readonly commands: readonly ScheduledCommand[]
+  /** The source text of `commands`. */
+  readonly text: string
+  readonly seed: number
+  readonly untilUs: number
+}
+
+/** A plausible attempt that does not reach the goal, with the reason why it fails. */
+export interface WrongAttempt extends ResolvedRunDefinition {
+  readonly because: string
+}
+
+/**
+ * A multiple-choice question about what will happen in `run`. The learner answers first, and then watches the run to
+ * see which option is right.
+ */
+export interface PredictionQuestion {
+  readonly id: string
+  /** YAML: `ask`. */
+  readonly question: string
+  readonly run: ResolvedRunDefinition
+  readonly options: readonly {
+    readonly id: string
+    /** The option's text. */
+    readonly say: string
+    /** Explains to the learner why this option is right or wrong. */
+    readonly why: string
+    /**
+     * The answer is right if this condition holds at the end of the run. Null for an answer that is always wrong.
+     * YAML: `truth`.
+     */
+    readonly rightWhen: Condition | null
+    /** For a wrong option, the misconceptions behind it, by their names in `misconceptions.yaml`. */
+    readonly misconceptions: readonly string[]
+  }[]
+}
+
+/**
+ * One of the conditions that make up a goal, shown with its own check mark. The parts have no order:
+ * they must all hold at the same moment.
+ */
+export interface GoalPart {
+  /** YAML: `say`. */
+  readonly description: string
+  readonly when: Condition
+  /**
+   * A text that shows how close the learner is to meeting the condition, or null. Its placeholders are filled in with
+   * numbers measured in the run. For example, `{waiting of alice} s so far` may become `3 s so far`. YAML: `now`.
+   */
+  readonly progressTemplate: string | null
+}
+
+/** Something that the learner has to make happen in a run. The goal is reached once the condition `when` holds. */
+export interface Goal {
+  readonly id: string
+  /** YAML: `say`. */
+  readonly description: string
+  /**
+   * The conditions that `when` joins with "and". Empty if the lab file gives the goal as a single condition.
+   * YAML: `steps`.
+   */
+  readonly parts: readonly GoalPart[]
+  readonly when: Condition
+  /** YAML: `knobs`. */
+  readonly requiredSettings: KnobSettings
+  /** `lesson check` verifies that the learner must change each of these knobs to reach the goal. YAML: `needs`. */
+  readonly knobsThatMustChange: readonly string[]
+  /**
+   * Whether the goal must take a trade-off. If so, `lesson check` fails if it can be reached by turning everything on
+   * (`settingsAtLastListedValues`), or by pressing each offered key once. YAML: `tradeoff`.
+   */
+  readonly mustResistShortcuts: boolean
+  /**
+   * The text that is shown when the goal is reached. Its author must word it to fit every way of reaching the goal.
+   * YAML: `why`.
+   */
+  readonly successExplanation: string | null
+  /**
+   * Conditions that end the attempt as a failure, each with the reason that the learner is given.
+   *
+   * A goal's upper limit needs no entry here: if the goal allows at most 10 messages, the attempt fails automatically
+   * at the 11th. YAML: `lost`.
+   */
+  readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
+  readonly tips: readonly string[]
+  /** A run that reaches the goal. */
+  readonly solution: ResolvedRunDefinition
+  /** YAML: `wrong`. */
+  readonly wrongAttempts: readonly WrongAttempt[]
+}
+
+/** A scripted run of a puzzle. The learner's knob settings must reach the `goal` of every scenario. */
+export interface PuzzleScenario {
+  /** YAML: `say`. */
+  readonly description: string
+  readonly run: ResolvedRunDefinition
+  /** The puzzle's goal, reduced to the conditions that apply to this scenario. It is checked when the run ends. */
+  readonly goal: Goal
+}
+
+/** The challenge that ends a lesson: a goal for which the learner is told what to achieve, but not what to press. */
+export interface Puzzle extends Goal {
+  /**
+   * In a `break` puzzle, the learner breaks the system with a few key presses. In a `hold` puzzle, the learner sets the
+   * knobs so that the goal holds in every scenario.
+   */
+  readonly kind: 'break' | 'hold'
+  /**
+   * The scripted runs on which the learner's knob settings are tried. Empty exactly if `kind` is `break`. YAML: `days`.
+   */
+  readonly scenarios: readonly PuzzleScenario[]
+  /** Null if the lab file gives none. YAML: `why`. */
+  readonly explanation: PuzzleExplanation | null
+}
+
+/**
+ * The explanation that is shown once the learner has solved a puzzle or asked for its solution. It says why the
+ * solution `works`, why the most `tempting` wrong attempt fails, and what to do in `production`. The other fields
+ * control the replay that accompanies it.
+ */
+export interface PuzzleExplanation {
+  readonly works: string
+  readonly tempting: string
+  readonly production: string
+  /** The replay stops when this condition first holds. Null to let it reach its end. YAML: `at`. */
+  readonly decisiveMoment: Condition | null
+  /**
+   * The index of the scenario to replay. The author may name the hardest scenario, and the default is the last. A
+   * puzzle without scenarios has 0 here. YAML: `day`, which counts from 1.
+   */
+  readonly scenarioIndex: number
+}
+
+/** A statement about many runs, such as "reads are sometimes stale", which is verified by simulation. */
+export interface Claim {
+  readonly id: string
+  /** The claim must hold for each of these runs, such as one for each value of a knob. YAML: `run` and its `over`. */
+  readonly variants: readonly ResolvedRunDefinition[]
+  /**
+   * How many consecutive seeds each of the `variants` is simulated with, starting at that variant's `seed`.
+   * YAML: `seeds`.
+   */
+  readonly seedCount: number
+  /**
+   * The finding to look for in every interleaving of the requests and their messages; null to check over seeds. If set,
+   * `expectedFrequency` counts interleavings, and `seedCount`, `expect` and `measure` are ignored. YAML: `orders`.
+   */
+  readonly findingInAllInterleavings: FindingName | null
+  /** The condition that is tested at the end of each run. Null if only `measure` is checked. */
+  readonly expect: Condition | null
+  /** In how many runs `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. YAML: `in`. */
+  readonly expectedFrequency: 'always' | 'sometimes' | 'never' | readonly [number, number]
+  /**
+   * The quantity that must lie between `atLeast` and `atMost`, if any. If its statistic is a sum or a count, that is
+   * averaged over the runs. Any other, such as a p99, is taken over the samples of all runs together.
+   */
+  readonly measure: MeasureExpression | null
+  readonly atLeast: number | null
+  readonly atMost: number | null
+}
