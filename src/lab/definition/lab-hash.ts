@@ -12,7 +12,7 @@ const SIMULATION_REVISION = 1
  * Increment this instead of `SIMULATION_REVISION` if a code change alters traces only in labs with a slow disk
  * (`syncMs` above 0). Only the run codes of those labs then warn.
  */
-const SLOW_DISK_REVISION = 1
+const SLOW_DISK_REVISION = 2
 
 /** Hashes a value to three base-36 digits (46656 is 36^3). */
 const digest = (value: unknown): string =>

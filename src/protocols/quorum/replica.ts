@@ -10,7 +10,7 @@ import {
 } from '../shared/anti-entropy.ts'
 import { formatDot, isSameDot } from '../shared/causal-context.ts'
 import { msToDelay } from '../shared/timer.ts'
-import { itemDigest, mergeVersionedItems, type VersionedItem } from '../shared/versioned-item.ts'
+import { type ItemVersion, itemDigest, mergeVersionedItems, type VersionedItem } from '../shared/versioned-item.ts'
 import {
   handoffIdOf,
   isHandoff,
@@ -21,6 +21,9 @@ import {
 import { isSuspectedDown, type QuorumOutbox, type QuorumState, replicasOfKey, storedItem } from './state.ts'
 
 const HINTED_HANDOFF_RETRY_MS = 200
+
+/** The dot alone is not enough: with `conflict: lww`, a node that lost its write counter in a crash reuses dots. */
+const isSameWrite = (a: ItemVersion, b: ItemVersion): boolean => a.op === b.op && isSameDot(a.dot, b.dot)
 
 /**
  * Merges `item` into this node's own versions of `key`. Each new write is reported to the trace in `applied` notes, one
@@ -39,9 +42,10 @@ export const storeLocally = (
   disk.items[key] = after
   out.sync()
   const oldVersions = before?.versions ?? []
-  const replaced = oldVersions.filter(old => !after.versions.some(({ dot }) => isSameDot(dot, old.dot)))
-  for (const { op, dot } of after.versions) {
-    if (op === null || oldVersions.some(old => isSameDot(old.dot, dot))) continue
+  const replaced = oldVersions.filter(old => !after.versions.some(version => isSameWrite(version, old)))
+  for (const version of after.versions) {
+    const { op, dot } = version
+    if (op === null || oldVersions.some(old => isSameWrite(version, old))) continue
     const index = formatDot(dot)
     if (replaced.length === 0) out.note(NOTE_TEXTS.applied, { key, op, over: null, index })
     for (const old of replaced) out.note(NOTE_TEXTS.applied, { key, op, over: old.op, index })
