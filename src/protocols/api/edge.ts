@@ -4,7 +4,8 @@
  * expired, the edge revalidates the resource with the API (RFC 9111, section 4.3).
  *
  * Requests for something that is already being fetched wait for that one reply (request collapsing, as in Go's
- * singleflight). The edge never retries, so if that reply is lost, they and all later requests wait until it restarts.
+ * singleflight). That reply may be lost, so a request that finds the fetch overdue makes the edge send it again. A write
+ * is never repeated, because the origin might apply it twice.
  *
  * With `invalidate`, the edge marks a resource as out of date once it has forwarded a successful write of that
  * resource. The next read then revalidates it (RFC 9111, section 4.4). The edge does not hear of writes that take
@@ -46,7 +47,7 @@ type Waiter = { readonly from: NodeId; readonly request: ApiCall }
  * A request to the origin. `isOvertaken` means that a write to the resource completed while this request was in flight.
  * The reply may then be stale, so it is not cached, and no more clients join `waiting`.
  */
-type Fetch = { readonly cacheKey: string; readonly waiting: Waiter[]; isOvertaken: boolean }
+type Fetch = { readonly cacheKey: string; readonly waiting: Waiter[]; sentUs: number; isOvertaken: boolean }
 
 type EdgeMemory = {
   config: EdgeConfig
@@ -61,6 +62,9 @@ type EdgeMemory = {
 type EdgeState = ProtocolState<null, EdgeMemory>
 type Out = Outbox<ApiMessage, never>
 
+/** How long a fetch may go unanswered before it is overdue. This is the default of nginx's `proxy_cache_lock_age`. */
+const FETCH_OVERDUE_US = 5_000_000
+
 const cacheKeyOf = ({ key, from, count, fields, format, gzip }: ApiCall): string =>
   JSON.stringify([key, from, count, fields, format, gzip])
 
@@ -71,38 +75,42 @@ const sendReply = (reply: ApiReply, { from, request }: Waiter, { config }: EdgeM
   out.send(from, isUnchanged ? { ...addressed, status: 304, bytes: config.headBytes, readNs: 0 } : addressed)
 }
 
-/**
- * Forwards a request to the origin, unless it can share a pending fetch that no write has overtaken. `cacheKey` is
- * empty for a write, which is never shared or cached.
- */
-const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, out: Out): void => {
-  const { config, fetching, cache } = memory
+const sendToOrigin = ({ config, cache }: EdgeMemory, id: string, request: ApiCall, out: Out): void => {
   if (config.origin === '') return
-  const pending = Object.values(fetching).find(
-    candidate => candidate.cacheKey === cacheKey && cacheKey !== '' && !candidate.isOvertaken,
-  )
-  if (pending !== undefined) {
-    pending.waiting.push(waiter)
-    return
-  }
-  memory.originRequests += 1
-  const id = `edge/${memory.originRequests}`
-  fetching[id] = { cacheKey, waiting: [waiter], isOvertaken: false }
-  const old = cacheKey === '' ? undefined : cache[cacheKey]
   // Apart from its `id`, the edge's request for a read differs from the client's in three ways:
   // - `cold` is off, because the connection to the origin stays open and needs no slow start.
   // - `delta` is off, because the edge caches only complete replies and not differences.
   // - `have` is the edge's own cached version, so that the origin can reply 304.
-  const overrides = { id, cold: false, delta: false, have: old === undefined ? null : old.reply.version }
-  out.send(
-    config.origin,
-    waiter.request.kind === 'write' ? { ...waiter.request, id } : { ...waiter.request, ...overrides },
+  const overrides = { cold: false, delta: false, have: cache[cacheKeyOf(request)]?.reply.version ?? null }
+  out.send(config.origin, { ...request, id, ...(request.kind !== 'write' && overrides) })
+}
+
+/**
+ * Forwards a request to the origin, unless it can share a pending fetch that no write has overtaken. `cacheKey` is
+ * empty for a write, which is never shared or cached.
+ */
+const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, now: number, out: Out): void => {
+  if (memory.config.origin === '') return
+  const shared = Object.entries(memory.fetching).find(
+    ([, candidate]) => candidate.cacheKey === cacheKey && cacheKey !== '' && !candidate.isOvertaken,
   )
+  if (shared === undefined) {
+    memory.originRequests += 1
+    const id = `edge/${memory.originRequests}`
+    memory.fetching[id] = { cacheKey, waiting: [waiter], sentUs: now, isOvertaken: false }
+    sendToOrigin(memory, id, waiter.request, out)
+    return
+  }
+  const [id, pending] = shared
+  pending.waiting.push(waiter)
+  if (now - pending.sentUs < FETCH_OVERDUE_US) return
+  pending.sentUs = now
+  sendToOrigin(memory, id, waiter.request, out)
 }
 
 const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiCall, now: number, out: Out): void => {
   if (request.kind === 'write') {
-    fetchFromOrigin(memory, '', { from, request }, out)
+    fetchFromOrigin(memory, '', { from, request }, now, out)
     return
   }
   const cacheKey = cacheKeyOf(request)
@@ -113,7 +121,7 @@ const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiCall, now: numb
     return
   }
   memory.misses += 1
-  fetchFromOrigin(memory, cacheKey, { from, request }, out)
+  fetchFromOrigin(memory, cacheKey, { from, request }, now, out)
 }
 
 /** Invalidates every reply for the resource `key`, whether it is cached or still being fetched. */
@@ -188,7 +196,7 @@ const view = ({ memory }: EdgeState): NodeView => ({
 /** A cache between clients and an API, like a CDN edge. */
 export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, never, EdgeConfig> = {
   name: 'edge',
-  revision: 2,
+  revision: 3,
   boot: (_self, _peers, _disk, config) => ({
     disk: null,
     memory: {

@@ -37,6 +37,17 @@ describe('an edge', () => {
     expect(replies(lab)).toHaveLength(1)
   })
 
+  test('repeats an unanswered fetch for a request that comes five seconds later, and answers all who wait', () => {
+    const lab = withEdge({}).cut(['edge'], ['store'])
+    const first = lab.ask('app', 'read', 'page')
+    const early = lab.run(100).heal().ask('carol', 'read', 'page')
+    expect(replies(lab.run(5000))).toEqual([])
+    const late = [lab.ask('app', 'read', 'page'), lab.ask('carol', 'read', 'page')]
+    lab.run(100)
+    expect([first, early, ...late].map(op => lab.result(op))).toEqual(['ok', 'ok', 'ok', 'ok'])
+    expect(replies(lab)).toHaveLength(1)
+  })
+
   test('shows an old value until its copy is too old: a write elsewhere does not reach it', () => {
     const lab = withEdge({ ttlMs: 1000 })
     load(lab)
