@@ -120,6 +120,8 @@ const suspectIfSilent = (memory: Memory, now: number, out: Out): void => {
 
 const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out): void => {
   const { latest } = memory
+  // A lower incarnation number counts as a new one too, because a sender that has lost its disk starts again at 1. The
+  // monitor cannot tell that from a late heartbeat that was sent before a restart, and so accepts both.
   const isSameIncarnation = latest?.starts === beat.starts
   const isStale = isSameIncarnation && beat.number <= latest.number
   // Ignore a duplicate or overtaken heartbeat, unless the sender is suspected: any heartbeat ends a suspicion.

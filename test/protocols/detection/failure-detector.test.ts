@@ -37,6 +37,11 @@ describe.each(['fixed', 'adaptive', 'phi'])('the %s detector', detector => {
     expect(watched(detector, { latencyMs: 10, duplicate: 0.5 }).run(40_000).notes('suspect')).toEqual([])
   })
 
+  test('raises no alarm when a machine comes straight back with an empty disk, and so a lower incarnation', () => {
+    const run = watched(detector).run(1000).crash('fridge').restart('fridge').run(5000)
+    expect(run.crash('fridge').restart('fridge', 'lost').run(10_000).notes('suspect')).toEqual([])
+  })
+
   test('takes its alarm back, and counts it as a mistake after a cut but not after a restart', () => {
     const cut = watched(detector).run(5500).cut(['fridge'], ['monitor']).run(5000).heal().run(1000)
     const restarted = watched(detector).run(5500).crash('fridge').run(5000).restart('fridge').run(1000)
