@@ -129,6 +129,15 @@ export const hasRecentLeaderContact = ({ memory }: RaftState, now: number): bool
   memory.role === 'leader' ||
   (memory.leaderHeardUs !== null && now - memory.leaderHeardUs < minElectionTimeoutUs(memory.config))
 
+const grantVote = (state: RaftState, candidate: NodeId, out: RaftOutbox): void => {
+  const { disk, memory } = state
+  if (disk.votedFor !== candidate) {
+    disk.votedFor = candidate
+    memory.diskSync.dirty = true
+  }
+  if (memory.role !== 'leader') armElectionTimer(state, out)
+}
+
 /** RequestVote RPC, receiver implementation (Figure 2), and PreVote. Call it after `adoptHigherTerm`. */
 export const receiveRequestVote = (
   state: RaftState,
@@ -159,14 +168,11 @@ export const receiveRequestVote = (
   //
   // Normally `adoptHigherTerm` has already raised currentTerm to the candidate's term. It leaves currentTerm alone if
   // this server has a live leader (`hasLeaderStickiness`), and the vote is then refused because the terms differ.
-  const mayVote = disk.votedFor === null || disk.votedFor === m.candidateId || breakRule === 'vote-twice'
-  const voteGranted = m.term === disk.currentTerm && mayVote && (upToDate || breakRule === 'skip-log-check')
-  if (m.term === disk.currentTerm && mayVote && !voteGranted) out.note(NOTE_TEXTS.refusesVote, { candidate: from })
-  if (voteGranted && disk.votedFor !== m.candidateId) {
-    disk.votedFor = m.candidateId
-    memory.diskSync.dirty = true
-  }
-  if (voteGranted && memory.role !== 'leader') armElectionTimer(state, out)
+  const isVoteFree = disk.votedFor === null || disk.votedFor === m.candidateId || breakRule === 'vote-twice'
+  const canVote = m.term === disk.currentTerm && isVoteFree
+  const voteGranted = canVote && (upToDate || breakRule === 'skip-log-check')
+  if (voteGranted) grantVote(state, m.candidateId, out)
+  else if (canVote) out.note(NOTE_TEXTS.refusesVote, { candidate: from })
   sendRaftMessageWhenDurable(state, out, from, reply(voteGranted))
 }
 
