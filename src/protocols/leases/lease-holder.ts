@@ -1,5 +1,5 @@
 /**
- * A client that works on a store under a lock: acquire, read, work, write back, release. It shows what happens when a
+ * A server that works on a store under a lock: acquire, read, work, write back, release. It shows what happens when a
  * holder outlives its lease. A holder may stall between its last look at the clock and its write, because its process
  * is paused or its message is delayed. The write then arrives after the lock has been granted to somebody else. No
  * check at the holder can close that gap, only one at the store (`fenced-store.ts`). See Gray and Cheriton, "Leases",
@@ -413,7 +413,7 @@ const view = ({ memory }: LeaseHolderState): NodeView => {
   return { role: 'holder', values: {}, facts, ...authority }
 }
 
-/** A client that takes a lease from the lock service, and reads and writes the store under it. */
+/** A server that takes a lease from the lock service, and under it reads and writes the store for its clients. */
 export const leaseHolder: Protocol<
   LeaseHolderDisk,
   LeaseHolderMemory,

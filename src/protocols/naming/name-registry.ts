@@ -308,7 +308,7 @@ export const nameRegistryServer: Protocol<Disk, Memory, DiscoveryMessage, Timer,
     memory: {
       config,
       // Start the list just after this node, so that each registry sends its first gossip to a different peer.
-      peers: [...peers].sort().sort((a, b) => Number(a < self) - Number(b < self)),
+      peers: [...peers.filter(peer => peer > self).sort(), ...peers.filter(peer => peer < self).sort()],
       gossipRound: 0,
       latestHeartbeats: {},
       renewedUs: {},

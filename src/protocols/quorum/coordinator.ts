@@ -216,9 +216,8 @@ export const receiveReplicaReply = (
   m: ReplicaWriteReply | ReplicaReadReply,
   out: QuorumOutbox,
 ): void => {
-  const { id, slot: intendedReplica } = m
-  const pending = state.memory.pending[id]
-  const progress = pending?.replicas.find(candidate => candidate.intendedReplica === intendedReplica)
+  const pending = state.memory.pending[m.id]
+  const progress = pending?.replicas.find(({ intendedReplica }) => intendedReplica === m.slot)
   if (pending === undefined || progress === undefined) return
   if (m.t === 'stored') {
     progress.stored = true

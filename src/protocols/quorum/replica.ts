@@ -87,10 +87,10 @@ export const receiveReplicaWriteRequest = (
   m: ReplicaWriteRequest,
   out: QuorumOutbox,
 ): void => {
-  const { id, slot: intendedReplica, key, item, op } = m
-  storeLocallyOrAsHint(state, intendedReplica, key, item, out)
+  const { id, slot, key, item, op } = m
+  storeLocallyOrAsHint(state, slot, key, item, out)
   if (isHandoff(m)) out.note('handed over', { from, key })
-  out.send(from, { t: 'stored', id, slot: intendedReplica, key, op })
+  out.send(from, { t: 'stored', id, slot, key, op })
 }
 
 /** This node's versions of a key, merged with any hint that it holds as a fallback node for `intendedReplica`. */
@@ -109,12 +109,11 @@ export const readLocallyWithHint = (
 export const receiveReplicaReadRequest = (
   state: QuorumState,
   from: NodeId,
-  m: ReplicaReadRequest,
+  { id, slot, key, op }: ReplicaReadRequest,
   out: QuorumOutbox,
 ): void => {
-  const { id, slot: intendedReplica, key, op } = m
-  const item = readLocallyWithHint(state, intendedReplica, key)
-  out.send(from, { t: 'fetched', id, slot: intendedReplica, key, item, op })
+  const item = readLocallyWithHint(state, slot, key)
+  out.send(from, { t: 'fetched', id, slot, key, item, op })
 }
 
 const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
@@ -140,11 +139,11 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
 /** Deletes an acknowledged hint, unless newer versions were merged into the hint after it was sent. */
 export const receiveHandoffAck = (
   { disk }: QuorumState,
-  { id, slot: intendedReplica, key }: ReplicaWriteReply,
+  { id, slot, key }: ReplicaWriteReply,
   out: QuorumOutbox,
 ): void => {
   const remaining = disk.hints.filter(
-    hint => hint.replica !== intendedReplica || hint.key !== key || handoffIdOf(hint.item) !== id,
+    hint => hint.replica !== slot || hint.key !== key || handoffIdOf(hint.item) !== id,
   )
   if (remaining.length === disk.hints.length) return
   disk.hints = remaining
