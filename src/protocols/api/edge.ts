@@ -4,8 +4,8 @@
  * expired, the edge revalidates the resource with the API (RFC 9111, section 4.3).
  *
  * Requests for something that is already being fetched wait for that one reply (request collapsing, as in Go's
- * singleflight). That reply may be lost, so a request that finds the fetch overdue makes the edge send it again. A write
- * is never repeated, because the origin might apply it twice.
+ * singleflight). That reply may be lost, so a request that finds the fetch overdue makes the edge send it again. A
+ * write is never repeated, because the origin might apply it twice.
  *
  * With `invalidate`, the edge marks a resource as out of date once it has forwarded a successful write of that
  * resource. The next read then revalidates it (RFC 9111, section 4.4). The edge does not hear of writes that take
