@@ -6,7 +6,7 @@ import { labsDocument } from './labs-document.ts'
 import { syllabus } from './syllabus.ts'
 
 /** What the documents need of a lesson has nothing to do with its runs, so none is made. */
-const unproved = { validate: () => {}, statisticOfClaim: () => 0 }
+const unproved = { validate: () => {}, measureFigure: () => 0 }
 
 /** The documents that are made from the source. A test says when one of them is out of date. */
 export const documents: { readonly [file: string]: () => string } = {

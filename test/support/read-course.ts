@@ -4,4 +4,4 @@ import { type LoadCourseOptions, loadCourseFolder } from '../../src/course/loadi
 
 /** A course as it is, without the numbers that its prose quotes. They take many runs, which `lessons.test.ts` makes. */
 export const readCourse = (folder: string, surroundings: LoadCourseOptions = {}): Course =>
-  loadCourseFolder(folder, { ...createLabEvaluator(), statisticOfClaim: () => 7 }, surroundings)
+  loadCourseFolder(folder, { ...createLabEvaluator(), measureFigure: () => 7 }, surroundings)

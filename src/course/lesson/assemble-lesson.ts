@@ -31,8 +31,8 @@ export interface LessonParts {
   readonly quiz: readonly QuizQuestion[]
   /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
-  /** The text that begins a page setting's line in `lesson.md`. It varies by format: see `LessonAdapter`. */
-  settingPrefix(setting: string): string
+  /** The text by which an error finds a page setting's line in `lesson.md` (default: its name, as in `start:`). */
+  readonly settingPrefix?: string
 }
 
 /** Checks the references between the parts of a lesson and joins them. Throws ContentError at the first error. */
@@ -108,7 +108,7 @@ const validateStartAndAtSyntax = (
   pages: readonly Page[],
   names: LabNames,
   { file, text }: TextFile,
-  settingPrefix: LessonParts['settingPrefix'],
+  settingPrefix: string | undefined,
 ): void => {
   const lines = text.split('\n')
   const validateSetting = ({ line }: Page, setting: string, parse: () => unknown): void => {
@@ -116,7 +116,8 @@ const validateStartAndAtSyntax = (
       parse()
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error
-      const at = lines.findIndex((lineText, index) => index >= line && lineText.startsWith(settingPrefix(setting)))
+      const prefix = settingPrefix ?? `${setting}:`
+      const at = lines.findIndex((lineText, index) => index >= line && lineText.startsWith(prefix))
       throw new ContentError({ file, line: at + 1 }, error.message)
     }
   }

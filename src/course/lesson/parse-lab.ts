@@ -35,7 +35,7 @@ const resolveClaimBars = (
     const bars = chart.bars.map(({ claim, ...bar }, index) => {
       if (claim === undefined) return bar
       const location = yaml.locate(['charts', at, 'bars', index, 'claim'])
-      return { ...bar, value: withErrorLocation(location, () => labEvaluator.statisticOfClaim(lab, claim, 'value')) }
+      return { ...bar, value: withErrorLocation(location, () => labEvaluator.measureFigure(lab, claim, 'value')) }
     })
     return { ...chart, bars }
   })

@@ -195,8 +195,8 @@ const missingExpectErrors = ({ file, text }: LessonFiles['lesson'], { claims }: 
       [...line.matchAll(CLAIM_FREQUENCY_PLACEHOLDER)]
         .filter(([, id]) => claims.some(claim => claim.id === id && claim.expect === null))
         .map(
-          ([, id, statistic]) =>
-            new ContentError({ file, line: index + 1 }, `the claim ${id} has no ${statistic}; give it an "expect"`),
+          ([, id, figure]) =>
+            new ContentError({ file, line: index + 1 }, `the claim ${id} has no ${figure}; give it an "expect"`),
         ),
     )
 

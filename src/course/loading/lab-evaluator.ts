@@ -3,7 +3,7 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { resolveLab } from '../../lab/definition/resolve-lab.ts'
 import type { Claim } from '../../lab/definition/tasks.ts'
 import type { LabNames } from '../../lab/language/lab-names.ts'
-import { CLAIM_STATISTICS, type ClaimResult, checkClaim, valueOfClaimStatistic } from '../../lab/tasks/claim.ts'
+import { CLAIM_FIGURES, type ClaimResult, checkClaim, readFigure } from '../../lab/tasks/claim.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { createInMemoryMemoizer } from './memoize.ts'
 
@@ -18,11 +18,11 @@ export interface LabEvaluator {
    */
   validate(lab: LabDefinition, checkWithNames?: (names: LabNames) => void): void
   /**
-   * A statistic of the claim's runs, for a lesson to quote. Authors know it as a "figure". `selector` is its name, such
-   * as `percent`, or `percent:LABEL` to pick one of the claim's variants. Throws if the claim is unknown, is false or
-   * lacks that statistic.
+   * Simulates a claim, and returns one of its figures for a lesson to quote. `selector` is the figure's name, such as
+   * `percent`, or `percent:LABEL` to pick one of the claim's variants. Throws if the claim is unknown, is false or
+   * lacks that figure.
    */
-  statisticOfClaim(lab: LabDefinition, claimId: string, selector: string): number
+  measureFigure(lab: LabDefinition, claimId: string, selector: string): number
 }
 
 /** Checks a lab's claims. It shares its cache of simulations with the `LabEvaluator` that it is created with. */
@@ -47,10 +47,10 @@ export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvalu
       const { names } = resolveLabWithBuiltIns(definition)
       checkWithNames?.(names)
     },
-    statisticOfClaim: (definition, id, selector) => {
+    measureFigure: (definition, id, selector) => {
       const [name = '', label] = selector.split(':')
-      const statistic = CLAIM_STATISTICS.find(candidate => candidate === name)
-      if (!statistic) throw new Error(`a claim has no figure "${name}"; it has ${CLAIM_STATISTICS.join(', ')}`)
+      const figure = CLAIM_FIGURES.find(candidate => candidate === name)
+      if (!figure) throw new Error(`a claim has no figure "${name}"; it has ${CLAIM_FIGURES.join(', ')}`)
       const lab = resolveLabWithBuiltIns(definition)
       const claim = lab.claims.find(candidate => candidate.id === id)
       if (!claim)
@@ -59,11 +59,11 @@ export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvalu
         )
       const result = checkClaimWithCache(lab, claim)
       if (!result.holds) throw new Error(result.sentence)
-      const value = valueOfClaimStatistic(result, statistic, label)
+      const value = readFigure(result, figure, label)
       const labels = result.variants.map(variant => variant.label)
       if (label !== undefined && !labels.includes(label))
         throw new Error(`the claim ${id} has no variant "${label}"; it has ${labels.join(', ') || 'none'}`)
-      if (value === null) throw new Error(`the claim ${id} measures no ${statistic}; give it a measure`)
+      if (value === null) throw new Error(`the claim ${id} measures no ${figure}; give it a measure`)
       return value
     },
   }

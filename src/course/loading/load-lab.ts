@@ -1,7 +1,10 @@
+import type { LessonParts } from '../lesson/assemble-lesson.ts'
+import { puzzleLabId } from '../lesson/lesson.ts'
 import { type LabIdentity, labDefinitionFromYaml } from '../lesson/parse-lab.ts'
 import { isLegacyLab } from '../migrations/detect-format.ts'
 import { migrateLab, type UnvalidatedLab } from '../migrations/lab/migrate-lab.ts'
 import type { LoadedLabDefinition } from '../migrations/notices.ts'
+import { ContentError } from './content-error.ts'
 import type { LabEvaluator } from './lab-evaluator.ts'
 import type { TextFile } from './read-content-file.ts'
 import { parseYamlFile } from './yaml-file.ts'
@@ -16,7 +19,7 @@ export const parseAndMigrateLabYaml = ({ file, text }: TextFile): UnvalidatedLab
  * Validates a parsed lab, and returns its definition with any migration's report. May simulate claims. Throws
  * ContentError.
  */
-export const loadParsedLab = (
+const loadParsedLab = (
   { yaml, migration }: UnvalidatedLab,
   identity: LabIdentity,
   labEvaluator: LabEvaluator,
@@ -31,3 +34,16 @@ export const loadLabDefinition = (
   identity: LabIdentity,
   labEvaluator: LabEvaluator,
 ): LoadedLabDefinition => loadParsedLab(parseAndMigrateLabYaml(text), identity, labEvaluator)
+
+/** Loads a lesson's own lab, and the lab of its puzzle if the lesson has a `puzzleFile`. Throws ContentError. */
+export const loadLessonLabs = (
+  parsedLab: UnvalidatedLab,
+  puzzleFile: TextFile | undefined,
+  { id, title }: LabIdentity,
+  labEvaluator: LabEvaluator,
+): Pick<LessonParts, 'lab' | 'puzzleLab'> => {
+  const lab = loadParsedLab(parsedLab, { id, title }, labEvaluator)
+  if (lab.puzzle !== undefined)
+    throw new ContentError(parsedLab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
+  return { lab, puzzleLab: puzzleFile && loadLabDefinition(puzzleFile, { id: puzzleLabId(id), title }, labEvaluator) }
+}

@@ -19,7 +19,7 @@ const hashOf = (text: string | Buffer): string => createHash('sha256').update(te
  */
 export const memoizeOnDisk = (onProgress: (text: string) => void): Memoizer => {
   const bundleHash = hashOf(readFileSync(fileURLToPath(import.meta.url)))
-  // A lesson may quote several statistics of one simulation. Cache in memory too, so that the simulation runs only once
+  // A lesson may quote several figures of one simulation. Cache in memory too, so that the simulation runs only once
   // even if the disk cache is off.
   const inMemory = createInMemoryMemoizer()
   return <T>(description: string, inputs: readonly string[], compute: () => T): T =>

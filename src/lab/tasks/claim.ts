@@ -4,7 +4,7 @@ import type { Lab } from '../definition/lab.ts'
 import type { Claim, ResolvedRunDefinition } from '../definition/tasks.ts'
 import { countLabInterleavings } from '../explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../explore/requests.ts'
-import { formatMeasureExpression } from '../language/measure-expression.ts'
+import { formatMeasureExpression, type MeasureExpression } from '../language/measure-expression.ts'
 import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { computeStatistic, samplesOfMeasure, selectedStatisticOf } from '../run/measure.ts'
@@ -63,6 +63,9 @@ interface SeedResults {
   readonly values: number[]
 }
 
+/** Whether the measure is a total, which is averaged over the runs. Samples, such as latencies, are pooled instead. */
+const isTotalPerRun = (measure: MeasureExpression): boolean => ['sum', 'count'].includes(selectedStatisticOf(measure))
+
 const runSeeds = (lab: Lab, claim: Claim, run: ResolvedRunDefinition): SeedResults => {
   const results: SeedResults = { matchingRunCount: 0, values: [], firstMismatch: null, firstMatchingSeed: null }
   const { expect, measure } = claim
@@ -75,10 +78,8 @@ const runSeeds = (lab: Lab, claim: Claim, run: ResolvedRunDefinition): SeedResul
     } else if (expect !== null) results.firstMismatch ??= { seed, why: explainUnmetCondition(expect, result) }
     if (measure === null) continue
     const values = samplesOfMeasure(measure, result.history, result.counters, result)
-    // Keep one total per run, for `measuredValue` to average. Samples such as latencies are pooled instead.
-    if (selectedStatisticOf(measure) === 'sum' || selectedStatisticOf(measure) === 'count') {
-      results.values.push(computeStatistic(values, selectedStatisticOf(measure)) ?? 0)
-    } else for (const value of values) results.values.push(value)
+    if (isTotalPerRun(measure)) results.values.push(computeStatistic(values, selectedStatisticOf(measure)) ?? 0)
+    else for (const value of values) results.values.push(value)
   }
   return results
 }
@@ -94,8 +95,7 @@ const hasExpectedFrequency = (claim: Claim, matchingRunCount: number, runCount: 
 
 const measuredValue = (claim: Claim, values: readonly number[]): number | null => {
   if (claim.measure === null) return null
-  const statistic = selectedStatisticOf(claim.measure)
-  return computeStatistic(values, statistic === 'sum' || statistic === 'count' ? 'mean' : statistic)
+  return computeStatistic(values, isTotalPerRun(claim.measure) ? 'mean' : selectedStatisticOf(claim.measure))
 }
 
 const valueHolds = (claim: Claim, value: number | null): boolean =>
@@ -193,32 +193,28 @@ export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
 }
 
 /**
- * The numbers that a lesson's text can quote from the runs that checked a claim:
+ * A claim's figures, which are the numbers that a lesson's text can quote from the runs that checked it:
  *
  * - `value`: the value of the claim's measure, such as a median latency.
  * - `seeds`: the number of runs, one per seed or per order of the requests.
  * - `hits` and `percent`: the number and the percentage of runs in which the claim's `expect` condition held.
  * - `low` and `high`: the 95 % confidence interval of `percent`.
  */
-export const CLAIM_STATISTICS = ['value', 'hits', 'seeds', 'percent', 'low', 'high'] as const
+export const CLAIM_FIGURES = ['value', 'hits', 'seeds', 'percent', 'low', 'high'] as const
 
-type ClaimStatistic = (typeof CLAIM_STATISTICS)[number]
+type ClaimFigure = (typeof CLAIM_FIGURES)[number]
 
 /**
- * One number from a checked claim for a lesson to quote, such as the percentage of runs that met the claim's condition.
+ * One figure of a checked claim, such as the percentage of runs that met the claim's condition.
  *
  * A claim has one variant for each combination of knob settings. `label` names the variant, as in `policy=CP`, and
- * defaults to the first. Returns null if no variant has that label, or if the statistic was not measured.
+ * defaults to the first. Returns null if no variant has that label, or if the figure was not measured.
  */
-export const valueOfClaimStatistic = (
-  result: ClaimResult,
-  statistic: ClaimStatistic,
-  label?: string,
-): number | null => {
+export const readFigure = (result: ClaimResult, figure: ClaimFigure, label?: string): number | null => {
   const variant =
     label === undefined ? result.variants[0] : result.variants.find(candidate => candidate.label === label)
   if (variant === undefined) return null
-  switch (statistic) {
+  switch (figure) {
     case 'value':
       return variant.value
     case 'hits':

@@ -1,14 +1,24 @@
 import * as z from 'zod'
 import type { LabDefinition } from '../../../lab/definition/lab-schema.ts'
+import { CLAIM_FIGURES } from '../../../lab/tasks/claim.ts'
 import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
-import { type FrontMatter, frontMatterSchema } from '../../lesson/front-matter.ts'
+import { assembleLesson } from '../../lesson/assemble-lesson.ts'
+import { CLAIM_PLACEHOLDER } from '../../lesson/claim-placeholders.ts'
+import {
+  type FrontMatter,
+  frontMatterSchema,
+  splitFrontMatter,
+  validateIdMatchesFolder,
+} from '../../lesson/front-matter.ts'
+import { interpolateClaims } from '../../lesson/interpolate-claims.ts'
 import type { Lesson } from '../../lesson/lesson.ts'
-import type { Page } from '../../lesson/page.ts'
+import type { LessonFiles } from '../../lesson/lesson-files.ts'
 import { paragraphBlock } from '../../lesson/prose.ts'
 import type { LabEvaluator } from '../../loading/lab-evaluator.ts'
 import { resolveLabWithBuiltIns } from '../../loading/lab-evaluator.ts'
-import type { LessonAdapter } from '../../loading/lesson-adapter.ts'
-import { parseYamlWithSchema, type YamlFile } from '../../loading/yaml-file.ts'
+import { loadLessonLabs } from '../../loading/load-lab.ts'
+import { parseYamlFile, parseYamlWithSchema } from '../../loading/yaml-file.ts'
+import { parseQuiz } from '../../quiz/parse-quiz.ts'
 import { type MigratedLab, migrateLab } from '../lab/migrate-lab.ts'
 import { MigrationLog, type MigrationNotice } from '../migration-log.ts'
 import { migrateMisconceptions } from './misconceptions.ts'
@@ -24,6 +34,7 @@ const legacyQuestionSchema = z.looseObject({
   misconceptions: z.array(z.string()).default([]),
   options: z.array(z.looseObject({ misconception: z.string().optional() })).optional(),
 })
+const legacyQuizSchema = z.strictObject({ items: z.array(legacyQuestionSchema) })
 type LegacyQuestion = z.infer<typeof legacyQuestionSchema>
 
 const migrateQuestions = (
@@ -74,68 +85,76 @@ const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuesti
 }
 
 /**
- * Wraps `statisticOfClaim` so that a legacy lesson still loads if one of its lab's `claims` was dropped or has become
- * false. For such a claim, the wrapper returns "(not measured)" and adds an explanation for the learner to `remarks`.
+ * Replaces a figure's placeholder with "(not measured)" if its claim was dropped or has become false, so that the
+ * lesson still loads. The `remarks` explain this to the learner. All other placeholders stay, mistyped ones included.
  */
-const statisticOrPlaceholder =
-  (labEvaluator: LabEvaluator, { legacyLab }: MigratedLab, remarks: Set<string>) =>
-  (lab: LabDefinition, claimId: string, statistic: string): number | string => {
+const markUnmeasuredFigures = (
+  body: string,
+  lab: LabDefinition,
+  { legacyLab }: MigratedLab,
+  labEvaluator: LabEvaluator,
+): { readonly text: string; readonly remarks: readonly string[] } => {
+  const remarks: string[] = []
+  const mark = (placeholder: string, claimId: string, selector: string): string => {
+    const [name] = selector.split(':')
+    const isKnown = legacyLab.claims.some(({ id }) => id === claimId) && CLAIM_FIGURES.some(figure => figure === name)
+    if (!isKnown) return placeholder
     try {
-      return labEvaluator.statisticOfClaim(lab, claimId, statistic)
-    } catch (error) {
-      const isKnown =
-        legacyLab.claims.some(({ id }) => id === claimId) && /^(value|hits|seeds|percent|low|high)\b/.test(statistic)
-      if (!isKnown) throw error
-      remarks.add(
-        `lesson.md: {{${claimId}.${statistic}}} is not measured, because its claim cannot be run or no longer holds.`,
-      )
+      labEvaluator.measureFigure(lab, claimId, selector)
+      return placeholder
+    } catch {
+      remarks.push(`lesson.md: ${placeholder} is not measured, because its claim cannot be run or no longer holds.`)
       return '(not measured)'
     }
   }
+  const lines = body.split('\n').map(line => line.replace(CLAIM_PLACEHOLDER, mark))
+  return { text: lines.join('\n'), remarks }
+}
 
 const remarksOn = (file: string, notices: readonly MigrationNotice[]): readonly string[] =>
   notices.map(({ line, message }) => `${file}:${line}: ${message}.`)
 
-const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
-  const texts = [
+/** Adds the remarks, each one once, to the "More" section of the lesson's first page. */
+const withRemarks = (lesson: Lesson, remarks: readonly string[]): Lesson => {
+  const paragraphs = [
     "This lesson is written in netsplit's first format. Long questions need a terminal larger than 80x24.",
-    ...remarks,
-  ]
-  return { ...page, more: [...page.more, ...texts.map(text => paragraphBlock(text))] }
+    ...new Set(remarks),
+  ].map(text => paragraphBlock(text))
+  const pages = lesson.pages.map((page, at) => (at === 0 ? { ...page, more: [...page.more, ...paragraphs] } : page))
+  return { ...lesson, pages }
 }
 
 /**
- * Migrates a legacy lesson's lab and quiz at once, and its pages when `loadLesson` calls the adapter. Whatever cannot
- * be migrated is listed in the first page's "More" section.
+ * Loads a lesson in the legacy format, by migrating each part and then checking it like a current one. Whatever cannot
+ * be migrated is listed in the first page's "More" section. Throws ContentError.
  */
-export const createLegacyLessonAdapter = (
-  frontMatterYaml: YamlFile,
-  labFile: YamlFile,
-  quiz: YamlFile,
-  labEvaluator: LabEvaluator,
-): LessonAdapter => {
-  const { covers, ...written } = parseYamlWithSchema(frontMatterYaml, legacyFrontMatterSchema)
+export const loadLegacyLesson = (files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {
+  const { file } = files.lesson
+  const { head, body, bodyLine } = splitFrontMatter(files.lesson)
+  const { covers, ...written } = parseYamlWithSchema(head, legacyFrontMatterSchema)
   const frontMatter: FrontMatter = { ...written, teaches: [] }
-  const lab = migrateLab(labFile)
-  const { items: questions } = parseYamlWithSchema(quiz, z.strictObject({ items: z.array(legacyQuestionSchema) }))
-  const log = new MigrationLog(quiz)
-  const migrated = log.toMigratedFile({ items: migrateQuestions(questions, log, lab) })
-  const remarks = new Set([
+  validateIdMatchesFolder(frontMatter, files.id, head)
+
+  const migratedLab = migrateLab(parseYamlFile(files.lab.file, files.lab.text))
+  const { lab, puzzleLab } = loadLessonLabs(migratedLab, files.puzzle, frontMatter, labEvaluator)
+
+  const legacyQuiz = parseYamlFile(files.quiz.file, files.quiz.text)
+  const { items: questions } = parseYamlWithSchema(legacyQuiz, legacyQuizSchema)
+  const quizLog = new MigrationLog(legacyQuiz)
+  const migratedQuiz = quizLog.toMigratedFile({ items: migrateQuestions(questions, quizLog, migratedLab) })
+  const quiz = parseQuiz(migratedQuiz, lab)
+
+  const marked = markUnmeasuredFigures(body, lab, migratedLab, labEvaluator)
+  const prose = interpolateClaims(marked.text, file, bodyLine, lab, labEvaluator)
+  const pages = migratePages(prose, file, bodyLine, migratedLab)
+
+  const yaml = { frontMatter: head, quiz: migratedQuiz }
+  const parts = { frontMatter, pages, lab, puzzleLab, quiz, yaml, settingPrefix: '> lab:' }
+  const remarks = [
     ...(covers.length === 0 ? [] : [`It covers ${covers.join(', ')} of its source text.`]),
-    ...remarksOn('lab.yaml', lab.migration.notes),
-    ...remarksOn('quiz.yaml', log.notices),
-  ])
-  return {
-    frontMatter,
-    lab,
-    quiz: migrated,
-    statisticOfClaim: statisticOrPlaceholder(labEvaluator, lab, remarks),
-    parsePages: (text, file, line) => migratePages(text, file, line, lab),
-    settingPrefix: () => '> lab:',
-    finishMigration: lesson =>
-      migratePredictionTexts(
-        { ...lesson, pages: lesson.pages.map((page, at) => (at === 0 ? withRemarks(page, remarks) : page)) },
-        questions,
-      ),
-  }
+    ...remarksOn('lab.yaml', migratedLab.migration.notes),
+    ...remarksOn('quiz.yaml', quizLog.notices),
+    ...marked.remarks,
+  ]
+  return migratePredictionTexts(withRemarks(assembleLesson(parts, files, labEvaluator), remarks), questions)
 }
