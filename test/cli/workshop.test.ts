@@ -7,7 +7,7 @@ import { allLessons } from '../../src/course/catalogue/course.ts'
 import { incidentOf } from '../../src/course/incidents/incident.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
-import { formatIncidentShareText } from '../../src/tui/incident/incident-state.ts'
+import { currentIncidentShareText } from '../../src/tui/incident/incident-state.ts'
 import { optionOrderOf } from '../../src/tui/quiz/quiz-state.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -143,7 +143,7 @@ describe('class report', () => {
       kind: 'incident-solved',
       lesson: 'incidents',
       incident: '2',
-      result: formatIncidentShareText({ simulation: { incident }, seenEvidence: [], tipsShown, guessedCauses }),
+      result: currentIncidentShareText({ simulation: { incident }, seenEvidence: [], tipsShown, guessedCauses }),
     })
     const opened = { kind: 'position', lesson: lesson.id, page: mainPath(lesson.pages).at(-1).id }
     const files = [

@@ -14,9 +14,9 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import {
+  currentIncidentShareText,
   EVIDENCE_MENU_CHOICES,
   type EvidenceKindDescriptor,
-  formatIncidentShareText,
   hasShopFullyRecovered,
   INCIDENTS_PSEUDO_LESSON_ID,
   type IncidentPhase,
@@ -48,7 +48,7 @@ const showEffectOfAction = (
     kind: 'incident-solved',
     lesson: INCIDENTS_PSEUDO_LESSON_ID,
     incident: simulation.incident.id,
-    result: formatIncidentShareText(state),
+    result: currentIncidentShareText(state),
   } as const
   return { state, focus: 'stage', events: hasShopFullyRecovered(simulation) ? [solved] : [] }
 }
@@ -109,7 +109,7 @@ export const tickIncident = (state: IncidentState, elapsedMs: number): IncidentT
 const copyResult = (state: IncidentState, progress: Progress): IncidentTransition => {
   const text =
     savedIncidentShareText(progress, state.simulation.incident.id) ??
-    (isIncidentSolved(state) ? formatIncidentShareText(state) : null)
+    (isIncidentSolved(state) ? currentIncidentShareText(state) : null)
   if (text === null) return { state, notice: 'There is a result to copy once the shop has recovered.' }
   return { state, effects: [{ type: 'copy', text }] }
 }

@@ -27,8 +27,8 @@ import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
 import { drawIncidentDashboard, drawIncidentEvidence, drawShopArchitecture } from './incident-stage.ts'
 import {
+  currentIncidentShareText,
   EVIDENCE_MENU_CHOICES,
-  formatIncidentShareText,
   type IncidentState,
   isIncidentSolved,
   savedIncidentShareText,
@@ -153,8 +153,8 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
   const layout = layoutOf(size)
   const dashboard = rowsPanel(drawIncidentDashboard(simulation, shownMs, theme))
   if (isIncidentSolved(state)) {
-    const result = savedIncidentShareText(progress, simulation.incident.id) ?? formatIncidentShareText(state)
-    const title = result === formatIncidentShareText(state) ? 'Your result, to share' : 'Your first result, to share'
+    const result = savedIncidentShareText(progress, simulation.incident.id) ?? currentIncidentShareText(state)
+    const title = result === currentIncidentShareText(state) ? 'Your result, to share' : 'Your first result, to share'
     return [
       dashboard,
       rowsPanel([line(title, 'title'), ...result.split('\n', 3).map(row => line(sanitizeLine(row), 'accent'))]),

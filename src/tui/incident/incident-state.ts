@@ -1,11 +1,12 @@
 import type { IncidentCause } from '../../course/incidents/causes.ts'
 import { EVIDENCE_KINDS } from '../../course/incidents/evidence.ts'
-import { incidentCommandLine, incidentOf } from '../../course/incidents/incident.ts'
+import { incidentOf } from '../../course/incidents/incident.ts'
 import {
   areRecentRequestsHealthy,
   type IncidentSimulation,
   startIncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
+import { formatIncidentShareText } from '../../course/incidents/share-text.ts'
 import type { RemedyName } from '../../course/incidents/shop.ts'
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 
@@ -60,7 +61,7 @@ export interface IncidentState {
 /** Progress is saved by lesson id, so all solved incidents are saved under this made-up one. */
 export const INCIDENTS_PSEUDO_LESSON_ID = 'incidents'
 
-/** What `formatIncidentShareText` returned when the learner first solved this incident. */
+/** What `currentIncidentShareText` returned when the learner first solved this incident. */
 export const savedIncidentShareText = (progress: Progress, id: string): string | undefined =>
   lessonProgress(progress, INCIDENTS_PSEUDO_LESSON_ID).incidents.get(id)
 
@@ -88,19 +89,16 @@ export const initialIncidentState = (id: string): IncidentState => {
   }
 }
 
-/**
- * Formats a three-line result to share. It says how much evidence and how many tips and guesses the learner used,
- * without revealing what they were. The text is stored, and `class report` parses it (task-reports.ts), so a new
- * wording needs new patterns there.
- */
-export const formatIncidentShareText = ({
+/** The text to share for this attempt at the incident. */
+export const currentIncidentShareText = ({
   simulation: { incident },
   seenEvidence,
   tipsShown,
   guessedCauses,
 }: IncidentState): string =>
-  [
-    incidentCommandLine(incident),
-    `evidence used ${'●'.repeat(seenEvidence.length).padEnd(EVIDENCE_KINDS.length, '○')}  tips ${tipsShown}`,
-    `cause ${guessedCauses.at(-1) === incident.cause ? '✓' : '✗'}  fixed on try ${guessedCauses.length}`,
-  ].join('\n')
+  formatIncidentShareText(incident, {
+    evidenceCount: seenEvidence.length,
+    tipCount: tipsShown,
+    isCauseRight: guessedCauses.at(-1) === incident.cause,
+    tryCount: guessedCauses.length,
+  })

@@ -1,5 +1,6 @@
 import { CODE_ERROR_PSEUDO_RULE, type ExerciseSummary } from '../../../course/exercises/exercise.ts'
 import { incidentOf, isIncidentDate, isIncidentNumber } from '../../../course/incidents/incident.ts'
+import { type IncidentResult, parseIncidentShareText } from '../../../course/incidents/share-text.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
@@ -110,17 +111,20 @@ export const classResultsForIncidents = (people: readonly WorkshopParticipant[],
     .filter(id => isIncidentNumber(id) || isIncidentDate(id))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map(id => {
-      // The stored format of `incident-solved` has no fields for these figures, only the text of
-      // `formatIncidentShareText`. The patterns must therefore match that text as every release has worded it.
-      const countMatching = (pattern: RegExp) =>
-        countPeople(results.filter(({ incidents }) => pattern.test(incidents.get(id) ?? '')))
+      const countWhere = (isMatch: (result: IncidentResult) => boolean): Headcount =>
+        countPeople(
+          results.filter(({ incidents }) => {
+            const result = parseIncidentShareText(incidents.get(id) ?? '')
+            return result !== null && isMatch(result)
+          }),
+        )
       return {
         id,
         cause: incidentOf(id).cause.label,
         solved: countPeople(results.filter(({ incidents }) => incidents.has(id))),
-        firstTry: countMatching(/on try 1$/),
-        wrongCause: countMatching(/cause \u2717/),
-        neededTips: countMatching(/tips [1-9]/),
+        firstTry: countWhere(({ tryCount }) => tryCount === 1),
+        wrongCause: countWhere(({ isCauseRight }) => !isCauseRight),
+        neededTips: countWhere(({ tipCount }) => tipCount > 0),
       }
     })
 }

@@ -1,0 +1,36 @@
+// A solved incident is stored only as the text that the learner can share, and `class report` reads its numbers from
+// that text. If the wording changes, the parser must still accept the wording of every release.
+import { EVIDENCE_KINDS } from './evidence.ts'
+import { type Incident, incidentCommandLine } from './incident.ts'
+
+/** How a learner solved an incident. */
+export interface IncidentResult {
+  /** How many kinds of evidence the learner looked at. */
+  readonly evidenceCount: number
+  readonly tipCount: number
+  /** Whether the last cause that the learner named was the true one. */
+  readonly isCauseRight: boolean
+  /** How many remedies the learner tried. */
+  readonly tryCount: number
+}
+
+/** Formats a result as three lines to share. They give away neither the cause nor the remedy. */
+export const formatIncidentShareText = (
+  incident: Incident,
+  { evidenceCount, tipCount, isCauseRight, tryCount }: IncidentResult,
+): string =>
+  [
+    incidentCommandLine(incident),
+    `evidence used ${'●'.repeat(evidenceCount).padEnd(EVIDENCE_KINDS.length, '○')}  tips ${tipCount}`,
+    `cause ${isCauseRight ? '✓' : '✗'}  fixed on try ${tryCount}`,
+  ].join('\n')
+
+const SHARE_TEXT = /\nevidence (?:used )?(●*)○* {2}tips (\d+)\ncause ([✓✗]) {2}fixed on try (\d+)$/
+
+/** The inverse of `formatIncidentShareText`. Returns null for any other text. */
+export const parseIncidentShareText = (text: string): IncidentResult | null => {
+  const match = SHARE_TEXT.exec(text)
+  if (match === null) return null
+  const [, evidence = '', tips, mark, tries] = match
+  return { evidenceCount: evidence.length, tipCount: Number(tips), isCauseRight: mark === '✓', tryCount: Number(tries) }
+}
