@@ -1,5 +1,6 @@
 import { defineCommand } from '../command.ts'
 import type { CommandContext } from '../context.ts'
+import { formatJson } from '../format-json.ts'
 import { requireLearnTarget } from '../names.ts'
 import {
   choiceOption,
@@ -38,13 +39,9 @@ const printClassReport = async (
     throw new UsageError(
       'nobody in these exports has started any of these lessons; name the lessons they took with --about',
     )
-  const text =
-    format === 'json'
-      ? JSON.stringify(report, null, 2)
-      : format === 'html'
-        ? formatClassReportHtml(report)
-        : formatClassReportText(report)
-  context.stdout.write(`${sanitizeWithAsciiFallback(text, format !== 'text' || context.unicode)}\n`)
+  const formatForPeople = format === 'html' ? formatClassReportHtml : formatClassReportText
+  const text = format === 'json' ? formatJson(report) : `${formatForPeople(report)}\n`
+  context.stdout.write(sanitizeWithAsciiFallback(text, format !== 'text' || context.unicode))
 }
 
 export const classCommand = defineCommand({

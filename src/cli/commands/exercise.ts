@@ -10,6 +10,7 @@ import { loadJournal } from '../../progress/load-journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { type CommandContext, requireTerminal } from '../context.ts'
+import { formatJson } from '../format-json.ts'
 import { formatTable } from '../format-table.ts'
 import { requireKnownName } from '../names.ts'
 import { flagOption, optionalPositional, parseRunCount, parseSeed, repeatableOption, stringOption } from '../options.ts'
@@ -34,7 +35,7 @@ const printExerciseList = ({ index }: Course, json: boolean, context: CommandCon
     status === 'new' ? '' : status,
   ])
   const table = formatTable(cells, ['left', 'left', 'right', 'left'], '').join('\n') || 'This course has no exercises.'
-  context.stdout.write(`${json ? JSON.stringify(rows, null, 2) : table}\n`)
+  context.stdout.write(json ? formatJson(rows) : `${table}\n`)
 }
 
 /**

@@ -5,6 +5,7 @@ import { formatCount } from '../../kernel/plural.ts'
 import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../tui/glyphs.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
+import { formatJson } from '../format-json.ts'
 import { formatTable } from '../format-table.ts'
 import { flagOption } from '../options.ts'
 import { formatRouteList, loadRouteRows } from '../routes.ts'
@@ -25,7 +26,7 @@ export const listCommand = defineCommand({
     const lessons = tracks
       .flatMap(track => track.lessons)
       .map(row => ({ ...row, pages: pageRows(course.lesson(row.id)) }))
-    context.stdout.write(`${JSON.stringify(lessons, null, 2)}\n`)
+    context.stdout.write(formatJson(lessons))
   },
 })
 

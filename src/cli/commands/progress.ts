@@ -8,6 +8,7 @@ import { journalPath, loadJournal } from '../../progress/load-journal.ts'
 import type { SaveStatus } from '../../progress/save-status.ts'
 import { defineCommand } from '../command.ts'
 import type { CommandContext } from '../context.ts'
+import { formatJson } from '../format-json.ts'
 import { flagOption, optionalPositional, variadicPositional } from '../options.ts'
 import { readProgressExports } from '../progress-exports.ts'
 import { describeInputFile } from '../read-input.ts'
@@ -75,7 +76,7 @@ const showProgress = async (json: boolean, context: CommandContext): Promise<voi
   const events = readEvents(context)
   const progress = foldProgress(events, Date.now())
   const recommendations = recommendationsOf((await context.course()).index, progress)
-  if (json) return context.stdout.write(`${JSON.stringify(recommendations, null, 2)}\n`)
+  if (json) return context.stdout.write(formatJson(recommendations))
   const tracks = await loadTrackRows(context)
   const progressFile = journalPath(configDirectory(context.env))
   context.stdout.write(formatProgress({ progress, recommendations, tracks, progressFile, eventCount: events.length }))

@@ -1,7 +1,6 @@
 import { basename, dirname, parse } from 'node:path'
-import { foldProgress, type Progress } from '../../course/learner/progress.ts'
+import { foldProgress, type Progress, toSortedProgressEvents } from '../../course/learner/progress.ts'
 import { isSupportedProgressEvent, type ProgressEvent } from '../../course/learner/progress-event.ts'
-import { toSortedProgressEvents } from '../../course/workshop/times.ts'
 import {
   fileNamesIn,
   filesBelow,

@@ -89,7 +89,9 @@ const dailyIncident = (date: string): Incident => {
   const cycle = Math.floor(day / INCIDENT_CAUSES.length)
   const random = new SeededRandom(cycle, 'causes')
   const all = [...INCIDENT_CAUSES.keys()]
-  const index = [all.slice(0, 5), all.slice(5)].flatMap(half => random.shuffle(half))[day % INCIDENT_CAUSES.length] ?? 0
+  const middle = Math.floor(all.length / 2)
+  const order = [all.slice(0, middle), all.slice(middle)].flatMap(half => random.shuffle(half))
+  const index = order[day % order.length] ?? 0
   const variant = (cycle + index) % DAILY_VARIANT_COUNT
   return generateIncident({ id: date, seed: day, cause: INCIDENT_CAUSES[index], variant })
 }

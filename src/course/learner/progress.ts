@@ -154,17 +154,22 @@ export const compareProgressEventsByTime = (left: ProgressEvent, right: Progress
 }
 
 /**
- * Computes a learner's progress by applying the events in order of time.
+ * Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time.
  *
- * Pass `nowMs` whenever the events come from a file, because the clock that dated them may have been wrong. An event
- * dated well after `nowMs` is then moved to just after its predecessors in `events`. Otherwise the order of `events`
- * does not matter.
+ * With `nowMs`, an event dated well after that time is moved to just after its predecessors in `events`. Otherwise the
+ * order of `events` does not matter.
+ */
+export const toSortedProgressEvents = (events: readonly JournalRecord[], nowMs?: number): readonly ProgressEvent[] => {
+  const migrated = events.filter(isSupportedProgressEvent).map(migrateProgressEvent)
+  return (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(compareProgressEventsByTime)
+}
+
+/**
+ * Computes a learner's progress by applying the events in order of time. Pass `nowMs` whenever the events come from a
+ * file, because the clock that dated them may have been wrong.
  */
 export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): Progress => {
-  const migrated = events.filter(isSupportedProgressEvent).map(migrateProgressEvent)
-  const supported = (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(
-    compareProgressEventsByTime,
-  )
+  const supported = toSortedProgressEvents(events, nowMs)
   const lessons = new Map<string, MutableLessonProgress>()
   let position: Progress['position'] = null
   for (const event of supported) {

@@ -1,6 +1,4 @@
-import { compareProgressEventsByTime } from '../learner/progress.ts'
-import { isSupportedProgressEvent, type JournalRecord, type ProgressEvent } from '../learner/progress-event.ts'
-import { migrateProgressEvent } from '../migrations/progress/migrate-events.ts'
+import type { ProgressEvent } from '../learner/progress-event.ts'
 
 /** The fixed durations, minimums and allowances that a workshop plan uses. */
 export const WORKSHOP_PLANNING_MINUTES = {
@@ -23,10 +21,6 @@ export const WORKSHOP_PLANNING_MINUTES = {
 
 /** If two progress events are further apart than this, the gap counts as a break, not as time spent on a page. */
 export const MAX_IDLE_MINUTES = 10
-
-/** Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. */
-export const toSortedProgressEvents = (events: readonly JournalRecord[]): readonly ProgressEvent[] =>
-  events.filter(isSupportedProgressEvent).map(migrateProgressEvent).sort(compareProgressEventsByTime)
 
 /**
  * The minutes that one person spent on each page of a lesson, the first time through. Pages that they never finished

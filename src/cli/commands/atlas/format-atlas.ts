@@ -15,6 +15,7 @@ import {
   presetsOf,
   realServerComparisonHeading,
 } from '../../../course/atlas/system.ts'
+import { formatJson } from '../../format-json.ts'
 import { formatTable } from '../../format-table.ts'
 import { wrapPlainText } from '../../plain-text.ts'
 
@@ -98,8 +99,6 @@ const systemJson = ({ mentionedAs: _, presets, ...system }: AtlasSystem) => ({
     withCut: experimentJson(runPartitionExperiment(preset)),
   })),
 })
-
-const formatJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
 
 /** The output of `netsplit atlas SYSTEM`. The system's experiments are simulated on each call. */
 export const formatAtlasSystem = (system: AtlasSystem, json: boolean): string =>

@@ -7,6 +7,7 @@ import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { stringWidth } from '../../../tui/width.ts'
 import { wrapText } from '../../../tui/wrap-text.ts'
 import { formatCsv } from '../../format-csv.ts'
+import { formatJson } from '../../format-json.ts'
 import { formatTable } from '../../format-table.ts'
 import { sanitizeWithAsciiFallback } from '../../plain-text.ts'
 import type { ExerciseGrade } from './grades.ts'
@@ -112,7 +113,7 @@ export const formatGradesCsv = (
  * than removed, so that every path stays usable.
  */
 export const formatGradesJson = (grades: readonly ExerciseGrade[], seed: number): string =>
-  `${JSON.stringify({ seed, grades }, null, 2).replace(
+  formatJson({ seed, grades }).replace(
     /[\x7f-\x9f\p{Bidi_Control}]/gu,
     character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )}\n`
+  )

@@ -10,6 +10,7 @@ import { formatCount } from '../../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import type { CommandContext } from '../../context.ts'
+import { formatJson } from '../../format-json.ts'
 import { shellQuote } from '../../shell-quote.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { UsageError } from '../../usage-error.ts'
@@ -114,7 +115,7 @@ export const checkSolution = async (
   const setup = { exercise, file, seed, runs }
   const verdict = await judgeFile(setup, context)
   const result = resultOf(setup, verdict, context.courseFolder)
-  if (json) context.stdout.write(`${JSON.stringify(result, null, 2)}\n`)
+  if (json) context.stdout.write(formatJson(result))
   if (verdict.status === 'unusable' && verdict.codeError !== null)
     throw new UsageError(formatCodeError(verdict.codeError))
   const [replay] = verdict.replays

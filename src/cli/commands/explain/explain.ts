@@ -6,6 +6,7 @@ import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { createTheme } from '../../../tui/theme.ts'
 import { stringWidth } from '../../../tui/width.ts'
 import type { CommandContext } from '../../context.ts'
+import { formatJson } from '../../format-json.ts'
 import { formatTable } from '../../format-table.ts'
 import { wrapPlainText } from '../../plain-text.ts'
 import { quoted, UsageError } from '../../usage-error.ts'
@@ -78,8 +79,6 @@ const formatTermList = (entries: readonly GlossaryEntry[], { stdout, unicode }: 
   const rows = Array.from({ length: height }, (_, row) => terms.filter((_, index) => index % height === row))
   return `${formatTable(rows, Array(columnCount).fill('left'), '').join('\n')}\n`
 }
-
-const formatJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
 
 /**
  * Prints the glossary entry that best matches the query, or all terms for an empty query. Throws UsageError if nothing
