@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { listCheckableCourseParts } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { excerptOf } from '../../src/course/lesson/excerpt.ts'
-import { toExcerptPageRef } from '../../src/course/lesson/excerpt-page.ts'
+import { toSelectedPage } from '../../src/course/lesson/selected-page.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { planWorkshop, workshopMinutesToCoverAll } from '../../src/course/workshop/plan.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -66,7 +66,7 @@ it('an excerpt brings the answer to a prediction, and puts an introduction above
   expect(shown.map(({ id }) => id)).toEqual(['who-gets-the-room', 'bob-does'])
   expect(shown[0]?.blocks[0]).toMatchObject({ text: [{ text: 'A hotel.' }] })
   expect(excerpt.isExcerpt).toBe(true)
-  const whole = lesson.pages.flatMap(({ id, optional }) => (optional ? [] : toExcerptPageRef(id)))
+  const whole = lesson.pages.flatMap(({ id, optional }) => (optional ? [] : toSelectedPage(id)))
   expect(excerptOf(lesson, whole).isExcerpt).toBe(false)
 })
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
-import { corePageRefsOf } from '../../src/course/lesson/core-pages.ts'
+import { corePagesOf } from '../../src/course/lesson/core-pages.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { candidateActivitiesOf, totalMinutes } from '../../src/course/workshop/activities.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { timedPagesOf } from '../../src/course/workshop/page-times.ts'
 import { planWorkshop } from '../../src/course/workshop/plan.ts'
-import { shortenLesson } from '../../src/course/workshop/selection.ts'
+import { applyLessonSelection } from '../../src/course/workshop/selection.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
 const isShortened = (lesson?: Lesson): boolean => lesson?.isExcerpt === true
@@ -16,7 +16,7 @@ const plan = (name, minutes) => planWorkshop(resolveChosenCourse(name, bundledCo
 const LENGTHS = [30, 45, 60, 90, 120, 240, ...Array.from({ length: 36 }, (_, at) => 20 + 13 * at)]
 const ofKind = (activities, kind) => activities.filter(one => one.kind === kind)
 const idsOf = ({ pages }) => pages.map(({ page }) => page.id)
-const coreTimes = lesson => timedPagesOf(shortenLesson(lesson, { number: 1, isShortenedToCorePages: true }), [])
+const coreTimes = lesson => timedPagesOf(applyLessonSelection(lesson, { number: 1, onlyCorePages: true }), [])
 
 describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   const main = lessons.map(one => bundledCourse.lesson(one.id)).filter(({ supplementary }) => !supplementary)
@@ -59,7 +59,7 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
       if (minutesToCoverAllLessons === undefined) {
         for (const lesson of main)
           expect(idsOf(taken.find(one => one.lesson.id === lesson.id))).toEqual(
-            expect.arrayContaining(corePageRefsOf(lesson).map(({ pageId }) => pageId)),
+            expect.arrayContaining(corePagesOf(lesson).map(({ pageId }) => pageId)),
           )
         continue
       }
@@ -121,7 +121,7 @@ it('every lesson has a core of six to nine minutes, in which the group does or p
 
 it('a lesson without a list has a core up to its first task, and its takeaway', () => {
   const lesson = { ...bundledCourse.lesson('fallacies/reliable'), core: undefined }
-  expect(corePageRefsOf(lesson).map(({ pageId }) => pageId)).toEqual([
+  expect(corePagesOf(lesson).map(({ pageId }) => pageId)).toEqual([
     'one-click-three-machines',
     'the-bank-freezes',
     '27-calls-27-charges',

@@ -1,4 +1,4 @@
-import { corePageRefsOf } from '../../course/lesson/core-pages.ts'
+import { corePagesOf } from '../../course/lesson/core-pages.ts'
 import { excerptOf } from '../../course/lesson/excerpt.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { formatCount } from '../../kernel/plural.ts'
@@ -36,7 +36,7 @@ export const listCommand = defineCommand({
  * shows the page.
  */
 const pageRows = (lesson: Lesson) => {
-  const { pages } = excerptOf(lesson, corePageRefsOf(lesson))
+  const { pages } = excerptOf(lesson, corePagesOf(lesson))
   return lesson.pages.map(({ id, number, title, task, optional = false }) => ({
     id,
     number,

@@ -46,11 +46,11 @@ export interface LessonProgress {
   readonly lesson: string
   readonly status: LessonStatus
   /**
-   * The id of the page at which to resume the full lesson; null if the full lesson has never been opened. Reading a
-   * shortened copy of the lesson, or reading it on a route, does not change this page.
+   * The id of the page at which to resume the full lesson; null if the full lesson has never been opened. Reading an
+   * excerpt of the lesson, or reading it on a route, does not change this page.
    */
   readonly page: string | null
-  /** The id of the page at which to resume a shortened copy of the lesson, as shown in a short workshop. */
+  /** The id of the page at which to resume an excerpt of the lesson, as shown in a short workshop. */
   readonly excerptPage: string | null
   /** Page ids, in the order in which the pages were first read. */
   readonly pagesRead: readonly string[]

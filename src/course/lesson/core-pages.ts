@@ -1,11 +1,11 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
-import { type ExcerptPageRef, toExcerptPageRef } from './excerpt-page.ts'
 import type { FrontMatter } from './front-matter.ts'
 import type { Lesson } from './lesson.ts'
 import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
+import { type SelectedPage, toSelectedPage } from './selected-page.ts'
 import { isToRememberPage } from './to-remember-page.ts'
 
 /** The pages that a short workshop may show: the main path without the puzzle. */
@@ -20,12 +20,12 @@ export const corePageCandidates = (pages: readonly Page[]): readonly Page[] =>
  * page that sets a goal or reveals the answer to a prediction. If there is no such page, the core is all of
  * `corePageCandidates`.
  */
-export const corePageRefsOf = ({ core, pages }: Lesson): readonly ExcerptPageRef[] => {
-  if (core !== undefined) return core.map(toExcerptPageRef)
+export const corePagesOf = ({ core, pages }: Lesson): readonly SelectedPage[] => {
+  if (core !== undefined) return core.map(toSelectedPage)
   const candidates = corePageCandidates(pages)
   const firstTaskIndex = candidates.findIndex(({ task: { kind } }) => kind === 'goal' || kind === 'answer')
   return candidates.flatMap((page, at) =>
-    firstTaskIndex < 0 || at <= firstTaskIndex || isToRememberPage(page) ? toExcerptPageRef(page.id) : [],
+    firstTaskIndex < 0 || at <= firstTaskIndex || isToRememberPage(page) ? toSelectedPage(page.id) : [],
   )
 }
 
@@ -36,7 +36,7 @@ export const validateCorePages = (
   frontMatterYaml: YamlFile,
 ): void => {
   const known = corePageCandidates(pages).map(({ id }) => id)
-  const pageIds = core.map(toExcerptPageRef).map(({ pageId }) => pageId)
+  const pageIds = core.map(toSelectedPage).map(({ pageId }) => pageId)
   for (const [at, id] of pageIds.entries()) {
     const errorHere = (sentence: string): ContentError =>
       new ContentError(frontMatterYaml.locate(['core', at]), sentence)

@@ -1,9 +1,9 @@
 import { selfStudyMinutesOfPages } from '../workshop/page-times.ts'
-import type { ExcerptPageRef } from './excerpt-page.ts'
 import type { Lesson } from './lesson.ts'
 import { areInSameOptionalGroup, inReadingOrder, mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
 import { type ProseBlock, paragraphBlock } from './prose.ts'
+import type { SelectedPage } from './selected-page.ts'
 
 /**
  * Whether a workshop or route shows the page at index `at`. A prediction page and its answer page go together, so
@@ -35,14 +35,15 @@ const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
   text === undefined ? [] : [paragraphBlock(text)]
 
 /**
- * A copy of the lesson that shows only the selected pages, in the lesson's order. Each page's text goes between the
- * `introduction` and `closing` of its entry in `selection`. A selected optional page joins the main path.
+ * An excerpt is a copy of the lesson that shows only the selected pages, in the lesson's order. The screen calls it a
+ * shortened lesson. Each page's text goes between the `introduction` and `closing` of its entry in `selection`. A
+ * selected optional page joins the main path.
  *
  * The other pages are kept and marked `skipped`, because a selected page may continue their run. The copy's `minutes`
  * still includes them; `timedPagesOf` times only the selected pages.
  */
-export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPageRef[]): Lesson => {
-  const entryFor = ({ id }: Page): ExcerptPageRef | undefined => selection.find(({ pageId }) => pageId === id)
+export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): Lesson => {
+  const entryFor = ({ id }: Page): SelectedPage | undefined => selection.find(({ pageId }) => pageId === id)
   const promoted = promoteToMainPath(lesson, lesson.pages.filter(entryFor))
   const listedIndexes = promoted.pages.flatMap((page, at) => (entryFor(page) ? at : []))
   const pages = promoted.pages.map(

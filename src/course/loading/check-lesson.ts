@@ -7,7 +7,7 @@ import { goalErrors } from '../../lab/tasks/goal.ts'
 import { predictionDefinitionErrors } from '../../lab/tasks/prediction.ts'
 import { bypassableGoalErrors } from '../lesson/bypassable-goals.ts'
 import { CLAIM_FREQUENCY_PLACEHOLDER, LOOSE_CLAIM_PLACEHOLDER } from '../lesson/claim-placeholders.ts'
-import { corePageRefsOf } from '../lesson/core-pages.ts'
+import { corePagesOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
@@ -89,7 +89,7 @@ export const checkLesson = (
  * check that the pages fit the screen: a page that fits with its introduction also fits without it.
  */
 const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
-  const { pages } = excerptOf(lesson, corePageRefsOf(lesson))
+  const { pages } = excerptOf(lesson, corePagesOf(lesson))
   return {
     ...lesson,
     pages: lesson.pages.map(page => ({ ...page, blocks: (pages.find(({ id }) => id === page.id) ?? page).blocks })),

@@ -3,8 +3,8 @@ import { fileNamesIn } from '../../files/list-files.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { CourseIndex } from '../catalogue/course.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
-import { toExcerptPageRef } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
+import { toSelectedPage } from '../lesson/selected-page.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
 import type { CourseDefinition } from '../loading/course-file.ts'
 import { listedLessonIds } from '../loading/course-file.ts'
@@ -57,7 +57,7 @@ const stopOf = (
       `there is no lesson "${definition.lesson}"; ${formatSuggestion(definition.lesson, known)}`,
     )
   const lesson = context.lesson(definition.lesson)
-  const parts = definition.pages.map(toExcerptPageRef)
+  const parts = definition.pages.map(toSelectedPage)
   const shownPages = excerptOf(lesson, parts).pages.filter(({ skipped }) => !skipped)
   let previous = -1
   for (const [index, { pageId }] of parts.entries()) {
@@ -74,7 +74,7 @@ const stopOf = (
     lesson: lesson.id,
     title: definition.title ?? lesson.title,
     advice: definition.remedy,
-    shownPages: shownPages.map(({ id }) => parts.find(({ pageId: page }) => page === id) ?? toExcerptPageRef(id)),
+    shownPages: shownPages.map(({ id }) => parts.find(({ pageId: page }) => page === id) ?? toSelectedPage(id)),
   }
 }
 

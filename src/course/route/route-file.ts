@@ -8,7 +8,7 @@ const page = z.union([
   text,
   z.strictObject({
     page: text,
-    /** Sets the scene above the page's text. It becomes `ExcerptPageRef.introduction`. */
+    /** Sets the scene above the page's text. It becomes `SelectedPage.introduction`. */
     scene: sentence,
     /** A remark below the page's text. */
     closing: sentence,

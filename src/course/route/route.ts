@@ -1,6 +1,6 @@
 import { excerptOf } from '../lesson/excerpt.ts'
-import type { ExcerptPageRef } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
+import type { SelectedPage } from '../lesson/selected-page.ts'
 import type { ContentError } from '../loading/content-error.ts'
 
 /** A stop on a route: one lesson that the route visits, and which of its pages are shown. */
@@ -14,7 +14,7 @@ export interface RouteStop {
    */
   readonly advice?: string | undefined
   /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
-  readonly shownPages: readonly ExcerptPageRef[]
+  readonly shownPages: readonly SelectedPage[]
 }
 
 /** Something that a learner who has finished a route could do next. */

@@ -170,7 +170,7 @@ const buildPlan = (
 }
 
 /**
- * A key for comparing activities. A shortened lesson has the same key as the whole lesson. Incidents and breaks are
+ * A key for comparing activities. An excerpt has the same key as the whole lesson. Incidents and breaks are
  * identified by their kind alone.
  */
 const keyOf = (activity: WorkshopActivity): string =>

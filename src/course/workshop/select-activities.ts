@@ -5,7 +5,7 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { Course } from '../loading/load.ts'
 import { totalMinutes, type WorkshopActivity } from './activities.ts'
 import { type PastEventsByParticipant, timedPagesOf } from './page-times.ts'
-import { type SelectedLesson, shortenLesson, type WorkshopSelection } from './selection.ts'
+import { applyLessonSelection, type SelectedLesson, type WorkshopSelection } from './selection.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
 type ExerciseActivity = Extract<WorkshopActivity, { kind: 'exercise' }>
@@ -28,7 +28,7 @@ const essentialLessons = (lessons: readonly NumberedLesson[]): readonly Numbered
 }
 
 const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastEventsByParticipant): number =>
-  totalMinutes(timedPagesOf(shortenLesson(lesson, selection), pastWorkshop))
+  totalMinutes(timedPagesOf(applyLessonSelection(lesson, selection), pastWorkshop))
 
 /**
  * How many minutes a workshop needs for the core pages (the short version) of all lessons that are not marked
@@ -37,7 +37,7 @@ const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: Pas
 export const minutesForCorePages = (course: Course, pastWorkshop: PastEventsByParticipant): number =>
   sum(
     essentialLessons(numberedLessons(course)).map(({ lesson, number }) =>
-      minutesFor(lesson, { number, isShortenedToCorePages: true }, pastWorkshop),
+      minutesFor(lesson, { number, onlyCorePages: true }, pastWorkshop),
     ),
   )
 
@@ -74,7 +74,7 @@ class WorkshopSelectionBuilder {
   }
 
   trySelectCorePages(entry: NumberedLesson): boolean {
-    return this.#trySelect(entry, { isShortenedToCorePages: true })
+    return this.#trySelect(entry, { onlyCorePages: true })
   }
 
   trySelectWhole(entry: NumberedLesson): boolean {
@@ -101,7 +101,7 @@ class WorkshopSelectionBuilder {
           task.kind !== 'predict' &&
           this.#trySelect(
             entry,
-            { isShortenedToCorePages: withCorePages, upToPage: number },
+            { onlyCorePages: withCorePages, upToPage: number },
             WORKSHOP_PLANNING_MINUTES.minLessonPart,
           ),
       )
@@ -156,13 +156,13 @@ export const selectActivitiesWithinBudget = (
   const included: NumberedLesson[] = []
   for (const entry of lessons) if (essential.includes(entry) || builder.trySelectCorePages(entry)) included.push(entry)
 
-  const stillShortened: NumberedLesson[] = []
+  const stillExcerpts: NumberedLesson[] = []
   for (const entry of included) {
     const fitsInFull = builder.trySelectWhole(entry) || builder.trySelectWithoutPuzzle(entry)
     if (fitsInFull) for (const exercise of exercisesOf(entry)) builder.selectExerciseIfItFits(exercise)
-    else stillShortened.push(entry)
+    else stillExcerpts.push(entry)
   }
   // Spend the remaining time on the first pages of one more lesson.
-  for (const entry of stillShortened) if (builder.trySelectFirstPages(entry, { withCorePages: true })) break
+  for (const entry of stillExcerpts) if (builder.trySelectFirstPages(entry, { withCorePages: true })) break
   return builder.selection
 }

@@ -1,23 +1,23 @@
 import { allLessons } from '../catalogue/course.ts'
 import type { ExerciseSummary } from '../exercises/exercise.ts'
-import { corePageCandidates, corePageRefsOf } from '../lesson/core-pages.ts'
+import { corePageCandidates, corePagesOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
-import { toExcerptPageRef } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
+import { toSelectedPage } from '../lesson/selected-page.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * A lesson chosen for a workshop. It is included whole, with its puzzle, unless `isShortenedToCorePages` or `upToPage`
+ * A lesson chosen for a workshop. It is included whole, with its puzzle, unless `onlyCorePages` or `upToPage`
  * is set. With both, it keeps every page up to `upToPage`, plus the core pages after it.
  */
 export interface SelectedLesson {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
   readonly number: number
-  readonly isShortenedToCorePages?: boolean
+  readonly onlyCorePages?: boolean
   /**
    * Includes the lesson's pages up to and including the one with this `Page.number`. The screen may show another
-   * number, because a shortened lesson is renumbered.
+   * number, because an excerpt is renumbered.
    */
   readonly upToPage?: number | undefined
 }
@@ -32,8 +32,8 @@ export interface WorkshopSelection {
   readonly exercises: readonly number[]
 }
 
-const pageSuffixOf = ({ isShortenedToCorePages, upToPage }: SelectedLesson): string =>
-  `${isShortenedToCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}`
+const pageSuffixOf = ({ onlyCorePages, upToPage }: SelectedLesson): string =>
+  `${onlyCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}`
 
 /**
  * Formats a workshop's choice of lessons and exercises for the command line, without any character that a shell
@@ -60,14 +60,14 @@ export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelectio
  * The lesson with the selected pages renumbered, and the others and the puzzle skipped. The result `isExcerpt` unless
  * only the puzzle is skipped. A lesson that is selected whole is returned unchanged.
  */
-export const shortenLesson = (lesson: Lesson, { isShortenedToCorePages, upToPage }: SelectedLesson): Lesson => {
-  if (!isShortenedToCorePages && upToPage === undefined) return lesson
+export const applyLessonSelection = (lesson: Lesson, { onlyCorePages, upToPage }: SelectedLesson): Lesson => {
+  if (!onlyCorePages && upToPage === undefined) return lesson
   const candidates = corePageCandidates(lesson.pages)
   const firstPages = candidates.slice(0, candidates.findIndex(({ number }) => number === upToPage) + 1)
-  const corePages = isShortenedToCorePages ? corePageRefsOf(lesson) : []
+  const corePages = onlyCorePages ? corePagesOf(lesson) : []
   const laterCorePages = corePages.filter(({ pageId }) => !firstPages.some(({ id }) => id === pageId))
   // A core page among `firstPages` needs no `introduction`, because no page before it is skipped.
-  const kept = [...firstPages.map(({ id }) => toExcerptPageRef(id)), ...laterCorePages]
+  const kept = [...firstPages.map(({ id }) => toSelectedPage(id)), ...laterCorePages]
   const skipsOnlyPuzzle = candidates.every(({ id }) => kept.some(({ pageId }) => pageId === id))
   if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))
@@ -78,7 +78,7 @@ const LESSON_RANGE = /^(\d{1,3})(?:-(\d{1,3}))?(c)?(?:p(\d{1,3}))?$/
 const EXERCISE = /^e(\d{1,3})$/
 
 /**
- * Returns the shortened lessons and the exercises that a selection names. Dots separate its items, so `1.3-5c` is
+ * Returns the lessons or excerpts, and the exercises, that a selection names. Dots separate its items, so `1.3-5c` is
  * lesson 1 and the core pages (`c`) of lessons 3 to 5. `formatWorkshopSelection` has the syntax.
  *
  * Throws ContentError, quoting the whole command-line `argument`, if the selection does not match `course`.
@@ -109,7 +109,7 @@ export const resolveWorkshopSelection = (
       const lesson = course.lesson(id)
       if (upToPage !== undefined && !corePageCandidates(lesson.pages).some(({ number }) => number === upToPage))
         throw error
-      lessons.push(shortenLesson(lesson, { number: from + at, isShortenedToCorePages: core !== undefined, upToPage }))
+      lessons.push(applyLessonSelection(lesson, { number: from + at, onlyCorePages: core !== undefined, upToPage }))
     }
     previousLesson = to
   }

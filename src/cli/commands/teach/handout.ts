@@ -44,7 +44,7 @@ const checkbox = (text: string): string => wrapParagraph(text, '  [ ] ')
 
 const INCIDENT_TASK = 'Find the cause in the evidence, and get the shop working again.'
 
-/** The lesson's description. It is left out for a shortened lesson, because it would promise pages that are missing. */
+/** The lesson's description. It is left out for an excerpt, because it would promise pages that are missing. */
 const aboutLesson = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string[] =>
   pages.length < corePageCandidates(lesson.pages).length ? [] : [wrapParagraph(lesson.about)]
 

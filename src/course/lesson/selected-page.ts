@@ -2,7 +2,7 @@
  * A page that a route or a short workshop selects from a lesson. The author can add text before and after its prose, to
  * make up for the pages that are skipped.
  */
-export interface ExcerptPageRef {
+export interface SelectedPage {
   readonly pageId: string
   /** Plain text above the page's prose, with what the learner needs from earlier, skipped pages. In YAML, `scene`. */
   readonly introduction?: string | undefined
@@ -15,7 +15,7 @@ type PageEntry =
   | string
   | { readonly page: string; readonly scene?: string | undefined; readonly closing?: string | undefined }
 
-export const toExcerptPageRef = (entry: PageEntry): ExcerptPageRef =>
+export const toSelectedPage = (entry: PageEntry): SelectedPage =>
   typeof entry === 'string'
     ? { pageId: entry }
     : { pageId: entry.page, introduction: entry.scene, closing: entry.closing }
