@@ -2,25 +2,39 @@
 import { existsSync } from 'node:fs'
 import { startVitest } from 'vitest/node'
 
-const TEST_FILES = [
-  'course/lessons.test',
-  'lesson/pages',
-  'lesson/tips',
-  'lesson/more',
-  'workshop-plan',
-  'guessing',
-  'takeaways/coverage',
-]
-/** Words in the names of the tests that go through the whole course, and so do not name the lesson. */
-const WHOLE_COURSE_TESTS = ['the course', 'every lesson', 'More', 'chance', 'remember']
-
 const [lessonId] = process.argv.slice(2)
 if (lessonId === undefined || !existsSync(`lessons/${lessonId}/lesson.md`)) {
   process.stderr.write('Name a lesson below lessons/, for example: npm run test:lesson start/one-click\n')
   process.exit(2)
 }
-await startVitest('test', TEST_FILES, {
+
+/** The tests to run, by their file and a part of their title or their group's title. Every row must match a test. */
+const CHECKS = [
+  { file: 'test/course/lessons.test.ts', title: lessonId },
+  { file: 'test/course/lessons.test.ts', title: 'the course' },
+  { file: 'test/course/workshop-plan.test.ts', title: 'every lesson has a core' },
+  { file: 'test/course/quiz/guessing.test.ts', title: 'beats chance' },
+  { file: 'test/course/quiz/guessing.test.ts', title: 'no number of right options' },
+  { file: 'test/course/takeaways/coverage.test.ts', title: 'page with code has a test' },
+  { file: 'test/tui/lesson/pages.test.ts', title: lessonId },
+  { file: 'test/tui/lesson/tips.test.ts', title: lessonId },
+  { file: 'test/tui/lesson/more.test.ts', title: 'every "More" fits' },
+]
+
+const vitest = await startVitest('test', [...new Set(CHECKS.map(({ file }) => file))], {
   run: true,
   hideSkippedTests: true,
-  testNamePattern: [lessonId, ...WHOLE_COURSE_TESTS].join('|'),
+  testNamePattern: CHECKS.map(({ title }) => title).join('|'),
 })
+
+const testsThatRan = vitest.state
+  .getTestModules()
+  .flatMap(({ children }) => [...children.allTests()])
+  .filter(test => test.result().state !== 'skipped')
+
+for (const { file, title } of CHECKS) {
+  if (testsThatRan.some(({ module, fullName }) => module.moduleId.endsWith(file) && fullName.includes(title))) continue
+  const remedy = title === lessonId ? 'Name the lesson in lessons/course.yaml, or correct' : 'Correct'
+  process.stderr.write(`No test of ${file} ran with "${title}" in its title. ${remedy} build/test-lesson.mjs.\n`)
+  process.exitCode = 1
+}
