@@ -16,7 +16,7 @@ const plan = (name, minutes) => planWorkshop(resolveChosenCourse(name, bundledCo
 const LENGTHS = [30, 45, 60, 90, 120, 240, ...Array.from({ length: 36 }, (_, at) => 20 + 13 * at)]
 const ofKind = (activities, kind) => activities.filter(one => one.kind === kind)
 const idsOf = ({ pages }) => pages.map(({ page }) => page.id)
-const coreTimes = lesson => timedPagesOf(applyLessonSelection(lesson, { number: 1, onlyCorePages: true }), [])
+const coreTimes = lesson => timedPagesOf(applyLessonSelection(lesson, { number: 1, withCorePages: true }), [])
 
 describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   const main = lessons.map(one => bundledCourse.lesson(one.id)).filter(({ supplementary }) => !supplementary)

@@ -37,7 +37,7 @@ const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: Pas
 export const minutesForCorePages = (course: Course, pastWorkshop: PastEventsByParticipant): number =>
   sum(
     essentialLessons(numberedLessons(course)).map(({ lesson, number }) =>
-      minutesFor(lesson, { number, onlyCorePages: true }, pastWorkshop),
+      minutesFor(lesson, { number, withCorePages: true }, pastWorkshop),
     ),
   )
 
@@ -74,7 +74,7 @@ class WorkshopSelectionBuilder {
   }
 
   trySelectCorePages(entry: NumberedLesson): boolean {
-    return this.#trySelect(entry, { onlyCorePages: true })
+    return this.#trySelect(entry, { withCorePages: true })
   }
 
   trySelectWhole(entry: NumberedLesson): boolean {
@@ -99,11 +99,7 @@ class WorkshopSelectionBuilder {
       .some(
         ({ task, number }) =>
           task.kind !== 'predict' &&
-          this.#trySelect(
-            entry,
-            { onlyCorePages: withCorePages, upToPage: number },
-            WORKSHOP_PLANNING_MINUTES.minLessonPart,
-          ),
+          this.#trySelect(entry, { withCorePages, upToPage: number }, WORKSHOP_PLANNING_MINUTES.minLessonPart),
       )
   }
 

@@ -8,13 +8,13 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * A lesson chosen for a workshop. It is included whole, with its puzzle, unless `onlyCorePages` or `upToPage`
- * is set. With both, it keeps every page up to `upToPage`, plus the core pages after it.
+ * A lesson chosen for a workshop. It is included whole, with its puzzle, unless `withCorePages` or `upToPage` is set.
+ * With both, it keeps every page up to `upToPage`, plus the core pages after it.
  */
 export interface SelectedLesson {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
   readonly number: number
-  readonly onlyCorePages?: boolean
+  readonly withCorePages?: boolean
   /**
    * Includes the lesson's pages up to and including the one with this `Page.number`. The screen may show another
    * number, because an excerpt is renumbered.
@@ -32,8 +32,8 @@ export interface WorkshopSelection {
   readonly exercises: readonly number[]
 }
 
-const pageSuffixOf = ({ onlyCorePages, upToPage }: SelectedLesson): string =>
-  `${onlyCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}`
+const pageSuffixOf = ({ withCorePages, upToPage }: SelectedLesson): string =>
+  `${withCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}`
 
 /**
  * Formats a workshop's choice of lessons and exercises for the command line, without any character that a shell
@@ -60,11 +60,11 @@ export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelectio
  * The lesson with the selected pages renumbered, and the others and the puzzle skipped. The result `isExcerpt` unless
  * only the puzzle is skipped. A lesson that is selected whole is returned unchanged.
  */
-export const applyLessonSelection = (lesson: Lesson, { onlyCorePages, upToPage }: SelectedLesson): Lesson => {
-  if (!onlyCorePages && upToPage === undefined) return lesson
+export const applyLessonSelection = (lesson: Lesson, { withCorePages, upToPage }: SelectedLesson): Lesson => {
+  if (!withCorePages && upToPage === undefined) return lesson
   const candidates = corePageCandidates(lesson.pages)
   const firstPages = candidates.slice(0, candidates.findIndex(({ number }) => number === upToPage) + 1)
-  const corePages = onlyCorePages ? corePagesOf(lesson) : []
+  const corePages = withCorePages ? corePagesOf(lesson) : []
   const laterCorePages = corePages.filter(({ pageId }) => !firstPages.some(({ id }) => id === pageId))
   // A core page among `firstPages` needs no `introduction`, because no page before it is skipped.
   const kept = [...firstPages.map(({ id }) => toSelectedPage(id)), ...laterCorePages]
@@ -109,7 +109,7 @@ export const resolveWorkshopSelection = (
       const lesson = course.lesson(id)
       if (upToPage !== undefined && !corePageCandidates(lesson.pages).some(({ number }) => number === upToPage))
         throw error
-      lessons.push(applyLessonSelection(lesson, { number: from + at, onlyCorePages: core !== undefined, upToPage }))
+      lessons.push(applyLessonSelection(lesson, { number: from + at, withCorePages: core !== undefined, upToPage }))
     }
     previousLesson = to
   }
