@@ -9,8 +9,8 @@ import { readCourse } from './read-course.ts'
  * Reading the course takes seconds, so the test files share the result. Their temporary folder is new for each run of
  * vitest.
  */
-const memoize: Memoizer = (doing, texts, make) => {
-  const hash = createHash('sha256').update(JSON.stringify([doing, ...texts]))
+const memoize: Memoizer = (key, _progressMessage, make) => {
+  const hash = createHash('sha256').update(JSON.stringify(key))
   const file = join(tmpdir(), `${hash.digest('hex')}.json`)
   if (!existsSync(file)) {
     writeFileSync(`${file}.${process.pid}`, JSON.stringify(make()))

@@ -39,7 +39,8 @@ export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvalu
   const checkClaimWithCache = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts and panels are left out of the cache key, because they cannot affect a claim's result.
     const { charts: _, panels: __, ...definition } = lab.definition
-    return memoize(`Simulating the claim ${claim.id}`, [JSON.stringify(definition)], () => checkClaim(lab, claim))
+    const key = ['claim', claim.id, JSON.stringify(definition)]
+    return memoize(key, `Simulating the claim ${claim.id}`, () => checkClaim(lab, claim))
   }
   return {
     checkClaim: checkClaimWithCache,

@@ -144,7 +144,9 @@ export const loadCourseFolder = (
       const id = `${track.id}/${name}`
       const files = readLessonFiles(id, join(folder, id))
       const texts = [files.lesson.text, files.lab.text, files.quiz.text, files.puzzle?.text ?? '']
-      const lesson = memoize(`Reading the lesson ${id}`, texts, () => loadLesson(files, labEvaluator))
+      const lesson = memoize(['lesson', id, ...texts], `Reading the lesson ${id}`, () =>
+        loadLesson(files, labEvaluator),
+      )
       validateLessonReferences(lesson, files, shared)
       validateTrackQuizPages(lesson, join(folder, track.id))
       lessons.set(id, withLinksToAtlas(lesson, atlas))
@@ -211,7 +213,7 @@ const readAtlas = (folder: string, labEvaluator: LabEvaluator, memoize: Memoizer
   const names = fileNamesIn(systems, ['.yaml'])
   const files = names.map(name => readContentFile(systems, name))
   const texts = [common, ...files].map(({ text }) => text)
-  return memoize('Reading the atlas', texts, () => parseAtlas(common, files, labEvaluator))
+  return memoize(['atlas', ...names, ...texts], 'Reading the atlas', () => parseAtlas(common, files, labEvaluator))
 }
 
 /** The names of the lab files in a folder, in the order in which `loadSandboxLabs` returns their labs. */
@@ -226,7 +228,7 @@ export const loadSandboxLabs = (
   return sandboxLabFiles(folder).map(file => {
     const { name } = parse(file)
     const text = readContentFile(folder, file)
-    return memoize(`Reading the lab ${name}`, [text.text], () => {
+    return memoize(['lab', name, text.text], `Reading the lab ${name}`, () => {
       const { about } = parseYamlWithSchema(parseAndMigrateLabYaml(text).yaml, labSchema.required({ about: true }))
       return { name, about, lab: loadLabDefinition(text, { id: name, title: name }, labEvaluator) }
     })
@@ -270,7 +272,7 @@ const readGlossary = (
   if (bundled !== undefined && !findFile(folder, 'glossary.yaml')) return inherited
   const file = readContentFile(folder, 'glossary.yaml')
   const ids = inherited.map(({ id }) => id)
-  const entries = memoize('Reading the glossary', [file.text, ...ids], () => parseGlossary(file, ids))
+  const entries = memoize(['glossary', file.text, ...ids], 'Reading the glossary', () => parseGlossary(file, ids))
   return [...entries, ...inherited.filter(({ id }) => !entries.some(entry => entry.id === id))]
 }
 

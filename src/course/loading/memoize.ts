@@ -1,17 +1,17 @@
 /**
- * Returns the cached result for the key `description` plus `inputs`, and calls `compute` on a miss. The result must be
- * plain JSON. `description` also serves as a progress message.
+ * Returns the cached result for `key`, and calls `compute` on a miss. The result must be plain JSON. Different kinds of
+ * result share one cache, so a key starts with its kind, such as `lesson`, followed by all that the result depends on.
  */
-export type Memoizer = <T>(description: string, inputs: readonly string[], compute: () => T) => T
+export type Memoizer = <T>(key: readonly string[], progressMessage: string, compute: () => T) => T
 
-export const noMemoize: Memoizer = (_description, _inputs, compute) => compute()
+export const noMemoize: Memoizer = (_key, _progressMessage, compute) => compute()
 
 /** A get-or-compute cache in a Map. Results are never evicted. */
 export const createInMemoryMemoizer = (): Memoizer => {
   const results = new Map<string, unknown>()
-  return <T>(description: string, inputs: readonly string[], compute: () => T): T => {
-    const key = JSON.stringify([description, ...inputs])
-    if (!results.has(key)) results.set(key, compute())
-    return results.get(key) as T
+  return <T>(key: readonly string[], _progressMessage: string, compute: () => T): T => {
+    const keyText = JSON.stringify(key)
+    if (!results.has(keyText)) results.set(keyText, compute())
+    return results.get(keyText) as T
   }
 }

@@ -17,17 +17,17 @@ const hashOf = (text: string | Buffer): string => createHash('sha256').update(te
  * The cache key includes a hash of the running bundle, so another build never reuses a result. On a cache miss,
  * `onProgress` is called before the computation starts.
  */
-export const memoizeOnDisk = (onProgress: (text: string) => void): Memoizer => {
+export const createDiskMemoizer = (onProgress: (text: string) => void): Memoizer => {
   const bundleHash = hashOf(readFileSync(fileURLToPath(import.meta.url)))
   // A lesson may quote several figures of one simulation. Cache in memory too, so that the simulation runs only once
   // even if the disk cache is off.
   const inMemory = createInMemoryMemoizer()
-  return <T>(description: string, inputs: readonly string[], compute: () => T): T =>
-    inMemory(description, inputs, () => {
-      const file = `lesson-${hashOf(JSON.stringify([bundleHash, description, ...inputs]))}.json`
+  return <T>(key: readonly string[], progressMessage: string, compute: () => T): T =>
+    inMemory(key, progressMessage, () => {
+      const file = `lesson-${hashOf(JSON.stringify([bundleHash, ...key]))}.json`
       const cached = readCache(file)
       if (cached !== undefined) return JSON.parse(cached.toString()) as T
-      onProgress(`${description}. The next start is faster.`)
+      onProgress(`${progressMessage}. The next start is faster.`)
       const result = compute()
       writeCache(file, () => Buffer.from(JSON.stringify(result)), MAX_CACHE_ENTRIES)
       return result
@@ -46,7 +46,7 @@ export const readUserCourse = (
   onProgress: (text: string) => void = () => {},
 ): Course => {
   try {
-    const memoize = memoizeOnDisk(onProgress)
+    const memoize = createDiskMemoizer(onProgress)
     return loadCourseFolder(folder, createLabEvaluator(memoize), { bundled, memoize })
   } finally {
     onProgress('')

@@ -1,15 +1,17 @@
 import { once } from 'node:events'
 import { parentPort, Worker, workerData } from 'node:worker_threads'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { memoizeOnDisk } from '../../../course/loading/read-lessons.ts'
+import { createDiskMemoizer } from '../../../course/loading/read-lessons.ts'
 import { defaultWorkerPoolOptions } from '../../../tutor/parallel-sweep.ts'
 import { type LessonPrintOptions, renderLessonAsMarkdown } from './lesson-notes.ts'
 
 /** Returns `renderLessonAsMarkdown` with a cache on disk, because a lesson's runs take a second or two. */
 const createCachedRenderer = (options: LessonPrintOptions): ((lesson: Lesson) => string) => {
-  const memoize = memoizeOnDisk(() => {})
+  const memoize = createDiskMemoizer(() => {})
   return lesson =>
-    memoize('Printing a lesson', [JSON.stringify([lesson, options])], () => renderLessonAsMarkdown(lesson, options))
+    memoize(['notes', JSON.stringify([lesson, options])], 'Printing a lesson', () =>
+      renderLessonAsMarkdown(lesson, options),
+    )
 }
 
 /**
