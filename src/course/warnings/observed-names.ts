@@ -23,8 +23,8 @@ export interface ObservedNames {
 
 /**
  * The runs that a lab file describes: its goals' solutions and wrong attempts, and the runs of its predictions and
- * claims. A `hold` puzzle adds each scenario with the knob settings of its solution and of each wrong attempt. The
- * solution and wrong attempts of a `break` puzzle are not included.
+ * claims. A `break` puzzle is one of the lab's `goals`. A `hold` puzzle adds each scenario with the knob settings of
+ * its solution and of each wrong attempt.
  */
 export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
   ...goals.flatMap(({ solution, wrongAttempts }) => [solution, ...wrongAttempts]),

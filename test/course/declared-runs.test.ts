@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest'
+import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
+import { runsDeclaredIn } from '../../src/course/warnings/observed-names.ts'
+import type { Lab } from '../../src/lab/definition/lab.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+
+it('the runs that a lab declares include the solution and the wrong attempts of a break puzzle', () => {
+  const lab: Lab = resolveLabWithBuiltIns(bundledCourse.lesson('start/one-click').puzzle!)
+  const { kind, solution, wrongAttempts } = lab.puzzle!
+  expect(kind).toBe('break')
+  expect(runsDeclaredIn(lab)).toEqual(expect.arrayContaining([solution, ...wrongAttempts]))
+})
