@@ -25,7 +25,8 @@ export const formatIncidentShareText = (
     `cause ${isCauseRight ? '✓' : '✗'}  fixed on try ${tryCount}`,
   ].join('\n')
 
-const SHARE_TEXT = /\nevidence (?:used )?(●*)○* {2}tips (\d+)\ncause ([✓✗]) {2}fixed on try (\d+)$/
+// The bundle must be ASCII, and the bundler does not escape regular expressions. The escapes stand for ●, ○, ✓ and ✗.
+const SHARE_TEXT = /\nevidence (?:used )?(\u25cf*)\u25cb* {2}tips (\d+)\ncause ([\u2713\u2717]) {2}fixed on try (\d+)$/
 
 /** The inverse of `formatIncidentShareText`. Returns null for any other text. */
 export const parseIncidentShareText = (text: string): IncidentResult | null => {
