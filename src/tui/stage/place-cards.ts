@@ -154,6 +154,35 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
   return { ...placement, frames: placement.frames.filter(frame => isFrameUnobstructed(frame, placement)) }
 }
 
+/** Moves all nodes onto an even grid. Filling it column by column keeps their order from left to right. */
+const onGrid = (view: MapView, rows: number): MapView => {
+  const nodes = [...view.clients, ...view.cards].sort((a, b) => a.spot.x - b.spot.x || a.spot.y - b.spot.y)
+  const fraction = (index: number, count: number): number => (count === 1 ? 0.5 : index / (count - 1))
+  const move = <Node extends (typeof nodes)[number]>(node: Node): Node => {
+    const index = nodes.indexOf(node)
+    const x = fraction(Math.floor(index / rows), Math.ceil(nodes.length / rows))
+    return { ...node, spot: { x, y: fraction(index % rows, rows) } }
+  }
+  return { ...view, cards: view.cards.map(move), clients: view.clients.map(move) }
+}
+
+/**
+ * Returns the view as it is, unless even the smallest cards would overlap. Then it gives up the zones' frames and, if
+ * that is not enough, the lab's positions. Cards still overlap if the map is too small to hold them in any order.
+ */
+const withoutOverlappingCards = (view: MapView, size: BoxSize): MapView => {
+  const place = (candidate: MapView): MapPlacement => arrange(candidate, size, { width: CARD_WIDTH.min, height: 3 })
+  const hasNoOverlap = (candidate: MapView): boolean => areApart([...place(candidate).cards.values()], 0, 0)
+  const frameless: MapView = { ...view, zones: [] }
+  const grids = Array.from({ length: Math.floor(size.height / 3) }, (_, index) => onGrid(frameless, index + 1))
+  return (
+    [view, frameless].find(hasNoOverlap) ??
+    grids.find(grid => isLegible(place(grid))) ??
+    grids.find(hasNoOverlap) ??
+    view
+  )
+}
+
 /**
  * The map's maximum width, beyond which only the links would get longer. As a heuristic, it allows 24 columns for each
  * node in the fullest row, and at least 74 in total.
@@ -178,9 +207,10 @@ const placementCache = createKeyedCache<MapPlacement>()
  */
 export const layOutMap = (view: MapView, { width, height }: BoxSize): MapPlacement => {
   const lines = Math.max(1, ...view.cards.map(card => card.lines.length))
-  return placementCache(`${width} ${height} ${lines} ${placementKey(view)}`, () =>
-    findBestPlacement(view, { width: Math.min(width, maxWidthOf(view)), height }, lines),
-  )
+  return placementCache(`${width} ${height} ${lines} ${placementKey(view)}`, () => {
+    const size = { width: Math.min(width, maxWidthOf(view)), height }
+    return findBestPlacement(withoutOverlappingCards(view, size), size, lines)
+  })
 }
 
 const minRowsCache = createKeyedCache<number>()

@@ -44,6 +44,18 @@ test('a partition does not cut through the name of a place', () => {
   expect(map).toContain('The wide middle')
 })
 
+test.each([
+  ['a long row', 7, ['alice n1 n2 n3 n4 n5 n6 n7']],
+  ['a long column', 8, ['alice n1', ...[2, 3, 4, 5, 6, 7, 8].map(number => `      n${number}`)]],
+  ['close neighbours', 3, ['alice          n1 n2            n3']],
+])('no card covers another in %s', (_, count, map) => {
+  const nodes = { [`n1..n${count}`]: { role: 'store' }, alice: { role: 'client', at: 'n1' } }
+  const drawn = picture(runOf({ nodes, map }, 0))
+  expect(drawn.match(/╭─? ?n\d[ ─┴]*╮/g)).toHaveLength(count)
+  expect(drawn.match(/╰[─┬]{8,}╯/g)?.length).toBeGreaterThanOrEqual(count)
+  expect(drawn).toContain('Alice')
+})
+
 describe('links', () => {
   const wiresOf = (running: StageRun) => buildMapViewOfRun(running).uncutLinks.map(({ from, to }) => `${from}-${to}`)
 
