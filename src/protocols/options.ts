@@ -21,6 +21,11 @@ export interface OptionDeclaration<Value extends Json> {
    * nodes. Returns '' if there is none. `text` is the option's value, or one element of a list.
    */
   nodeIn?(text: string): string
+  /**
+   * Which links the map draws for this option (default: none). With `each`, the node is linked to each node that the
+   * value names. With `path`, it is linked to the first, and each of them to the next.
+   */
+  readonly links?: 'each' | 'path'
 }
 
 type OptionTable = { readonly [name: string]: OptionDeclaration<Json> }
@@ -191,12 +196,17 @@ export const textListOption = <Text extends string = string>(spec: {
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>
   readonly doc: string
-}): OptionDeclaration<NoInfer<Name>> => ({ ...textOption<Name>(spec), nodeIn: text => text })
+}): OptionDeclaration<NoInfer<Name>> => ({ ...textOption<Name>(spec), nodeIn: text => text, links: 'each' })
 
 /** Declares an option that is a list of nodes or addresses. It is empty by default. */
 export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly doc: string
-}): OptionDeclaration<readonly NoInfer<Name>[]> => ({ ...textListOption<Name>(spec), nodeIn: text => text })
+  readonly links?: 'path'
+}): OptionDeclaration<readonly NoInfer<Name>[]> => ({
+  ...textListOption<Name>(spec),
+  nodeIn: text => text,
+  links: spec.links ?? 'each',
+})
 
 /** Declares an option that maps names to nodes or addresses, as a list of strings such as `pay=n1`. */
 export const nodeMappingOption = (spec: { readonly doc: string }): OptionDeclaration<readonly string[]> => ({

@@ -57,6 +57,8 @@ import { webServer, webServerOptions } from './web/web-server.ts'
 export interface RegisteredProtocol extends ProtocolWithOptions {
   readonly summary: string
   readonly kind: 'server' | 'client'
+  /** Whether every node can talk to all its peers. The map then links them before any message is sent. */
+  readonly isFullMesh?: true
 }
 
 const entry = <Disk, Memory, Message, Timer extends string, Config>(
@@ -65,6 +67,8 @@ const entry = <Disk, Memory, Message, Timer extends string, Config>(
   summary: string,
   options: ProtocolOptions<Config>,
 ): RegisteredProtocol => ({ protocol: withOptionDefaults(protocol, options), kind, summary, options })
+
+const fullMesh = (registered: RegisteredProtocol): RegisteredProtocol => ({ ...registered, isFullMesh: true })
 
 /** Throws unless each key is its protocol's `name`, so no two protocols can share a name. */
 export const validateProtocolNames = (protocols: ReadonlyMap<string, RegisteredProtocol>): void => {
@@ -104,11 +108,13 @@ const PROTOCOLS = {
   ),
   'on-call': entry(onCallTeamProtocol, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
   'time-server': entry(timeServer, 'server', 'Tells whoever asks what its clock shows.', timeServerOptions),
-  'stamped-store': entry(
-    lastWriterWinsStore,
-    'server',
-    'Copies that order writes by their clocks, with or without commit wait.',
-    lastWriterWinsStoreOptions,
+  'stamped-store': fullMesh(
+    entry(
+      lastWriterWinsStore,
+      'server',
+      'Copies that order writes by their clocks, with or without commit wait.',
+      lastWriterWinsStoreOptions,
+    ),
   ),
   'lock-service': entry(lockService, 'server', 'Grants leases, each with a higher token.', lockServiceOptions),
   'lease-holder': entry(leaseHolder, 'server', 'Works on a store under a lease.', leaseHolderOptions),
@@ -134,25 +140,26 @@ const PROTOCOLS = {
   middlebox: entry(middlebox, 'server', 'A router, a tunnel or a balancer on the way.', middleboxOptions),
   'web-client': entry(webClient, 'client', 'Asks a web server over connections that it keeps.', webClientOptions),
   'web-server': entry(webServer, 'server', 'Answers requests of one version, in one encoding.', webServerOptions),
-  quorum: entry(quorumStore, 'server', 'Replicas without a leader; N, R and W.', quorumOptions),
-  causal: entry(
-    causalReplica,
-    'server',
-    'Copies that answer alone and show no effect before its cause.',
-    causalReplicaOptions,
+  quorum: fullMesh(entry(quorumStore, 'server', 'Replicas without a leader; N, R and W.', quorumOptions)),
+  causal: fullMesh(
+    entry(
+      causalReplica,
+      'server',
+      'Copies that answer alone and show no effect before its cause.',
+      causalReplicaOptions,
+    ),
   ),
-  'logical-clocks': entry(
-    logicalClockPeer,
-    'client',
-    'Peers that stamp one shared value. `write(alice to bob)` passes it on.',
-    logicalClocksOptions,
+  'logical-clocks': fullMesh(
+    entry(
+      logicalClockPeer,
+      'client',
+      'Peers that stamp one shared value. `write(alice to bob)` passes it on.',
+      logicalClocksOptions,
+    ),
   ),
-  crdt: entry(crdt, 'server', 'Copies that take every write and can always be merged.', crdtOptions),
-  'primary-backup': entry(
-    primaryBackup,
-    'server',
-    'A primary that sends its changes to backups.',
-    primaryBackupOptions,
+  crdt: fullMesh(entry(crdt, 'server', 'Copies that take every write and can always be merged.', crdtOptions)),
+  'primary-backup': fullMesh(
+    entry(primaryBackup, 'server', 'A primary that sends its changes to backups.', primaryBackupOptions),
   ),
   database: entry(
     database,
@@ -192,16 +199,20 @@ const PROTOCOLS = {
   ),
   instance: entry(serviceInstance, 'server', 'One instance of a service at an address.', serviceInstanceOptions),
   'name-registry': entry(nameRegistryServer, 'server', 'Knows which addresses serve a name.', nameRegistryOptions),
-  chain: entry(blockchain, 'server', 'Miners of a chain whose payments are never quite final.', blockchainOptions),
-  pbft: entry(pbft, 'server', 'A replicated log that works although some replicas lie.', pbftOptions),
+  chain: fullMesh(
+    entry(blockchain, 'server', 'Miners of a chain whose payments are never quite final.', blockchainOptions),
+  ),
+  pbft: fullMesh(entry(pbft, 'server', 'A replicated log that works although some replicas lie.', pbftOptions)),
   'pbft-client': entry(
     pbftClient,
     'client',
     'Asks a PBFT store and believes what f+1 replicas say.',
     pbftClientOptions,
   ),
-  raft: entry(raft, 'server', 'A replicated log by an elected leader.', raftOptions),
-  'relayed-raft': entry(withRelay(raft), 'server', 'Raft on an overlay that goes around broken links.', raftOptions),
+  raft: fullMesh(entry(raft, 'server', 'A replicated log by an elected leader.', raftOptions)),
+  'relayed-raft': fullMesh(
+    entry(withRelay(raft), 'server', 'Raft on an overlay that goes around broken links.', raftOptions),
+  ),
 }
 
 /** Every protocol, by the name that a lab gives after `protocol:`. */

@@ -38,6 +38,7 @@ import { canEncode, decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding }
 export const webClientOptions = defineOptions({
   via: nodeListOption({
     doc: "The middleboxes on the client's path, nearest first; the last one is in front of the servers.",
+    links: 'path',
   }),
   timeoutMs: numberOption({ min: 0.001, default: 3000, doc: 'How long the client waits for an answer.' }),
   keepAliveMs: numberOption({

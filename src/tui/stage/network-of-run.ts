@@ -1,12 +1,13 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
-import type { NodeView } from '../../kernel/view.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { MIN_RETAINED_EVENTS } from '../../lab/session/rewindable-run.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
+import { protocolsByName } from '../../protocols/registry.ts'
 import { compileSpec } from '../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../sim/distribution.ts'
-import type { DurationDistributionMs } from '../../sim/spec.ts'
+import type { DurationDistributionMs, NodeSpec } from '../../sim/spec.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { undirectedLinkIdOf } from './link-bundles.ts'
 import type { DirectedCutLink, MapView, UncutLink } from './map-view.ts'
@@ -14,31 +15,28 @@ import type { DirectedCutLink, MapView, UncutLink } from './map-view.ts'
 type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
 
 /**
- * The entries of a node's `via` option, which lists in order the middleboxes that its messages pass through. The
- * entries are not validated.
+ * The paths that a node's options describe, each as the nodes that a message passes after it leaves this one. An option
+ * that simply names nodes gives a path of one hop to each.
  */
-const hopsIn = (config: Json | undefined): readonly unknown[] =>
-  Object.entries(config ?? {}).flatMap(([option, value]) => (option === 'via' ? value : []))
+const pathsIn = ({ protocol }: NodeSpec, config: Json | undefined): readonly (readonly string[])[] => {
+  const declared = protocolsByName.get(protocol.name)?.options.declared ?? {}
+  return Object.entries(config ?? {}).flatMap(([option, value]) => {
+    const links = lookup(declared, option)?.links
+    if (links === undefined) return []
+    const nodes = [value].flat().filter(node => typeof node === 'string')
+    return links === 'path' ? [nodes] : nodes.map(node => [node])
+  })
+}
 
-/**
- * The values in a node's configuration that may be the id of a neighbour, which is a node that it sends to. The
- * configuration is untyped, so every option's value is a candidate, with two exceptions.
- *
- * - `via` lists the middleboxes on the way to a server, and only the first is a neighbour.
- * - `name` is the identity that a client expects its server to have, not an address.
- */
-const neighbourCandidatesIn = (config: Json | undefined): readonly unknown[] => [
-  ...Object.entries(config ?? {}).flatMap(([option, value]) => (option === 'via' || option === 'name' ? [] : value)),
-  ...hopsIn(config).slice(0, 1),
-]
-
-/** For each node, the neighbours that its configuration can name under any setting of the knobs. */
+/** For each node, the first hops that its options can name under any setting of the knobs. */
 const configurableNeighboursOf = memoizeLast((lab: LabSession['lab'], spec: LabSession['spec']) => {
   const changes = lab.knobs.flatMap(knob => knob.values)
   return new Map(
-    lab.nodes.map(({ id, role }) => {
-      const configs = changes.flatMap(change => [change.optionsByRole[role], change.optionsByNode[id]])
-      return [id, new Set([spec.nodes.find(node => node.id === id)?.config, ...configs].flatMap(neighbourCandidatesIn))]
+    spec.nodes.map(node => {
+      const role = lab.nodes.find(({ id }) => id === node.id)?.role ?? ''
+      const configs = changes.flatMap(change => [change.optionsByRole[role], change.optionsByNode[node.id]])
+      const paths = [node.config, ...configs].flatMap(config => pathsIn(node, config))
+      return [node.id, new Set(paths.map(([firstHop]) => firstHop))]
     }),
   )
 })
@@ -97,11 +95,19 @@ const pairsWithRecentTraffic = (
 }
 
 /**
- * Whether a machine's protocol lets it talk to all its peers, judging by what the protocol shows on its card. Protocols
- * with elections, such as Raft, show a `term`; quorums, CRDTs and the like show `replica`; a blockchain shows `miner`.
+ * The `undirectedLinkIdOf` of each pair of nodes that the lab connects, whether or not they have talked yet: peers in a
+ * full mesh, and consecutive hops on a path in a node's current options.
  */
-const isFullyMeshed = ({ role, term }: NodeView): boolean =>
-  term !== undefined || role === 'replica' || role === 'miner'
+const declaredPairsOf = ({ spec, world }: LabSession): ReadonlySet<string> =>
+  new Set(
+    spec.nodes.flatMap(node => {
+      const isMeshed = node.kind === 'server' && protocolsByName.get(node.protocol.name)?.isFullMesh
+      const paths = pathsIn(node, world.nodes[node.id]?.config ?? node.config)
+      return [...paths, ...(isMeshed ? node.peers.map(peer => [peer]) : [])].flatMap(hops =>
+        hops.map((to, at) => undirectedLinkIdOf({ from: hops[at - 1] ?? node.id, to })),
+      )
+    }),
+  )
 
 /**
  * The uncut and the cut links that the map draws now. Two nodes get a link if they `haveLastingLink`, or while they are
@@ -110,21 +116,13 @@ const isFullyMeshed = ({ role, term }: NodeView): boolean =>
 export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
   const nodes = new Map(lab.nodes.map(node => [node.id, node]))
-  const configured = new Map(
-    spec.nodes.map(({ id, config }) => [id, neighbourCandidatesIn(world.nodes[id]?.config ?? config)]),
-  )
-  const paths = spec.nodes.map(({ id, config }) => hopsIn(world.nodes[id]?.config ?? config))
-  const areConsecutiveHops = (a: NodeId, b: NodeId): boolean =>
-    paths.some(hops => hops.some((hop, at) => hop === a && hops[at + 1] === b))
+  const declaredPairs = declaredPairsOf(session)
   const configurableNeighbours = configurableNeighboursOf(lab, spec)
   const canBeConfiguredToCall = (a: NodeId, b: NodeId): boolean => configurableNeighbours.get(a)?.has(b) ?? false
   const activePairs = pairsWithRecentTraffic(session, includesBackgroundTraffic)
-  const fullyMeshedRoles = new Set(servers.filter(id => isFullyMeshed(session.view(id))).map(id => nodes.get(id)?.role))
   const hasSent = (from: NodeId, to: NodeId): boolean => (world.links[from]?.[to]?.sent ?? 0) > 0
   const haveLastingLink = (a: NodeId, b: NodeId): boolean => {
-    if (nodes.get(a)?.role === nodes.get(b)?.role && fullyMeshedRoles.has(nodes.get(a)?.role)) return true
-    if (configured.get(a)?.includes(b) || configured.get(b)?.includes(a)) return true
-    if (areConsecutiveHops(a, b) || areConsecutiveHops(b, a)) return true
+    if (declaredPairs.has(undirectedLinkIdOf({ from: a, to: b }))) return true
     // Past messages do not count if a knob chooses the neighbours, because the link must vanish when the knob changes.
     if (canBeConfiguredToCall(a, b) || canBeConfiguredToCall(b, a)) return false
     return hasSent(a, b) || hasSent(b, a)

@@ -67,6 +67,17 @@ describe('links', () => {
     expect(picture(runOf(loners))).not.toMatch(/[├┬┴]/)
   })
 
+  test('come only from options that are declared to name nodes', () => {
+    const nodes = { front: { role: 'front' }, blue: { role: 'store' }, green: { role: 'store' } }
+    const front = { protocol: 'service', config: { downstream: ['blue'], version: 'green' } }
+    expect(wiresOf(runOf({ nodes, roles: { front, store: { protocol: 'server' } } }, 0))).toEqual(['front-blue'])
+  })
+
+  test('join the peers of a mesh whatever their cards show', () => {
+    const merchants = { store: { protocol: 'chain', config: { power: 0 } }, client }
+    expect(wiresOf(runOf({ roles: merchants }, 0))).toEqual(['n1-n2', 'n1-n3', 'n2-n3', 'alice-n1'])
+  })
+
   test('show their delay when they are slow', () => {
     expect(picture(runOf({ network: { latencyMs: 75 } }))).toContain('75 ms')
     expect(picture(runOf({}))).not.toContain(' ms')
