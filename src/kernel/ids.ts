@@ -13,8 +13,8 @@ export type NodeId = string & { readonly [brand]: 'NodeId' }
 export type RequestId = string & { readonly [brand]: 'RequestId' }
 
 /**
- * The id of a message: `n1>n2#5` is the fifth message that n1 sent to n2, and `n1>n2#5+1` its first duplicate. Messages
- * are numbered per directed link, so a fault elsewhere never changes an id.
+ * The id of a message: `n1>n2#5` is the fifth message that n1 sent to n2, and `n1>n2#5+1` its first duplicate. Each
+ * directed link has its own counter, so that traffic on other links does not shift the numbers.
  */
 export type MessageId = string & { readonly [brand]: 'MessageId' }
 
@@ -24,9 +24,8 @@ export const nodeId = (name: string): NodeId => name as NodeId
 export const createRequestId = (client: NodeId, ordinal: number): RequestId => `${client}#${ordinal}` as RequestId
 /** Splits an id such as `alice#3` into the client and the ordinal. Undefined for an id of any other form. */
 export const parseRequestId = (id: string): { readonly client: NodeId; readonly ordinal: number } | undefined => {
-  const at = id.lastIndexOf('#')
-  const ordinal = Number(id.slice(at + 1))
-  return at > 0 && Number.isInteger(ordinal) ? { client: nodeId(id.slice(0, at)), ordinal } : undefined
+  const [, client, digits] = /^(.+)#(\d+)$/s.exec(id) ?? []
+  return client === undefined ? undefined : { client: nodeId(client), ordinal: Number(digits) }
 }
 /** The id of message number `ordinal` on a directed link, counting from 1: `n1>n2#5`. */
 export const messageId = (from: NodeId, to: NodeId, ordinal: number): MessageId =>
