@@ -14,8 +14,8 @@ import type { PanelDefinition } from './panels/panel-schema.ts'
 import type { Claim, Goal, PredictionQuestion, Puzzle } from './tasks.ts'
 
 /**
- * Values for some of the options that a protocol declares. A role, a node and a knob value can each set some, and
- * `buildSimSpec` merges them.
+ * Values for some of the options that a protocol declares. A node's options override those of its role, and a knob can
+ * override either.
  */
 export type ProtocolConfig = { readonly [option: string]: Json }
 
@@ -65,7 +65,10 @@ export interface Zone {
   readonly nodes: readonly string[]
 }
 
-/** A billing rate, such as dollars per GB, and the links or nodes that it applies to. A run's cost adds these up. */
+/**
+ * A billing rate, such as dollars per GB, and the links or nodes that it applies to. A run's cost is each rate times
+ * its usage, added up.
+ */
 export interface ResourcePrice {
   readonly id: string
   /** YAML: `usd`. */
@@ -78,9 +81,9 @@ export interface ResourcePrice {
   readonly nodes: readonly NodeId[]
 }
 
-/** One of the choices that a knob offers, with all that it overrides in the lab. `KnobSettings` holds its `name`. */
+/** One of the choices that a knob offers, with all that it overrides in the lab. */
 export interface KnobValue {
-  /** What `KnobSettings` stores when this value is chosen. */
+  /** Identifies the value in a run's settings, such as `three` in `machines=three`. */
   readonly name: string
   readonly label: string
   /** Replacement protocols, keyed by the name of the `LabRole` whose nodes run them. YAML: `roles`. */
@@ -116,9 +119,9 @@ export interface Knob {
    */
   readonly canChangeDuringRun: boolean
   /**
-   * Whether the lab asks for a new run when `key` is pressed, even if `canChangeDuringRun` is true. A scripted `set`
-   * command never restarts the run. To learn what a press does, call `restartsRunWhenPressed`.
-   * YAML: `restarts: on-screen`.
+   * Whether pressing `key` starts a new run although `canChangeDuringRun` is true. A lab sets this so that each of the
+   * learner's attempts has one setting throughout, while scripts and old run codes can still change the knob in
+   * mid-run. YAML: `restarts: on-screen`.
    */
   readonly forcesRestartOnKeyPress: boolean
 }
@@ -165,26 +168,38 @@ export interface RateSeries {
   readonly measure: MeasureExpression
 }
 
-/**
- * A chart of numbers measured in a run. Exactly one of `rates`, `bars` and `table` is filled in, and the other two are
- * empty or null.
- */
-export interface LabChart {
+/** A chart of numbers measured in a run. */
+export type LabChart = LabBarChart | LabTableChart | LabRateChart
+
+interface ChartHeading {
   /** A page may ask for charts by id. If it names none, it shows the charts whose id is null. */
   readonly id: string | null
-  readonly rates: readonly RateSeries[]
-  /** The width of the time buckets of the series in `rates`. */
-  readonly intervalUs: number
   readonly title: string
+}
+
+/** A chart that compares numbers, with one bar for each. */
+export interface LabBarChart extends ChartHeading {
+  readonly kind: 'bars'
   readonly unit: ChartUnit
   /** A bar shows a measured number, or a constant for comparison. YAML: `say`, and `measure` or `value`. */
   readonly bars: readonly { readonly label: string; readonly quantity: MeasureExpression | number }[]
-  readonly table: {
-    /** A column's `label` is its heading. YAML: `say`. */
-    readonly columns: readonly { readonly label: string; readonly unit: ChartUnit }[]
-    /** Each row has one measure for each column. */
-    readonly rows: readonly { readonly label: string; readonly measures: readonly MeasureExpression[] }[]
-  } | null
+}
+
+/** A table of the same measures for several nodes. */
+export interface LabTableChart extends ChartHeading {
+  readonly kind: 'table'
+  /** A column's `label` is its heading. YAML: `say`. */
+  readonly columns: readonly { readonly label: string; readonly unit: ChartUnit }[]
+  /** Each row has one measure for each column. */
+  readonly rows: readonly { readonly label: string; readonly measures: readonly MeasureExpression[] }[]
+}
+
+/** A chart of how often things happen over time, counted in time buckets. */
+export interface LabRateChart extends ChartHeading {
+  readonly kind: 'rates'
+  readonly rates: readonly RateSeries[]
+  /** The width of a time bucket. */
+  readonly intervalUs: number
 }
 
 /**
@@ -226,17 +241,23 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly map: MapPositions
   /** The labelled outlines around groups of nodes on the map. */
   readonly zones: readonly Zone[]
-  /** The names of places along the upper edge of the map. YAML: `titles`. */
+  /**
+   * Captions for the parts of the map, such as `the harbour` and `the island`. They are spread evenly along its upper
+   * edge, from left to right. Unlike `zones`, they are not tied to any nodes. YAML: `titles`.
+   */
   readonly placeNames: readonly string[]
   /** What the screen calls a node, where that is not its id. YAML: `called`. */
   readonly displayNames: { readonly [node: string]: string }
-  /** What the screen shows in place of a value, role or state. YAML: `words`. */
+  /**
+   * The lab's own words for values, roles and states, keyed by the text that they replace on the screen, as in
+   * `{ringing: 'ALARM'}`. YAML: `words`.
+   */
   readonly valueLabels: { readonly [value: string]: string }
   /** When a non-interactive run ends. */
   readonly untilUs: number
   /**
-   * How long the cluster gets to recover after a fault. Only then does a missing write count as lost, or do differing
-   * replicas count as diverged.
+   * How long the cluster gets to recover once all faults have ended. Only then does a missing write count as lost, or
+   * do differing replicas count as diverged.
    */
   readonly settlingUs: number
   /** How long a client waits for a reply before the outcome counts as unknown. */
@@ -245,7 +266,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly model: ObjectModelName
   readonly knobs: readonly Knob[]
   readonly keys: readonly LabKeyBinding[]
-  /** The names of the nodes, groups, lab keys, knobs and prices that commands and conditions may use. */
+  /** The names of the nodes, groups, keyboard keys, knobs and prices that commands and conditions may use. */
   readonly names: LabNames
   /** The commands that are part of every run. */
   readonly script: readonly ScheduledCommand[]
@@ -260,6 +281,9 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly goals: readonly Goal[]
   readonly puzzle: Puzzle | null
   readonly claims: readonly Claim[]
-  /** See `labHash`. */
+  /**
+   * Computes a hash of the parts of the lab that can alter a trace. A run code carries the hash, to detect that the lab
+   * has changed since the code was made.
+   */
   hash(): string
 }

@@ -2,7 +2,7 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { type MeasureExpression, parseMeasureExpression } from '../language/measure-expression.ts'
 import { COUNTED_NODES_BY_RATE_MEASURE } from '../run/rate-chart-counts.ts'
-import type { Lab, LabChart, TradeoffChartSetup } from './lab.ts'
+import type { Lab, LabChart, LabTableChart, TradeoffChartSetup } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { ChartDefinition, TradeoffChartDefinition } from './numbers-schema.ts'
 import { requireNode } from './resolve-nodes.ts'
@@ -11,7 +11,7 @@ const resolveTable = (
   { columns, rows }: NonNullable<ChartDefinition['table']>,
   path: DefinitionPath,
   names: LabNames,
-): LabChart['table'] => ({
+): Pick<LabTableChart, 'columns' | 'rows'> => ({
   columns: columns.map(({ say: label, unit = 'count' }) => ({ label, unit })),
   rows: Object.entries(rows).map(([nodes, label]) => ({
     label,
@@ -24,8 +24,8 @@ const resolveTable = (
 })
 
 /**
- * Parses the measure of a series in a chart of rates. Throws LabError unless it is one of
- * `COUNTED_NODES_BY_RATE_MEASURE`, without a statistic such as `p99`.
+ * Parses the measure of a series in a chart of rates. Only a measure that counts events has a rate, such as `ok` or
+ * `messages`. Throws LabError for any other measure, and for one with a statistic such as `p99`.
  */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureExpression => {
   const expression = withLabErrorPath(path, () => parseMeasureExpression(measure, names))
@@ -36,28 +36,34 @@ const parseRate = (measure: string, path: DefinitionPath, names: LabNames): Meas
   )
 }
 
+const resolveChart = (chart: ChartDefinition, path: DefinitionPath, names: LabNames): LabChart => {
+  const { id = null, title, unit = 'count', bars = [], table, rates, intervalMs = 1000 } = chart
+  if (table !== undefined) return { kind: 'table', id, title, ...resolveTable(table, [...path, 'table'], names) }
+  if (rates !== undefined) {
+    const series = rates.map(({ say: label, measure }, index) => ({
+      label,
+      measure: parseRate(measure, [...path, 'rates', index, 'measure'], names),
+    }))
+    return { kind: 'rates', id, title, rates: series, intervalUs: intervalMs * 1000 }
+  }
+  const resolvedBars = bars.map(({ say: label, measure, value = 0 }, index) => ({
+    label,
+    quantity:
+      measure === undefined
+        ? value
+        : withLabErrorPath([...path, 'bars', index, 'measure'], () => parseMeasureExpression(measure, names)),
+  }))
+  return { kind: 'bars', id, title, unit, bars: resolvedBars }
+}
+
 /** Parses the measures in a lab's charts, such as `latency of alice p99`, and fills in defaults. Throws LabError. */
 export const resolveCharts = (charts: readonly ChartDefinition[], names: LabNames): readonly LabChart[] =>
-  charts.map(({ id = null, title, unit = 'count', bars = [], table, rates = [], intervalMs = 1000 }, chart) => ({
-    id,
-    rates: rates.map(({ say: label, measure }, rate) => ({
-      label,
-      measure: parseRate(measure, ['charts', chart, 'rates', rate, 'measure'], names),
-    })),
-    intervalUs: intervalMs * 1000,
-    title,
-    unit,
-    table: table === undefined ? null : resolveTable(table, ['charts', chart, 'table'], names),
-    bars: bars.map(({ say: label, measure, value = 0 }, bar) => ({
-      label,
-      quantity:
-        measure === undefined
-          ? value
-          : withLabErrorPath(['charts', chart, 'bars', bar, 'measure'], () => parseMeasureExpression(measure, names)),
-    })),
-  }))
+  charts.map((chart, index) => resolveChart(chart, ['charts', index], names))
 
-/** Looks up the chart's knob and clients. Each client needs a home server (`at`). Throws LabError. */
+/**
+ * Looks up the knob and the clients of the chart of latency against stale reads. Each client needs a home server,
+ * because that server coordinates its requests. Throws LabError.
+ */
 export const resolveTradeoffChart = (
   { knob: name, writer, readers, afterMs = 0, key = 'x' }: TradeoffChartDefinition,
   { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,

@@ -47,7 +47,7 @@ export const rateChartCountsAfterEvent = (
   event: TraceEvent,
 ): RateChartCounts => {
   let rateCounts = before
-  for (const { rates, intervalUs } of charts)
+  for (const { rates, intervalUs } of charts.filter(chart => chart.kind === 'rates'))
     for (const rate of rates) {
       const nodes = COUNTED_NODES_BY_RATE_MEASURE[rate.measure.name]?.(event) ?? []
       if (nodes.length === 0) continue

@@ -1,5 +1,5 @@
 import { sum } from '../../kernel/sum.ts'
-import type { LabChart } from '../../lab/definition/lab.ts'
+import type { LabBarChart, LabChart, LabTableChart } from '../../lab/definition/lab.ts'
 import type { MeasureExpression } from '../../lab/language/measure-expression.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
 import type { LabSession } from '../../lab/session/session.ts'
@@ -34,7 +34,7 @@ export interface ChartView {
   readonly rates?: RateChartView
 }
 
-const tableOfRun = (session: LabSession, table: NonNullable<LabChart['table']>): Table => {
+const tableOfRun = (session: LabSession, table: LabTableChart): Table => {
   const cell = (selector: MeasureExpression, column: number): string => {
     const value = session.measure(selector)
     return value === null ? '' : formatQuantity(value, table.columns[column]?.unit ?? 'count')
@@ -59,13 +59,15 @@ export const describeChartsForScreenReader = (charts: readonly ChartView[]): rea
 export const chartsOfRun = (session: LabSession, ids: readonly string[] = []): readonly ChartView[] =>
   session.lab.charts
     .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
-    .map(chart => ({
-      ...barsOf(session, chart),
-      ...(chart.table !== null && { table: tableOfRun(session, chart.table) }),
-      ...(chart.rates.length > 0 && { rates: rateChartViewOf(session, chart) }),
-    }))
+    .map(chart => chartViewOf(session, chart))
 
-const barsOf = (session: LabSession, { title, unit, bars }: LabChart): ChartView => ({
+const chartViewOf = (session: LabSession, chart: LabChart): ChartView => {
+  if (chart.kind === 'table') return { title: chart.title, bars: [], table: tableOfRun(session, chart) }
+  if (chart.kind === 'rates') return { title: chart.title, bars: [], rates: rateChartViewOf(session, chart) }
+  return barsOf(session, chart)
+}
+
+const barsOf = (session: LabSession, { title, unit, bars }: LabBarChart): ChartView => ({
   title,
   bars: bars.map(({ label, quantity }) => {
     const value = typeof quantity === 'number' ? quantity : session.measure(quantity)

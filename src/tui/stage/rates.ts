@@ -1,4 +1,4 @@
-import type { LabChart } from '../../lab/definition/lab.ts'
+import type { LabRateChart } from '../../lab/definition/lab.ts'
 import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
 import { MAX_CHART_INTERVALS } from '../../lab/run/rate-chart-counts.ts'
 import type { LabSession } from '../../lab/session/session.ts'
@@ -30,7 +30,7 @@ export interface RateChartView {
 }
 
 /** For each of a chart's `rates`, counts the events in each of the latest `MAX_CHART_INTERVALS` time buckets. */
-export const rateChartViewOf = (session: LabSession, { rates, intervalUs }: LabChart): RateChartView => {
+export const rateChartViewOf = (session: LabSession, { rates, intervalUs }: LabRateChart): RateChartView => {
   const latest = Math.max(0, ...rates.map(rate => session.rateChartCounts.get(rate)?.at(-1)?.interval ?? 0))
   // In a long idle period, stop scrolling once the last event has reached the middle of the chart, so that the event
   // stays in view.
