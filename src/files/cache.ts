@@ -1,11 +1,12 @@
 // Files in the user's cache directory. They are always optional. A file with any problem is treated as missing, and if
-// a file cannot be written, its data is computed again at the next start. bin/load.js needs this module before the
-// program is loaded, so the build also emits it as dist/cache.cjs.
+// a file cannot be written, its data is computed again at the next start. bin/load.js needs this module before it
+// loads netsplit's main bundle, so the build also emits the module on its own, as dist/cache.cjs.
 import fs from 'node:fs'
 import { homedir } from 'node:os'
 import path from 'node:path'
 
-const MAX_MISSING_PARENTS = 3
+/** How many missing parents of the cache directory are created, such as `~/.cache`. The number is a rough choice. */
+const MAX_PARENTS_TO_CREATE = 3
 
 /**
  * The user's cache directory by the platform's convention, or undefined when there is no home or NETSPLIT_NO_CACHE is
@@ -34,7 +35,7 @@ const isWritableOnlyByUser = (stats: fs.Stats): boolean =>
  */
 const withVerificationCopy = (data: Buffer): Buffer => Buffer.concat([data, data])
 
-/** The inverse of `withVerificationCopy`; undefined if the file is corrupt. */
+/** The data in a cache file, which holds it twice. Undefined if the two copies differ. */
 const verifiedData = (file: Buffer): Buffer | undefined => {
   const half = file.length / 2
   if (half === 0 || !Number.isInteger(half)) return undefined
@@ -65,14 +66,14 @@ export const readCache = (name: string): Buffer | undefined => {
 const evictOldest = (directory: string, extension: string, maxFiles: number): void => {
   const names = fs.readdirSync(directory).filter(name => name.endsWith(extension))
   if (names.length <= maxFiles) return
-  const files = names.map(name => ({ name, age: fs.statSync(path.join(directory, name)).mtimeMs }))
-  files.sort((a, b) => b.age - a.age)
+  const files = names.map(name => ({ name, modifiedMs: fs.statSync(path.join(directory, name)).mtimeMs }))
+  files.sort((a, b) => b.modifiedMs - a.modifiedMs)
   for (const { name } of files.slice(maxFiles)) fs.unlinkSync(path.join(directory, name))
 }
 
 /**
  * Creates a directory and its missing parents. It avoids the `recursive` option of `mkdirSync`, with which Node 20
- * loops forever under /proc and similar file systems.
+ * loops forever if the user's environment points the cache into /proc or a similar file system.
  */
 const makeDirectory = (directory: string, maxParentsToCreate: number): void => {
   try {
@@ -89,6 +90,8 @@ const makeDirectory = (directory: string, maxParentsToCreate: number): void => {
 /**
  * Atomically caches the result of `make`, and keeps only the newest `maxFiles` files with the same extension. `make` is
  * not called if caching is off, or if another user could write to the directory. Never throws.
+ *
+ * The file holds the data twice, so that `readCache` can detect corruption without the delay of loading node:crypto.
  */
 export const writeCache = (name: string, make: () => Buffer, maxFiles: number): void => {
   const directory = cacheDirectory()
@@ -96,7 +99,7 @@ export const writeCache = (name: string, make: () => Buffer, maxFiles: number): 
   const file = path.join(directory, name)
   const temporary = `${file}.${process.pid}.tmp`
   try {
-    makeDirectory(directory, MAX_MISSING_PARENTS)
+    makeDirectory(directory, MAX_PARENTS_TO_CREATE)
     if (!isWritableOnlyByUser(fs.lstatSync(directory))) return
     fs.writeFileSync(temporary, withVerificationCopy(make()), { mode: 0o600, flag: 'wx' })
     fs.renameSync(temporary, file)

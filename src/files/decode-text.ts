@@ -28,8 +28,11 @@ export const decodeText = (bytes: Buffer): DecodedText => {
 }
 
 /**
- * Finds UTF-8 journal lines, such as `{"id":"a"}`, in a file of mixed encodings. UTF-16 cannot match, because it would
- * have zero bytes in the key.
+ * Finds a line of JSON in UTF-8, such as `{"id":"a"}`. netsplit appends such lines to its progress journal, even if
+ * PowerShell has saved that file as UTF-16.
+ *
+ * JSON in UTF-16 cannot match, because each of its ASCII characters has a NUL byte. A match also stops at the bytes FE
+ * and FF, which never occur in UTF-8, but begin a UTF-16 byte order mark.
  */
 const JSON_LINE_IN_UTF8 = /(\{"\w+":[^\0\n\xfe\xff]*\n?)/
 /** The position between a line ending and a byte order mark, where one of several concatenated files begins. */
@@ -48,10 +51,13 @@ const fromUtf8 = (bytes: Buffer): DecodedText => ({
 })
 
 /**
- * Detects a line of UTF-8 text, such as a Jepsen log line, inside UTF-16 data. The lengths are a heuristic: a few ASCII
- * bytes in a row also occur by chance in the UTF-16 of non-Latin scripts.
+ * Detects a line of UTF-8 text inside UTF-16 data, as when two logs have been concatenated. A few ASCII bytes in a row
+ * also occur by chance in the UTF-16 of non-Latin scripts. So the pattern asks for something like prose: three letters,
+ * a space, and at least 12 more characters up to a line ending. Its numbers are rough choices.
  */
 const WORDS_IN_UTF8 = /[a-z]{3} [\t -~]{12,200}\r?\n/
+
+const NEWLINE_BYTE = 0x0a
 
 const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): DecodedText => {
   const order = byteOrderOf(bytes)
@@ -59,9 +65,9 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   const leftoverBytes = bytes.length % 2
   const units = Buffer.from(bytes.subarray(0, bytes.length - leftoverBytes))
   const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
-  // An odd last byte means truncation, unless that byte is a newline. Each UTF-8 append to a journal that PowerShell
-  // saved as UTF-16 starts with a newline, which `splitByEncoding` leaves with the UTF-16 part.
-  const isComplete = leftoverBytes === 0 || bytes.at(-1) === 0x0a
+  // UTF-16 has two bytes per unit, so a leftover byte means that the data was cut short. The exception is a one-byte
+  // newline, which is the start of UTF-8 text that was appended to the file.
+  const isComplete = leftoverBytes === 0 || bytes.at(-1) === NEWLINE_BYTE
   // Reject UTF-16 that has lines of UTF-8 in it. Those lines would decode without error, but as nonsense.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))
   return {

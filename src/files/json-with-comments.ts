@@ -29,6 +29,7 @@ export const parseJsonWithComments = (text: string): unknown => {
       throw new UnreadableFileError('is nested too deeply; correct it or delete the file')
     throw error
   }
+  // A comment that is never closed runs to the end of the file. That is harmless if the value before it is complete.
   const first = errors.find(({ error }) => printParseErrorCode(error) !== 'UnexpectedEndOfComment')
   if (first === undefined) return value
   const line = text.slice(0, first.offset).split('\n').length

@@ -9,7 +9,10 @@ export class UnreadableFileError extends Error {
   override readonly name = 'UnreadableFileError'
 }
 
-/** Pipes that the user has connected deliberately: `netsplit check <(grep ...)` and `netsplit check /dev/stdin`. */
+/**
+ * The only pipes that are read: those that the user sets up on the command line, as in `netsplit check <(grep ...)` or
+ * `netsplit check /dev/stdin`. Any other pipe may have no writer, and would block forever.
+ */
 const EXPLICIT_PIPE = /^\/(?:dev\/stdin|dev\/fd\/\d+|proc\/self\/fd\/\d+)$/
 
 /**
@@ -64,7 +67,10 @@ export const fileTooLargeError = (maxBytes: number): UnreadableFileError =>
 
 const CHUNK_BYTES = 1 << 16
 
-/** Reads in chunks, because a file may grow while it is read, and some files in /proc report no size. */
+/**
+ * Reads a file to its end, and throws as soon as it has read one byte more than `maxBytes`. It reads in chunks, because
+ * a file may grow while it is read, and some files in /proc report no size.
+ */
 const readUpTo = (file: number, maxBytes: number): Buffer => {
   const chunks: Buffer[] = []
   let total = 0

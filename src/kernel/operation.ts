@@ -36,11 +36,11 @@ export interface Operation {
    */
   readonly reason?: string
   readonly invokedUs: number
-  /** When the reply arrived; null if the outcome is `unknown`. */
+  /** When the reply arrived. Null if the outcome is `unknown`, which includes an operation that is still pending. */
   readonly returnedUs: number | null
   /**
-   * When the client gave up waiting for a reply, leaving the outcome `unknown`. Null while the client waits, and absent
-   * after a reply. Only the JSON output distinguishes null from absent; code uses `isAwaitingReply`.
+   * When the client gave up waiting for a reply, leaving the outcome `unknown`. Null and absent both mean that it has
+   * not given up. (The JSON output has null while the client waits, and omits the field after a reply.)
    */
   readonly gaveUpUs?: number | null
   /** The node that replied, if the client's protocol reports it. */
@@ -71,5 +71,5 @@ export type OperationCompletion =
   | { readonly outcome: 'fail'; readonly reason: string; readonly servedBy?: NodeId }
   | { readonly outcome: 'unknown'; readonly reason: string }
 
-/** Whether the operation has a definite response (`ok` or `fail`). Any effect took place before that response. */
+/** Whether the client has learnt what became of the operation: its outcome is `ok` or `fail`. */
 export const hasResponse = (op: Operation): boolean => op.outcome !== 'unknown'

@@ -59,17 +59,14 @@ export interface Outbox<Message, Timer extends string> {
   /** Requests an fsync of all of `disk`, as it is at the end of this event. A `synced` event reports completion. */
   sync(): void
   /**
-   * Adds a note to the trace. `text` says what happened. The detectors understand the following texts:
+   * Adds a note to the trace. `text` says what happened. The anomaly detectors understand the following texts:
    *
-   * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`, on top of the earlier write
-   *   `over` (null for the initial value). A second note for the same write means that the replica did the work twice.
-   *   `keeps: true` says that the replica still holds the old value too, as after an append. If another node decided
-   *   the write's place in the order, such as a lease holder, `by` names that node. A replica with a log adds the
-   *   entry's `index`, which tells a write that is in the log twice from one that is replayed after a restart.
+   * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`. `AppliedNoteData` has the
+   *   details.
    * - `rolled back` with `{key, op}`: this replica undid the write `op` to `key`.
-   * - `suspect` and `trust` with `{node}`: this node's failure detector changed its mind about `node`.
-   * - `decided` with `{about, value}`: this node decided `value` in the consensus instance named `about`, such as the
-   *   generals' order or a sequence number.
+   * - `suspect` and `trust` with `{node}`: this node's failure detector now believes that `node` is down, or up.
+   * - `decided` with `{about, value}`: this node decided `value` in a consensus protocol. `about` names the question
+   *   that was decided, such as a position in a log.
    *
    * Any note with the data `{mark, stamp}` labels the event in the space-time diagram. `mark` is the event's name, and
    * `stamp` is a timestamp to show beside it, such as a Lamport time.
@@ -77,7 +74,7 @@ export interface Outbox<Message, Timer extends string> {
   note<Text extends string>(text: Text, ...data: NoteData<Text>): void
   /** Signs a payload as this node. The simulator keeps the keys, so no node can sign as another. */
   sign<P extends Json>(payload: P): Signed<P>
-  /** Whether the signer that `signed` names really signed this payload. */
+  /** Whether the signature is genuine: `signed.signer` made it, for exactly this payload. */
   verify<P extends Json>(signed: Signed<P>): boolean
   /** Encrypts a payload so that only `readers` can `open` it. */
   seal<P extends Json>(readers: readonly NodeId[], payload: P): Sealed<P>
@@ -110,7 +107,9 @@ export interface MessageInfo {
    * paper uses the paper's type names.
    */
   readonly label: string
-  /** A short form of `label` for the map, such as `yes` or `vote?`. The default depends on `purpose`. */
+  /**
+   * The one word that stands for the message on the map, such as `yes` or `vote?`. The default depends on `purpose`.
+   */
   readonly word?: string | undefined
   readonly purpose: MessagePurpose
   readonly bytes: number
@@ -174,12 +173,29 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
 export type AnyProtocol = Protocol<any, any, any, any, any>
 
 /** The data argument of `Outbox.note`, with the fields that the checkers require for a note with this text. */
-type NoteData<Text extends string> = Text extends typeof NOTE_TEXTS.applied | typeof NOTE_TEXTS.rolledBack
-  ? [data: WithFields<'key' | 'op'>]
-  : Text extends typeof NOTE_TEXTS.suspect | typeof NOTE_TEXTS.trust
-    ? [data: WithFields<'node'>]
-    : Text extends typeof NOTE_TEXTS.decided
-      ? [data: WithFields<'about' | 'value'>]
-      : [data?: Json]
+type NoteData<Text extends string> = Text extends typeof NOTE_TEXTS.applied
+  ? [data: AppliedNoteData]
+  : Text extends typeof NOTE_TEXTS.rolledBack
+    ? [data: WithFields<'key' | 'op'>]
+    : Text extends typeof NOTE_TEXTS.suspect | typeof NOTE_TEXTS.trust
+      ? [data: WithFields<'node'>]
+      : Text extends typeof NOTE_TEXTS.decided
+        ? [data: WithFields<'about' | 'value'>]
+        : [data?: Json]
+
+/** The data of an `applied` note, with which a replica reports that it has applied the write `op` to `key`. */
+type AppliedNoteData = WithFields<'key' | 'op'> & {
+  /** The id of the write whose value the replica held before; null for the initial value. */
+  readonly over?: Json | undefined
+  /** True if the replica still holds the old value too, as after an append. */
+  readonly keeps?: Json | undefined
+  /** The lease holder that sent the write to this replica. If two holders write at once, that is a split brain. */
+  readonly by?: Json | undefined
+  /**
+   * The write's position in the replica's log, if it has one. Applying a write again at the same index only replays the
+   * log after a restart. At another index, it is a duplicate.
+   */
+  readonly index?: Json | undefined
+}
 
 type WithFields<Name extends string> = { readonly [name in Name]: Json } & { readonly [more: string]: Json | undefined }

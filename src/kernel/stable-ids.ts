@@ -14,8 +14,8 @@ const slug = (text: string, separators: RegExp): string =>
 const asciiSlug = (text: string): string => slug(text, /[^a-z0-9]+/g)
 
 /**
- * The functions that turn a title or label into an id, in the order in which they are tried. Saved progress contains
- * these ids, so neither the functions nor their order may change.
+ * The functions that turn a title or label into an id. The next one is tried if an id comes out empty, or the same as
+ * another item's. Saved progress contains these ids, so neither the functions nor their order may change.
  */
 const SLUGIFIERS: readonly ((text: string) => string)[] = [
   asciiSlug,

@@ -4,12 +4,15 @@
 export const NOTE_TEXTS = {
   applied: 'applied',
   rolledBack: 'rolled back',
+  /** A failure detector now believes that a node is down. */
   suspect: 'suspect',
+  /** A failure detector now believes that a node is up. */
   trust: 'trust',
   decided: 'decided',
   getsVote: 'gets a vote',
   refusesVote: 'refuses a vote',
   becomesLeader: 'becomes leader',
+  /** A merchant on a blockchain hands over the goods for a confirmed payment. */
   delivers: 'delivers',
   gaveUp: 'gave up',
   lateAnswer: 'late answer',

@@ -10,26 +10,32 @@ export interface MessageRecord {
   readonly to: NodeId
   readonly info: MessageInfo
   readonly sentUs: number
-  /** Not a time, but the `TraceEvent.index` of the send. The name stays because exported traces contain it. */
+  /**
+   * The `TraceEvent.index` of the event that sent the message. It is not a time. The field cannot be renamed, because
+   * traces are exported as they are, and users' scripts may read it.
+   */
   readonly sentAt: number
 }
 
-/**
- * Why a message never arrived, or was not handled.
- * - `lost`: the link lost it at random.
- * - `dropped`: the learner or a script dropped this particular message.
- * - `too-big`: it was larger than the link's MTU.
- * - `queue-full`: the link's queue or the receiver's inbox was full.
- */
+/** Why a message never arrived, or was not handled. */
 export type LossReason =
+  /** The link was cut, as in a network partition. */
   | 'cut'
+  /** The link lost it at random. */
   | 'lost'
+  /** The learner or a script picked this particular message to be dropped. */
   | 'dropped'
+  /** The receiver had crashed. */
   | 'receiver-down'
+  /** The sender has a fault that makes it skip some of its outgoing messages, at random. */
   | 'send-omission'
+  /** The receiver has a fault that makes it miss some of its incoming messages, at random. */
   | 'receive-omission'
+  /** The link's queue or the receiver's inbox was full. */
   | 'queue-full'
+  /** It was larger than the link's MTU. */
   | 'too-big'
+  /** Its address led to no node. */
   | 'no-such-address'
 
 /**
@@ -54,8 +60,7 @@ export type TraceCause =
   /** The client stops waiting for the operation `op`, whose outcome stays `unknown`. */
   | { readonly type: 'deadline'; readonly node: NodeId; readonly op: RequestId }
   /**
-   * An fsync finishes. If the node is paused or busy, it is told in a second, later `synced` event, which has `waited`
-   * set.
+   * An fsync finishes. A paused or busy node learns of it in a second, later `synced` event, which has `waited` set.
    */
   | { readonly type: 'synced'; readonly node: NodeId; readonly waited?: boolean }
   /**

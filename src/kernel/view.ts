@@ -59,17 +59,20 @@ const PROTOCOL_ROLES = [
   'merchant',
 ] as const
 
-/** The states that some nodes report instead of a role. Listing them lets a lab select nodes by state too. */
+/**
+ * The states that some protocols report in `NodeView.role`, in place of a role such as `leader`. They are unrelated to
+ * whether a node is up, paused or down. A lab can select nodes by them, as it can by role.
+ */
 const SELECTABLE_STATES = [
-  // How far a node has got in rotating a root certificate:
+  // The four steps in which a node replaces a root certificate:
   // - `old`: it trusts only the old root.
-  // - `ready`: it trusts both roots.
+  // - `ready`: it trusts both roots, and still presents its old certificate.
+  // - `moved`: it trusts both roots, and has moved to a certificate from the new one.
   // - `new`: it trusts only the new root.
-  // - `moved`: it trusts both roots, and presents a new certificate.
   'old',
   'ready',
-  'new',
   'moved',
+  'new',
   // The states of a node that simulates an on-call team: its alarm is off (`quiet`) or on (`ringing`), or it is
   // `waiting` for another organisation to fix the outage.
   'quiet',

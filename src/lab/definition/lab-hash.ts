@@ -10,7 +10,7 @@ import type { KnobDefinition, LabDefinition } from './lab-schema.ts'
 const SIMULATION_REVISION = 1
 /**
  * Increment this instead of `SIMULATION_REVISION` if a code change alters traces only in labs with a slow disk
- * (`syncMs` above 0). Only the run codes of those labs then warn.
+ * (`syncMs` above 0). The other labs then keep their hashes, so their old run codes do not warn of a changed lab.
  */
 const SLOW_DISK_REVISION = 2
 
@@ -38,8 +38,8 @@ const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition
  * A hash of the parts of a lab that can alter a trace. A run code carries the hash, to detect that the lab has changed
  * since the code was made.
  *
- * The hash needlessly has four digests and includes the labels of keys and knobs. Do not tidy that, or existing run
- * codes will warn that their labs have changed.
+ * The hash joins four short digests where one would do, and includes the labels of keys and knobs, which alter no
+ * trace. Do not tidy either, or existing run codes will warn that their labs have changed.
  */
 export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): string => {
   const { nodes, roles, addresses, workloads, values, untilMs, deadlineMs, network, groups, keys, script } = definition
@@ -47,6 +47,7 @@ export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): 
     definition.knobs &&
     Object.fromEntries(Object.entries(definition.knobs).map(([name, knob]) => [name, withoutUiOptions(knob)]))
   const revisions = protocolNamesOf(definition).map(name => [name, registry.get(name)?.protocol.revision ?? 0])
+  // A change to the simulation of slow disks should alter only the hashes of the labs that have one.
   const hasSlowDisk = Object.values(nodes).some(({ syncMs = 0 }) => syncMs !== 0)
   return [
     digest({ nodes, order: Object.keys(nodes), roles, addresses, workloads, values, untilMs, deadlineMs }),

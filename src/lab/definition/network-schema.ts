@@ -6,24 +6,25 @@ import { durationDistributionOption, linkPropertyDeclarations } from '../languag
 import { defaultLocalLink } from './defaults.ts'
 
 /**
- * Builds the zod schema of a link property or a duration from the option's own `accepts` function. The command parser
- * calls the same function, so commands and lab files accept the same values. `defaultValue` appears only in the
- * description.
+ * Builds the zod schema of an optional field from the field's declaration. The command parser calls the same `accepts`
+ * function, so commands and lab files accept the same values. `shownDefault` appears only in the description.
  */
-const optionSchema = <Value extends Json>({ accepts, expects, doc }: OptionDeclaration<Value>, defaultValue?: Json) =>
+const optionSchema = <Value extends Json>({ accepts, expects, doc }: OptionDeclaration<Value>, shownDefault?: Json) =>
   z
     .custom<Value>(value => accepts(value as Json), `write ${expects}`)
     .exactOptional()
     .describe(
-      `${doc} Write ${expects}${defaultValue === undefined ? '' : ` (default ${JSON.stringify(defaultValue)})`}.`,
+      `${doc} Write ${expects}${shownDefault === undefined ? '' : ` (default ${JSON.stringify(shownDefault)})`}.`,
     )
 
 /**
  * The schema of an optional duration in ms: a constant, or a distribution that is sampled on each use. `doc` and
- * `defaultValue` only go into its description. Whoever reads the field has to apply the default.
+ * `shownDefault` only go into its description. A parsed definition holds only what its file says, and `resolveLab`
+ * fills in the defaults.
  */
-export const createDurationDistributionSchema = (doc: string, defaultValue?: number) =>
-  optionSchema(durationDistributionOption({ default: 0, doc }), defaultValue)
+export const createDurationDistributionSchema = (doc: string, shownDefault?: number) =>
+  // An option has to declare a default, but `optionSchema` ignores it.
+  optionSchema(durationDistributionOption({ default: 0, doc }), shownDefault)
 
 const property = <Value extends Json>(option: OptionDeclaration<Value>) => optionSchema(option, option.default)
 

@@ -77,7 +77,11 @@ export const chartSchema = z
     'a chart has either bars or a table or rates',
   )
 
-/** The schema of a lab's top-level `tradeoff`, the chart of latency against stale reads. */
+/**
+ * The schema of a lab's top-level `tradeoff`, the chart of latency against stale reads. In each trial, `writer` writes
+ * `key`, and one of `readers` reads it `afterMs` after the write is acknowledged. If the store keeps each key on only
+ * some of its servers, `key` decides which servers take part.
+ */
 export const tradeoffChartSchema = z
   .strictObject({
     knob: z.string().describe('The knob that is turned: each of its values is a point in the picture.'),

@@ -48,7 +48,7 @@ const usageOf = (price: ResourcePrice, counters: RunCounters, nodes: { view(node
   }
 }
 
-/** What the run has cost so far under one price, in US dollars. */
+/** What the run's use of one priced resource, such as traffic between two regions, has cost so far, in US dollars. */
 export const costSoFarUsd = (
   price: ResourcePrice,
   counters: RunCounters,

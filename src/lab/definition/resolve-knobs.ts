@@ -110,6 +110,7 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
     key: definition.key ?? null,
     initial,
     values,
+    // `restarts: true` forbids any change in mid-run. `restarts: on-screen` still lets a script make one.
     forcesRestartOnKeyPress: definition.restarts === 'on-screen',
     canChangeDuringRun:
       definition.restarts !== true &&

@@ -46,9 +46,9 @@ const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): read
   return letters
 }
 
-/** Rejects unknown roles and nodes in the lab's cards and display names (`called`), where typos would go unnoticed. */
+/** Rejects unknown roles and nodes in the lab's cards and display names, where typos would go unnoticed. */
 const validateDisplaySettings = (
-  { cards, cardSets, called }: LabDefinition,
+  { cards, cardSets, called: displayNames }: LabDefinition,
   nodes: Lab['nodes'],
   roles: readonly string[],
 ): void => {
@@ -59,7 +59,7 @@ const validateDisplaySettings = (
   for (const role of Object.keys(cards ?? {}))
     if (!roles.includes(role))
       throw new LabError(['cards', role], `there is no role "${role}"; ${formatSuggestion(role, roles)}`)
-  for (const name of Object.keys(called ?? {})) requireNode(name, nodes, ['called', name])
+  for (const name of Object.keys(displayNames ?? {})) requireNode(name, nodes, ['called', name])
 }
 
 /**

@@ -37,14 +37,20 @@ const CIRCLE_LAYOUTS: readonly (readonly string[])[] = [
   ['a  b  c', 'h     d', 'g  f  e'],
 ]
 
+/** The letters of `CIRCLE_LAYOUTS`, in the order in which the nodes take their places. */
+const CIRCLE_LETTERS = 'abcdefgh'
+
+/** Roughly how many columns a grid has for each of its rows. */
+const GRID_COLUMNS_PER_ROW = 1.5
+
 /** Lays out up to eight nodes in a circle, and more in a grid. */
 const layOutCircleOrGrid = (nodes: readonly MapNode[]): MapPositions => {
   const positions = positionsOf(CIRCLE_LAYOUTS[nodes.length] ?? [])
   if (nodes.length < CIRCLE_LAYOUTS.length)
     return Object.fromEntries(
-      nodes.map(({ id }, index) => [id, positions[String.fromCharCode(97 + index)] ?? { x: 0.5, y: 0.5 }]),
+      nodes.map(({ id }, index) => [id, positions[CIRCLE_LETTERS.charAt(index)] ?? { x: 0.5, y: 0.5 }]),
     )
-  const columns = Math.ceil(Math.sqrt(nodes.length * 1.5))
+  const columns = Math.ceil(Math.sqrt(nodes.length * GRID_COLUMNS_PER_ROW))
   const rows = Math.ceil(nodes.length / columns)
   return Object.fromEntries(
     nodes.map(({ id }, index) => [
@@ -55,8 +61,9 @@ const layOutCircleOrGrid = (nodes: readonly MapNode[]): MapPositions => {
 }
 
 /**
- * Lays out the servers. If all have the same role, they form a circle. Otherwise each role gets a column. The columns
- * follow the order of the lab's nodes, so a lab should list its nodes in the order in which a call passes through them.
+ * Lays out the servers. If all have the same role, they form a circle, or a grid if there are more than eight.
+ * Otherwise each role gets a column. The columns follow the order of the lab's nodes, so a lab should list its nodes in
+ * the order in which a call passes through them.
  */
 const layOutServers = (servers: readonly MapNode[]): MapPositions => {
   const roles = [...new Set(servers.map(({ role }) => role))]
@@ -77,20 +84,20 @@ const CLIENT_MARGIN = 0.26
 
 /**
  * Normally every row of the map leaves a margin for clients, so that the servers line up. With at least this many
- * servers, only the rows that contain a client do, which gives the servers more room.
+ * servers, only the rows that contain a client do, which gives the servers more room. The number is a rough choice.
  */
-const MIN_CROWDED_SERVERS = 7
+const MIN_SERVERS_FOR_TIGHT_LAYOUT = 7
 
 /**
- * Puts each client in the row of its home server (`at`), at the nearer of the left and right edges, and moves the
- * servers inwards to make room. Clients without a home server are spread down the left edge.
+ * Puts each client in the row of its home server, at the nearer of the left and right edges, and moves the servers
+ * inwards to make room. Clients without a home server are spread down the left edge.
  */
 const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPositions => {
   const atLeft = (node: MapNode): boolean => node.homeServer === null || (servers[node.homeServer]?.x ?? 0) <= 0.5
   const sides = [clients.filter(atLeft), clients.filter(node => !atLeft(node))] as const
-  const isCrowded = Object.keys(servers).length >= MIN_CROWDED_SERVERS
+  const isTight = Object.keys(servers).length >= MIN_SERVERS_FOR_TIGHT_LAYOUT
   const marginOf = (side: readonly MapNode[], y: number): number =>
-    side.some(({ homeServer }) => !isCrowded || homeServer === null || servers[homeServer]?.y === y) ? CLIENT_MARGIN : 0
+    side.some(({ homeServer }) => !isTight || homeServer === null || servers[homeServer]?.y === y) ? CLIENT_MARGIN : 0
   const inner = Object.entries(servers).map(([id, { x, y }]) => {
     const [left, right] = [marginOf(sides[0], y), marginOf(sides[1], y)]
     return [id, { x: left + x * (1 - left - right), y }] as const
@@ -122,7 +129,7 @@ const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): N
 /**
  * Positions every node on the map. `drawing` is the lab file's `map`: lines of text in which each node's name marks its
  * position. Without a drawing, the layout is automatic. Three or more numbered clients of one role, such as `c1..c8`,
- * share one position unless the drawing places them separately. Throws LabError.
+ * form a crowd, which shares one position unless the drawing places them separately. Throws LabError.
  */
 export const resolveMapPositions = (
   drawing: readonly string[] | undefined,

@@ -7,10 +7,7 @@ import type { LabNode } from './lab.ts'
 import { type DefinitionPath, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 
-/**
- * The properties in which links differ from the lab's default link, by directed link (`n1>n2`). Before `resolveLinks`,
- * the keys are still patterns such as `eu|us`.
- */
+/** The properties in which links differ from the lab's default link, by directed link, such as `n1>n2`. */
 export type LinkOverrides = { readonly [link: string]: Partial<LinkSpec> }
 
 /**
@@ -18,13 +15,13 @@ export type LinkOverrides = { readonly [link: string]: Partial<LinkSpec> }
  * directions. A later entry overrides an earlier one.
  */
 export const resolveLinks = (
-  links: LinkOverrides | undefined,
+  overridesByPattern: { readonly [pattern: string]: Partial<LinkSpec> } | undefined,
   names: NodeNames,
   path: DefinitionPath,
 ): LinkOverrides => {
   const resolved: { [link: string]: Partial<LinkSpec> } = {}
-  for (const [text, overrides] of Object.entries(links ?? {})) {
-    for (const link of withLabErrorPath([...path, text], () => parseLinks(text, names)))
+  for (const [pattern, overrides] of Object.entries(overridesByPattern ?? {})) {
+    for (const link of withLabErrorPath([...path, pattern], () => parseLinks(pattern, names)))
       resolved[link] = { ...resolved[link], ...overrides }
   }
   return resolved

@@ -29,8 +29,8 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
 }
 
 /**
- * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name. Static means known before the run, so
- * a role such as `leader` is an error. Throws a LabError at `path`.
+ * Parses a static node set: one whose members are known before the run, such as `n1..n3,gate` or a group's name.
+ * `leader` is an error, because the leader can change. Throws a LabError at `path`.
  */
 export const parseStaticNodeIds = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
   withLabErrorPath(path, () => {
@@ -40,7 +40,10 @@ export const parseStaticNodeIds = (text: string, names: NodeNames, path: Definit
     return nodes
   })
 
-/** Like `parseStaticNodeIds` for a YAML list such as `[n1..n3, gate]`. Returns the nodes of all entries in one list. */
+/**
+ * Parses a YAML list of static node sets, such as `[n1..n3, gate]`, into one list of nodes. A static set cannot name a
+ * role that changes during the run, such as `leader`. Throws a LabError at `path`.
+ */
 export const parseStaticNodeIdsFromList = (
   texts: readonly string[],
   names: NodeNames,

@@ -68,7 +68,9 @@ export type GaugeOperandDefinition = DeepReadonly<z.infer<typeof operand>>
 /**
  * A quantity on a gauge, as written in a lab file. It is one of:
  * - a single operand, such as a number or a measure;
- * - `{of, per, minus, when}`, which means `of / per - minus` while the condition `when` holds;
- * - a list of these, where the first that applies and has a value is used.
+ * - a formula `{of, per, minus, when}`, which means `of / per - minus`. For example, `{of: 'ok', per: 'operations'}` is
+ *   the share of operations that succeeded. `per` defaults to 1, and `minus` to 0. The formula has no value while `per`
+ *   is 0 or the condition `when` is false;
+ * - a list of these, of which the first that has a value is used.
  */
 export type GaugeAmountDefinition = DeepReadonly<z.infer<typeof amount>>

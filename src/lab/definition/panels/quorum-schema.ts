@@ -1,5 +1,6 @@
 import * as z from 'zod'
 
+/** A panel that shows which replicas formed the quorum of the latest write, and of the reads after it. */
 export const quorumPanelSchema = z.strictObject({
   kind: z
     .literal('quorum')

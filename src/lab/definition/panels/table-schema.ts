@@ -18,7 +18,13 @@ const frame = z.strictObject({
   label: liveLabelSchema.describe('The live label below the box.'),
 })
 
-/** A panel that shows a table of live labels: text templates that are re-evaluated as the run plays. */
+/**
+ * A panel that shows a table of live labels: text templates that are re-evaluated as the run plays. `corner` is the
+ * text of the top left cell.
+ *
+ * A frame is a captioned box that draws attention to some columns. Its caption (`label`) may have a condition, and only
+ * the first frame whose condition holds, or that has none, is drawn.
+ */
 export const tablePanelSchema = z.strictObject({
   kind: z.literal('table').describe('Rows and columns of live labels.'),
   title: text.describe('The heading.'),

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { liveLabelSchema } from './live-label-schema.ts'
 
-const node = z.strictObject({
+const box = z.strictObject({
   id: z.string().min(1).describe('Its name in `from`.'),
   label: liveLabelSchema.describe('Its live label. The node shows a faint `?` while no choice applies.'),
   from: z.array(z.string()).describe('Its parents, which come earlier in the list. Several make a merge.').optional(),
@@ -14,8 +14,13 @@ const node = z.strictObject({
     .optional(),
 })
 
+/**
+ * A panel that draws a tree of boxes (`nodes`), which need not stand for machines. It may be a decision tree, in which
+ * the path that the run takes is highlighted. A box can have several parents, so the panel can also show how the
+ * versions of a value branch and merge.
+ */
 export const treePanelSchema = z.strictObject({
   kind: z.literal('tree').describe('A decision tree with the path of the run lit, or versions and their merge.'),
   title: z.string().min(1).describe('The heading.'),
-  nodes: z.array(node).min(1).max(40).describe('The nodes, parents first.'),
+  nodes: z.array(box).min(1).max(40).describe('The nodes, parents first.'),
 })
