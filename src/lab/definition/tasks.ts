@@ -5,8 +5,8 @@ import type { KnobSettings } from '../language/knob-text.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
 
 /**
- * A run from a lab file, such as a goal's solution, with its commands parsed and its defaults filled in. It can be
- * passed as `RunInputs`.
+ * The instructions for a run that a lab file describes, such as a goal's solution, with the commands parsed and the
+ * defaults filled in. They can be passed as `RunInputs`.
  */
 export interface ResolvedRunDefinition {
   /**
@@ -74,18 +74,22 @@ export interface Goal {
   /** YAML: `say`. */
   readonly description: string
   /**
-   * The conditions that `when` joins with "and". Empty if the lab file gives the goal as a single condition.
-   * YAML: `steps`.
+   * The separate conditions that together make up this goal's `when`. Empty if the lab file gives the goal as a single
+   * condition. YAML: `steps`.
    */
   readonly parts: readonly GoalPart[]
   readonly when: Condition
-  /** YAML: `knobs`. */
+  /** The goal counts as reached only while these knobs have these values. YAML: `knobs`. */
   readonly requiredSettings: KnobSettings
-  /** `lesson check` verifies that the learner must change each of these knobs to reach the goal. YAML: `needs`. */
+  /**
+   * The knobs without which the goal should be out of reach. They do not affect play: `lesson check` only uses them to
+   * test the goal, by trying to reach it with each one left alone. YAML: `needs`.
+   */
   readonly knobsThatMustChange: readonly string[]
   /**
-   * Whether the goal must take a trade-off. If so, `lesson check` fails if it can be reached by turning everything on
-   * (`settingsAtLastListedValues`), or by pressing each offered key once. YAML: `tradeoff`.
+   * Whether the learner should have to weigh costs against benefits to reach the goal. If so, `lesson check` tries two
+   * thoughtless attempts, and fails if either works: setting every knob to its last value (usually the strongest), and
+   * pressing each offered key once. YAML: `tradeoff`.
    */
   readonly mustResistShortcuts: boolean
   /**
@@ -116,7 +120,10 @@ export interface PuzzleScenario {
   readonly goal: Goal
 }
 
-/** The challenge that ends a lesson: a goal for which the learner is told what to achieve, but not what to press. */
+/**
+ * The challenge that ends a lesson. It says what to achieve, but not which keys to press. Both kinds of puzzle state
+ * that aim in the fields of `Goal`.
+ */
 export interface Puzzle extends Goal {
   /**
    * In a `break` puzzle, the learner breaks the system with a few key presses. In a `hold` puzzle, the learner sets the
@@ -127,7 +134,7 @@ export interface Puzzle extends Goal {
    * The scripted runs on which the learner's knob settings are tried. Empty exactly if `kind` is `break`. YAML: `days`.
    */
   readonly scenarios: readonly PuzzleScenario[]
-  /** Null if the lab file gives none. YAML: `why`. */
+  /** Why the solution works, shown once the puzzle is over. Null if the lab file gives none. YAML: `why`. */
   readonly explanation: PuzzleExplanation | null
 }
 
@@ -143,8 +150,8 @@ export interface PuzzleExplanation {
   /** The replay stops when this condition first holds. Null to let it reach its end. YAML: `at`. */
   readonly decisiveMoment: Condition | null
   /**
-   * The index of the scenario to replay. The author may name the hardest scenario, and the default is the last. A
-   * puzzle without scenarios has 0 here. YAML: `day`, which counts from 1.
+   * The index of the scenario that is replayed beside the explanation. The author may name the hardest scenario, and
+   * the default is the last. A puzzle without scenarios has 0 here. YAML: `day`, which counts from 1.
    */
   readonly scenarioIndex: number
 }
@@ -152,7 +159,10 @@ export interface PuzzleExplanation {
 /** A statement about many runs, such as "reads are sometimes stale", which is verified by simulation. */
 export interface Claim {
   readonly id: string
-  /** The claim must hold for each of these runs, such as one for each value of a knob. YAML: `run` and its `over`. */
+  /**
+   * The setups for which the claim must hold, such as one for each value of a knob. Each is simulated many times.
+   * YAML: `run` and its `over`.
+   */
   readonly variants: readonly ResolvedRunDefinition[]
   /**
    * How many consecutive seeds each of the `variants` is simulated with, starting at that variant's `seed`.
@@ -160,8 +170,9 @@ export interface Claim {
    */
   readonly seedCount: number
   /**
-   * The finding to look for in every interleaving of the requests and their messages; null to check over seeds. If set,
-   * `expectedFrequency` counts interleavings, and `seedCount`, `expect` and `measure` are ignored. YAML: `orders`.
+   * Null for most claims, which are checked on random runs, one for each seed. Otherwise the check goes through every
+   * interleaving of the requests and their messages, and counts those that show this finding. `expectedFrequency` then
+   * applies to that count, and `seedCount`, `expect` and `measure` are ignored. YAML: `orders`.
    */
   readonly findingInAllInterleavings: FindingName | null
   /** The condition that is tested at the end of each run. Null if only `measure` is checked. */
@@ -169,8 +180,9 @@ export interface Claim {
   /** In how many runs `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. YAML: `in`. */
   readonly expectedFrequency: 'always' | 'sometimes' | 'never' | readonly [number, number]
   /**
-   * The quantity that must lie between `atLeast` and `atMost`, if any. If its statistic is a sum or a count, that is
-   * averaged over the runs. Any other, such as a p99, is taken over the samples of all runs together.
+   * A quantity that must lie between `atLeast` and `atMost`. Null if only `expect` is checked. A total, such as the
+   * number of messages, is computed for each run and then averaged. Any other statistic, such as the p99 of the
+   * latency, is computed from the samples of all runs together.
    */
   readonly measure: MeasureExpression | null
   readonly atLeast: number | null
