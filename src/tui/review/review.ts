@@ -6,7 +6,10 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 
-/** The topic of the spaced-repetition review. It lists no lessons, because its questions come from the schedule. */
+/**
+ * The quiz topic of the spaced-repetition review. It has no questions of its own, because the review asks whichever
+ * ones are due.
+ */
 export const SPACED_REVIEW_TOPIC: QuizTopic = {
   id: 'review',
   title: 'Review',
@@ -26,14 +29,14 @@ export const effectsToScheduleReview = (context: ScreenContext): readonly AppEff
   hasAnythingToReview(context) ? [{ type: 'schedule-review', progress: context.progress, startsReview: false }] : []
 
 /**
- * The home screen's "Review" entry. Empty until the learner has answered wrongly or marked an answer as a guess. The
- * entry appears even before the review schedule has been computed, so that the menu does not shift after the first
- * frame.
+ * The home screen's "Review" entry, as a list of one. The list is empty until the learner has answered wrongly or
+ * marked an answer as a guess.
  */
 export const homeEntriesForReview = (context: ScreenContext): DescribedMenuEntries => {
   const { schedule, nowMs } = context
   if (!hasAnythingToReview(context)) return []
   const entry = { value: 'review', label: 'Review', about: SPACED_REVIEW_TOPIC.about }
+  // The schedule is computed only after the first frame. Show the entry already, so that the menu does not shift.
   if (schedule.length === 0) return [entry]
   const due = dueQuestions(schedule, nowMs).length
   const about = `${describeReviewStatus(schedule, nowMs)} ${SPACED_REVIEW_TOPIC.about}`

@@ -48,7 +48,7 @@ export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackR
   const { track, mistakes, mistakeIndex, next } = state
   const layout = layoutOf(context.size)
   const mistake = mistakes[mistakeIndex]
-  const stage = mistake === undefined ? [] : drawMistake(mistake, layout, context.theme)
+  const mistakeLines = mistake === undefined ? [] : drawMistake(mistake, layout, context.theme)
   const prose = (
     <Box flexDirection="column" rowGap={1}>
       {summaryOf(questionHistories(track.lessons, context.progress)).map(text => (
@@ -76,7 +76,9 @@ export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackR
       }
       prose={prose}
       // A small screen has room for only one pane, so it shows the mistake and leaves out the prose.
-      {...(layout.isSideBySide || mistake === undefined ? { stage } : { stage: [], fullWidth: stage })}
+      {...(layout.isSideBySide || mistake === undefined
+        ? { stage: mistakeLines }
+        : { stage: [], fullWidth: mistakeLines })}
       keys={mistakes.length > 1 ? [{ key: '← →', label: 'your other surprises' }] : []}
       commonKeyHints={[
         { key: 'enter', label: next === null ? 'all lessons' : `next: ${next.title}` },

@@ -9,8 +9,8 @@ import { layoutOf } from '../screen/layout.ts'
 import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
 
 /**
- * The state of a route's introduction, which lists its lessons, or of its closing summary, which lists each stop's
- * `advice`, such as "Give each call a timeout".
+ * The state of a route's first or last screen. The introduction lists the lessons that the route visits (its `stops`).
+ * The closing summary lists their advice, such as "Give each call a timeout".
  */
 export interface RouteOverviewState {
   readonly route: Route
@@ -20,7 +20,7 @@ export interface RouteOverviewState {
 
 const MAX_COLUMNS = 78
 
-/** Whether the route ends with a summary screen, which lists its stops' `advice` (`remedy` in the route's file). */
+/** Whether the route ends with a summary screen. It does if it has advice to list for any lesson that it visits. */
 export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ advice }) => advice !== undefined)
 
 /** A sentence with the route's number of pages and minutes. */

@@ -12,28 +12,28 @@ import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
 import { createSweepMode } from './sweep.ts'
 
 /**
- * The input of a search for a run with a given finding (an anomaly such as a stale read). The search first repeats the
- * current run with other seeds, and then tries all runs with at most two faults.
+ * The input of `findRunWithFinding`, which looks for a run with a given finding (an anomaly such as a stale read). It
+ * first repeats the sandbox's run with other seeds. If that fails, it searches the lab's runs exhaustively.
  */
 export interface FindingSearchJob {
-  /** The search's first phase, which tries the current run with other seeds. */
+  /** The run to repeat with other seeds, and how many seeds to try. */
   readonly seedSweep: LabSweepRequest
   /**
-   * Whether client requests were made up for `seedSweep`, because the learner has sent none. Such a run is shrunk to
-   * the commands that the finding needs, whoever gave them. A run with the learner's own requests is kept whole.
+   * Whether the client requests in `seedSweep` are made up, because the learner has sent none. If so, and a seed
+   * produces the finding, the search drops every request and fault that the finding does not need.
    */
   readonly usesSyntheticRequests: boolean
-  /** The knob settings with which the exhaustive search starts its runs. They are the current ones. */
+  /** The knobs' values when the learner asked for the search. The exhaustive search starts its runs with them. */
   readonly settings: KnobSettings
   /**
-   * The run's `request` commands, for the exhaustive search to interleave. Key presses are not included. For an empty
-   * list, `requestsToInterleave` falls back on the lab's keys.
+   * The client requests that the exhaustive search interleaves: the `request` commands of the sandbox's run. If there
+   * are none, it uses the requests that the lab binds to keyboard keys.
    */
   readonly requests: readonly ScheduledCommand[]
   readonly finding: FindingName
 }
 
-/** What the search reports while it runs, and when it ends. `status` and `reason` are shown to the learner. */
+/** What the search for a finding reports while it runs, and when it ends. The learner sees `status` and `reason`. */
 export type FindingSearchProgress =
   | { readonly kind: 'searching'; readonly status: string }
   | { readonly kind: 'found'; readonly run: RunInputs }
@@ -86,8 +86,8 @@ export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | n
 }
 
 /**
- * The gap between the client requests that the search makes up. It is short, so that each request is sent before the
- * previous one has reached every node.
+ * The gap between the client requests that the search makes up. It is a rough choice, meant to be so short that a
+ * request is sent before the previous one has reached every node.
  */
 const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
 
@@ -122,7 +122,10 @@ const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSwee
   }
 }
 
-/** Handles a digit in the menu of findings: 0 turns the page, and any other starts the search for that finding. */
+/**
+ * Handles a digit in the menu of findings. 0 turns the page. Any other digit starts the search for that finding, which
+ * begins by repeating the run with other seeds.
+ */
 export const onFindingMenuDigit = (page: number, digit: number, session: LabSession): SandboxSearchState => {
   if (digit === 0) return { kind: 'finding-menu', page: page + 1 }
   const finding = findingsOnMenuPage(page)[digit - 1]

@@ -11,9 +11,9 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { Layout } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
+import { applyRunControlAction, onLabKey, playAfterLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
 import { hitTestStage } from '../stage/stage.ts'
-import { pauseStageRunKeepingAutoPause, playStageRun, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import { pauseStageRunKeepingAutoPause, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
 import type { SandboxSearchState } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
@@ -21,6 +21,7 @@ import {
   countWaitingCommandsFromKeyPresses,
   currentCommandMenuPage,
   NORMAL_SANDBOX_MODE,
+  runWithAllCommands,
   type SandboxState,
   selectableItems,
   selectableItemsByLetter,
@@ -47,11 +48,16 @@ const validSelection = (selection: SelectableMapItem | null, run: StageRun): Sel
     ? selection
     : null
 
-/** Presses one of the lab's keyboard keys. A key that schedules several commands in sequence also starts playback. */
+/**
+ * Presses one of the lab's keyboard keys. If the key schedules a command for later, such as a restart after a crash,
+ * playback starts too, so that the command gets to run.
+ */
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
-  const transition = onLabKey(state.run, letter)
-  const plays = countWaitingCommandsFromKeyPresses(transition.run) > countWaitingCommandsFromKeyPresses(state.run)
-  return applyRunAfterKeyPress(state, plays ? { ...transition, run: playStageRun(transition.run, true) } : transition)
+  const pressed = onLabKey(state.run, letter)
+  const hasScheduledCommand =
+    countWaitingCommandsFromKeyPresses(pressed.run) > countWaitingCommandsFromKeyPresses(state.run)
+  const run = hasScheduledCommand ? playAfterLabKey(pressed.run) : pressed.run
+  return applyRunAfterKeyPress(state, { ...pressed, run })
 }
 
 /** Selects the next or previous item in the list of all machines, messages and links, wrapping around at its ends. */
@@ -80,9 +86,8 @@ const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
 }
 
 /**
- * The index of the command to leave out first when the learner asks to see the run without one of its commands. It is
- * the latest command that is not a client request, and so usually a fault. If all are requests, it is the last one.
- * Returns -1 if there are no commands.
+ * The index of the command to leave out when the learner asks to see the run without a fault. It is the latest command
+ * that is not a client request, or the last command if all are requests. Returns -1 if there are no commands.
  */
 const defaultCommandToLeaveOut = ({ lab, commands }: LabSession): number => {
   const isNonRequest = ({ do: command }: ScheduledCommand): boolean => {
@@ -95,7 +100,7 @@ const defaultCommandToLeaveOut = ({ lab, commands }: LabSession): number => {
 
 /** Shows the run as it would have gone without the command at this index, and keeps the original to go back to. */
 const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition => {
-  const original = state.counterfactual?.original ?? state.run
+  const original = runWithAllCommands(state)
   const command = original.session.commands[index]
   if (command === undefined) return { state, notice: 'There is no fault to leave out yet.' }
   const { without, divergence } = counterfactualWithoutCommand(original.session, index)
@@ -142,18 +147,18 @@ const hasMenu = ({ mode, selection }: SandboxState): boolean =>
   mode.kind === 'finding-menu' || (mode.kind === 'normal' && selection !== null)
 
 /**
- * Handles a key press in the sandbox. Menus are drawn in the prose pane, so that pane gets the focus while a menu is
- * open. The stage gets the focus when the learner selects by letter. Digits are ignored while a small screen shows the
- * stage and so hides the menu.
+ * Handles a key press in the sandbox, and moves the focus to the pane that the learner needs next. That is the prose
+ * pane while it shows a menu, and the stage while the map is labelled with letters to select by.
  */
 export const onSandboxKey = (
   state: SandboxState,
   key: PressedKey,
   { focus, size, theme }: ScreenContext,
 ): SandboxTransition => {
-  const isHidden = focus === 'stage' && !layoutOf(size).isSideBySide && !theme.screenReader
-  const transition = isHidden && hasMenu(state) && /^[0-9]$/.test(key.id) ? { state } : onModeKey(state, key)
-  if (transition.state.mode.kind === 'letters') return { ...transition, focus: 'stage' }
+  const showsOnlyStage = focus === 'stage' && !layoutOf(size).isSideBySide && !theme.screenReader
+  const isDigitForHiddenMenu = showsOnlyStage && hasMenu(state) && /^[0-9]$/.test(key.id)
+  const transition = isDigitForHiddenMenu ? { state } : onModeKey(state, key)
+  if (transition.state.mode.kind === 'selecting-by-letter') return { ...transition, focus: 'stage' }
   // The timeline would cover the menu, so return to the sandbox's usual panels.
   const stageMode = transition.state.stageMode === 'timeline' ? 'default' : transition.state.stageMode
   return hasMenu(transition.state)
@@ -173,7 +178,7 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
     case 'finding-menu':
     case 'searching':
       return onFindingSearchKey(state, state.mode, key)
-    case 'letters':
+    case 'selecting-by-letter':
       return change(state, {
         mode: NORMAL_SANDBOX_MODE,
         selection: selectableItemsByLetter(state.run).get(key.id) ?? state.selection,
@@ -187,7 +192,7 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
   const paused: SandboxState = { ...state, run: pauseStageRunKeepingAutoPause(state.run) }
   if (action === 'next') return moveSelection(paused, 1)
-  if (action === 'select-by-letter') return change(paused, { mode: { kind: 'letters' } })
+  if (action === 'select-by-letter') return change(paused, { mode: { kind: 'selecting-by-letter' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.run.session) })
   if (action === 'search-for-finding')
     return change(paused, { selection: null, mode: { kind: 'finding-menu', page: 0 } })
@@ -211,7 +216,7 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
 }
 
 export const sandboxBindsKey = ({ run, mode }: SandboxState, id: string): boolean => {
-  if (mode.kind === 'letters') return selectableItemsByLetter(run).has(id)
+  if (mode.kind === 'selecting-by-letter') return selectableItemsByLetter(run).has(id)
   const { keys, knobs } = run.session.lab
   return keys.some(({ letter }) => letter === id) || knobs.some(({ key }) => key === id)
 }
@@ -226,6 +231,7 @@ const idOf = (selection: Exclude<SelectableMapItem, { type: 'link' }>): string =
 export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y: number): SandboxState => {
   if (state.stageMode === 'timeline' || state.mode.kind === 'sweep') return state
   const hit = hitTestStage(state.run, layout, x, y, sandboxStageOptions(state.run, state, layout))
+  // The stage does not report clicks on links.
   const selection =
     selectableItems(state.run).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null
   return { ...state, selection, menuPage: 0, run: pauseStageRunKeepingAutoPause(state.run) }

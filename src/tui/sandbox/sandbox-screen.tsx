@@ -9,7 +9,7 @@ import { Choices } from '../prose/choices.tsx'
 import { HangingIndent } from '../prose/prose.tsx'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ScreenComponentProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import type { Size } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
@@ -115,7 +115,7 @@ const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
   if (mode.kind === 'finding-menu') return [{ key: '0-9', label: 'choose' }]
   if (mode.kind === 'searching') return [{ key: '*', label: 'stop looking' }]
   if (mode.kind === 'sweep') return [{ key: '%', label: 'back to this run' }]
-  if (mode.kind === 'letters') return [{ key: 'a-z', label: 'pick by letter' }]
+  if (mode.kind === 'selecting-by-letter') return [{ key: 'a-z', label: 'pick by letter' }]
   if (counterfactual !== null)
     return [
       { key: 'v', label: 'the whole run again' },
@@ -141,6 +141,30 @@ const toolKeyHints = ({ run, isStoryCausallyFiltered }: SandboxState): readonly 
   ...(isStoryCausallyFiltered ? [] : [{ key: 'l', label: 'causes' }]),
 ]
 
+/** The hints in the footer's bottom row. */
+const commonKeyHintsOf = (state: SandboxState, context: ScreenContext): readonly KeyHint[] => {
+  const { run, selection, mode, counterfactual, stageMode } = state
+  const keysControlRun = selection === null && (mode.kind === 'normal' || mode.kind === 'sweep')
+  const isOriginalRun = counterfactual === null
+  return [
+    ...(keysControlRun
+      ? [
+          { key: 'enter', label: 'choose' },
+          { key: 'space', label: run.playing ? 'stop' : 'run' },
+          { key: '← →', label: 'step' },
+          { key: 'u', label: 'undo' },
+        ]
+      : []),
+    {
+      key: 'esc',
+      label: keysControlRun && mode.kind === 'normal' && isOriginalRun && stageMode === 'default' ? 'leave' : 'close',
+    },
+    ...(keysControlRun && isOriginalRun ? toolKeyHints(state) : []),
+    ...tabHints(tabKeyDestinationInSandbox(state, context), stageMode, layoutOf(context.size).isSideBySide),
+    { key: '?', label: 'more' },
+  ]
+}
+
 /** Shows either the menu of findings to search for, such as a stale read, or the progress of the search. */
 const FindingSearchPane = ({ search }: { readonly search: SandboxSearchState }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
@@ -165,30 +189,12 @@ const FindingSearchPane = ({ search }: { readonly search: SandboxSearchState }):
 
 /** The sandbox: a cluster in which the learner can inject any fault. */
 export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxState>): ReactNode => {
-  const { run, selection, mode, counterfactual, isStoryCausallyFiltered, stageMode } = state
+  const { run, selection, mode, isStoryCausallyFiltered, stageMode } = state
   const { session } = run
   const { size, theme } = context
   const layout = useMemo(() => layoutOf(size), [size])
   const visible = useDrawableRun(run)
-  const hasNoMenu = selection === null && (mode.kind === 'normal' || mode.kind === 'sweep')
-  const commonKeyHints: readonly KeyHint[] = [
-    ...(hasNoMenu
-      ? [
-          { key: 'enter', label: 'choose' },
-          { key: 'space', label: run.playing ? 'stop' : 'run' },
-          { key: '← →', label: 'step' },
-          { key: 'u', label: 'undo' },
-        ]
-      : []),
-    {
-      key: 'esc',
-      label:
-        hasNoMenu && mode.kind === 'normal' && counterfactual === null && stageMode === 'default' ? 'leave' : 'close',
-    },
-    ...(hasNoMenu && counterfactual === null ? toolKeyHints(state) : []),
-    ...tabHints(tabKeyDestinationInSandbox(state, context), stageMode, layout.isSideBySide),
-    { key: '?', label: 'more' },
-  ]
+  const commonKeyHints = commonKeyHintsOf(state, context)
   const common = { context, title: `Sandbox  ${session.lab.title}`, keys: modeKeyHints(state, size), commonKeyHints }
   const isFullWidth =
     mode.kind !== 'sweep' &&

@@ -16,9 +16,8 @@ import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
 const MIN_STORY_ROWS = 9
 
 /**
- * What the sandbox asks the stage for: the story, and the first of the lab's panels that changes with the
- * run. A tall screen always gets the map too, and a shorter one only if rows are left over (`fillsSpareRows`). A lab
- * without such a panel gets the map and the story.
+ * What the sandbox asks the stage for: the first of the lab's panels that changes with the run, and the story. A tall
+ * screen gets the map too. A lab without such a panel gets the map and the story.
  */
 const showListOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
   const panel = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
@@ -26,7 +25,10 @@ const showListOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
   return isTall ? ['map', `panel=${panel}`, 'story'] : [`panel=${panel}`, 'story']
 }
 
-/** What the sandbox's stage shows, both for drawing it and for resolving clicks. */
+/**
+ * What the sandbox's stage shows, both for drawing it and for resolving clicks. The lab's own panel gives way to the
+ * map and the story when the learner needs one of them and there is no room for all three.
+ */
 export const sandboxStageOptions = (
   run: DrawableRun,
   {
@@ -37,22 +39,23 @@ export const sandboxStageOptions = (
   }: Pick<SandboxState, 'stageMode' | 'selection' | 'mode' | 'isStoryCausallyFiltered'>,
   layout: Layout,
 ): StageOptions => {
-  const options = {
+  const usualOptions = {
     showList: entriesShownInStageMode(stageMode, showListOf(run.session.lab, layout)),
     fillsSpareRows: true,
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
-  const isSelecting = selection !== null || mode.kind === 'letters'
+  const isSelectingByLetter = mode.kind === 'selecting-by-letter'
+  const isSelecting = selection !== null || isSelectingByLetter
   const storyNeedsRoom = isStoryCausallyFiltered && !layout.isWide
-  const mapNeedsRoom = isSelecting && heightOfMapPanel(run, layout, options) === 0
-  const omitsLabPanel = storyNeedsRoom || mapNeedsRoom
-  const selectionState = { selection, letters: mode.kind === 'letters' ? selectableItemsByLetter(run) : new Map() }
-  return omitsLabPanel ? { selectionState } : { ...options, selectionState }
+  const mapNeedsRoom = isSelecting && heightOfMapPanel(run, layout, usualOptions) === 0
+  const selectionState = { selection, letters: isSelectingByLetter ? selectableItemsByLetter(run) : new Map() }
+  if (storyNeedsRoom || mapNeedsRoom) return { showList: DEFAULT_SHOW_LIST, selectionState }
+  return { ...usualOptions, selectionState }
 }
 
 /**
- * Where `tab` leads next. Null if it must leave the stage as it is: outside the `normal` mode, or while a small screen
- * has the selection's menu open. `onTabKey` then at most moves the focus to the other pane.
+ * What the stage will show after the next press of `tab`, and which pane will have the focus. Null if `tab` must not
+ * change what the stage shows, because the learner is in the middle of something, such as a search.
  */
 export const tabKeyDestinationInSandbox = (
   { run, stageMode, selection, mode }: SandboxState,
@@ -60,6 +63,7 @@ export const tabKeyDestinationInSandbox = (
 ): TabDestination | null => {
   const { lab } = run.session
   const layout = layoutOf(context.size)
-  const isBusy = mode.kind !== 'normal' || (selection !== null && !layout.isSideBySide)
+  const hasMenuOnSmallScreen = selection !== null && !layout.isSideBySide
+  const isBusy = mode.kind !== 'normal' || hasMenuOnSmallScreen
   return isBusy ? null : tabKeyDestination(stageMode, showListOf(lab, layout), lab, context)
 }

@@ -29,12 +29,12 @@ export interface SandboxDemo {
 }
 
 /**
- * The sandbox's mode, which decides what a key press does. In `letters`, everything on the map is labelled with a
- * letter that selects it.
+ * The sandbox's mode, which decides what a key press does. In `selecting-by-letter`, everything on the map is labelled
+ * with a letter to type.
  */
 export type SandboxMode =
   | { readonly kind: 'normal' }
-  | { readonly kind: 'letters' }
+  | { readonly kind: 'selecting-by-letter' }
   | SandboxSweepState
   | SandboxSearchState
 
@@ -47,14 +47,16 @@ export interface SandboxState {
   readonly run: StageRun
   /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
   readonly selection: SelectableMapItem | null
+  /** Which page of the selection's commands is listed. It counts from 0 and wraps around. */
   readonly menuPage: number
   readonly mode: SandboxMode
   /** Set while the stage shows the run without one of its commands: that command's index, and the original run. */
   readonly counterfactual: { readonly index: number; readonly original: StageRun } | null
   /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
   readonly isStoryCausallyFiltered: boolean
+  /** What the stage shows. The `tab` key changes it. */
   readonly stageMode: StageMode
-  /** The runs that were on the stage before a search showed its result, oldest first. Undo restores them. */
+  /** The runs that a search for a finding has replaced with its result, oldest first. Undo restores them. */
   readonly replacedRuns: readonly StageRun[]
   /** Set if the sandbox opened with a ready-made run from the atlas or `netsplit gallery`. */
   readonly demo?: SandboxDemo
@@ -78,7 +80,7 @@ export const initialSandboxState = (lab: Lab, inputs: RunInputs, atUs: number | 
   replacedRuns: [],
 })
 
-/** A sandbox that plays the run `inputs` at once, with the texts and the stopping point of `demo`. */
+/** A sandbox that opens with a demo already playing. `inputs` define the demo's run. */
 export const initialSandboxStateForDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const state = initialSandboxState(lab, inputs)
   return { ...state, demo, run: playStageRun(state.run) }
@@ -103,13 +105,14 @@ export const initialSandboxStateForGallery = (demo: GalleryDemo, lab: Lab, input
 const withoutSpeedup = (run: Extract<StageRun, { playing: true }>): StageRun => ({ ...run, watchedMs: 0 })
 
 /**
- * Unlike normal playback, a demo does not speed up on its way to `stopAtGoal`, where it pauses. Without a goal, it
- * neither speeds up nor auto-pauses while a key's delayed commands are waiting.
+ * Advances a demo (a ready-made run) by `elapsedMs` of real time. Ordinary playback gets faster the longer it is
+ * watched, but a demo keeps its speed until it has shown what it is about.
  */
 const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: number): StageRun => {
   const run = tickStageRun(before, elapsedMs)
   if (!before.playing) return run
   if (stopAtGoal === undefined) {
+    // The demo may press a lab key whose commands run after a delay. It must not pause until they have all run.
     if (countWaitingCommandsFromKeyPresses(run) === 0 || run.session.ended) return run
     return withoutSpeedup(run.playing ? run : tickStageRunWithoutAutoPause(before, elapsedMs))
   }
@@ -124,13 +127,13 @@ export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxStat
   return { ...state, run: demo === undefined ? tickStageRun(run, elapsedMs) : tickDemo(demo, run, elapsedMs) }
 }
 
+/** The run with all the learner's commands, even while the stage shows how it would have gone without one of them. */
+export const runWithAllCommands = ({ run, counterfactual }: SandboxState): StageRun => counterfactual?.original ?? run
+
 /** Resets the sandbox to the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */
-export const replaceRunWithSearchResult = (
-  { run, counterfactual, replacedRuns }: SandboxState,
-  inputs: RunInputs,
-): SandboxState => ({
-  ...initialSandboxState(run.session.lab, inputs),
-  replacedRuns: [...replacedRuns, counterfactual?.original ?? run],
+export const replaceRunWithSearchResult = (state: SandboxState, inputs: RunInputs): SandboxState => ({
+  ...initialSandboxState(state.run.session.lab, inputs),
+  replacedRuns: [...state.replacedRuns, runWithAllCommands(state)],
 })
 
 /** Everything that can be selected: servers, clients, messages in flight (unless hidden) and links. */

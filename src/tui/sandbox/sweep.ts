@@ -17,7 +17,7 @@ import { type ChartBar, type ChartView, drawCharts } from '../stage/charts.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
-/** The sandbox's state while its stage shows the charts of a sweep: the same run repeated with many seeds. */
+/** The sandbox's mode while its stage shows the charts of a sweep: the same run repeated with many seeds. */
 export interface SandboxSweepState {
   readonly kind: 'sweep'
   readonly sweep: LabSweepRequest
@@ -28,7 +28,7 @@ export interface SandboxSweepState {
 const SWEEP_RUN_COUNT = 1000
 
 /**
- * The sandbox's state at the start of a sweep, which repeats this session's run, with all its commands, over 1,000
+ * The sandbox's mode at the start of a sweep, which repeats this session's run, with all its commands, over 1,000
  * seeds. The runs are done later, in the background. Each ends at the lab's end time, or at the session's current time
  * if that is later.
  */

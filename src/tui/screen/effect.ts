@@ -10,8 +10,8 @@ import type { UserSettings } from '../../progress/settings.ts'
 import type { ShareFormat } from '../share/share-run.ts'
 
 /**
- * A side effect that `updateApp` asks the runtime to perform. Most effects report back with an `AppMessage`. `quit`
- * never does, and `save-settings` does so only if it fails.
+ * A side effect that `updateApp` asks the runtime to perform. Most effects, such as `record` and `open-lab`, report
+ * back with an `AppMessage`. `quit` never does, and `save-settings` does so only if it fails.
  */
 export type AppEffect =
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
@@ -58,13 +58,22 @@ export type AppEffect =
   | ExerciseEffect
   | { readonly type: 'quit' }
 
+/** An effect on a coding exercise. Its `judgingSetup` says which exercise, and where the learner's file is. */
 export type ExerciseEffect =
-  /**
-   * Opens an exercise. `folder` is the folder that the learner chose for its files. `existingPath` is the path of their
-   * solution file in that folder, if they chose to continue with that file.
-   */
-  | { readonly type: 'open-exercise'; readonly id: string; readonly folder?: string; readonly existingPath?: string }
+  | {
+      readonly type: 'open-exercise'
+      readonly id: string
+      /** The folder that the learner chose for the exercise's files, if they were asked. */
+      readonly folder?: string
+      /**
+       * The learner's earlier solution in `folder`, if they chose to continue with it. If that file has since
+       * disappeared, they get a notice instead of a fresh starter.
+       */
+      readonly existingPath?: string
+    }
+  /** Opens the learner's file in their editor. */
   | { readonly type: 'edit-exercise'; readonly judgingSetup: JudgingSetup }
+  /** Replaces the learner's file with the starter, and keeps a copy of their version. */
   | { readonly type: 'reset-exercise'; readonly judgingSetup: JudgingSetup }
   /** Runs this version (`text`) of the learner's file in one scenario, and records a trace for the replay screen. */
   | {

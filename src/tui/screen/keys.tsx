@@ -33,7 +33,8 @@ export const hintTextAfterKey = (
     const others = values.filter(value => value !== current)
     return [{ text: `${label}: ${current}${others.length === 0 ? '' : ` (or ${others.join(' / ')})`}` }]
   }
-  // With only a space between them, values such as `1 s` and `4 s` would run together.
+  // With only spaces between them, values such as `1 s 4 s [9 s]` would run together. Two values need no dot, because
+  // the brackets around one of them keep them apart.
   const separator = values.length > 2 && values.some(value => /[\s,.]/.test(value)) ? ' · ' : ' '
   return [
     { text: label },
@@ -53,12 +54,17 @@ const hintLine = (hint: KeyHint, dimmed = false, screenReader = false): Line => 
 ]
 
 const MARGIN_COLUMNS = 1
+const USUAL_GAP_COLUMNS = 3
+const MIN_GAP_COLUMNS = 2
 
-const fits = (hints: readonly KeyHint[], columns: number, gap: number): boolean =>
+const fitInOneRow = (hints: readonly KeyHint[], columns: number, gap = MIN_GAP_COLUMNS): boolean =>
   hints.reduce((sum, hint) => sum + lineWidth(hintLine(hint)), MARGIN_COLUMNS) + gap * (hints.length - 1) <= columns
 
-/** The gap between two hints: three spaces, or two if the row would not fit otherwise. */
-const gapOf = (hints: readonly KeyHint[], columns: number): number => (fits(hints, columns, 3) ? 3 : 2)
+/** The gap between two hints, which narrows if the row would not fit otherwise. */
+const gapOf = (hints: readonly KeyHint[], columns: number): number =>
+  fitInOneRow(hints, columns, USUAL_GAP_COLUMNS) ? USUAL_GAP_COLUMNS : MIN_GAP_COLUMNS
+
+const withOnlyCurrentValue = ({ values: _, ...hint }: KeyHint): KeyHint => hint
 
 /** Shortens knob hints from `replicas 1 [3] 5` to `replicas [3]`, the widest first, until `hasRoom` is true. */
 export const collapseKnobHints = (
@@ -69,29 +75,28 @@ export const collapseKnobHints = (
     .filter(({ values }) => values !== undefined)
     .toSorted((a, b) => lineWidth(hintLine(b)) - lineWidth(hintLine(a)))
   if (widest === undefined || hasRoom(hints)) return hints
-  const { values: _, ...collapsed } = widest
-  return collapseKnobHints(hints.with(hints.indexOf(widest), collapsed), hasRoom)
+  return collapseKnobHints(hints.with(hints.indexOf(widest), withOnlyCurrentValue(widest)), hasRoom)
 }
 
 /** Wraps the hints into as many rows as they need. An empty list gives one empty row. */
 export const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readonly (readonly KeyHint[])[] => {
-  const count = Math.max(1, hints.findLastIndex((_, index) => fits(hints.slice(0, index + 1), columns, 2)) + 1)
+  const count = Math.max(1, hints.findLastIndex((_, index) => fitInOneRow(hints.slice(0, index + 1), columns)) + 1)
   return count >= hints.length ? [hints] : [hints.slice(0, count), ...wrapKeyHints(hints.slice(count), columns)]
 }
 
 /**
- * Like `wrapKeyHints`, but first shortens as many knob hints as it takes to stay within `maxRows`. If even that is not
- * enough, the result has more rows.
+ * Wraps the hints into at most `maxRows` rows, shortening as many knob hints as that takes, from `replicas 1 [3] 5` to
+ * `replicas [3]`. If shortening them all is not enough, the result has more rows.
  */
 export const shortenAndWrapKeyHints = (
   hints: readonly KeyHint[],
   columns: number,
   maxRows: number,
 ): readonly (readonly KeyHint[])[] => {
-  const collapsed = collapseKnobHints(hints, () => false)
-  const rows = Math.max(maxRows, wrapKeyHints(collapsed, columns).length)
+  const fewestPossibleRows = wrapKeyHints(hints.map(withOnlyCurrentValue), columns).length
+  const rows = Math.max(maxRows, fewestPossibleRows)
   const hasRoom = (candidates: readonly KeyHint[]): boolean =>
-    wrapKeyHints(candidates, columns).every((row, index) => index < rows && fits(row, columns, 2))
+    wrapKeyHints(candidates, columns).every((row, index) => index < rows && fitInOneRow(row, columns))
   return wrapKeyHints(collapseKnobHints(hints, hasRoom), columns)
 }
 
@@ -101,9 +106,9 @@ export const shortenAndWrapKeyHints = (
  * all keys.
  */
 export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number): readonly KeyHint[] => {
-  if (hints.length < 3 || fits(hints, columns, 2)) return hints
+  if (hints.length < 3 || fitInOneRow(hints, columns)) return hints
   const shortened = hints.map(hint => ({ ...hint, label: hint.short ?? hint.label }))
-  if (fits(shortened, columns, 2)) return shortened
+  if (fitInOneRow(shortened, columns)) return shortened
   const priorities = hints.slice(0, -1).map(({ priority = 0 }) => priority)
   return fitCommonKeyHints(shortened.toSpliced(priorities.lastIndexOf(Math.min(...priorities)), 1), columns)
 }
@@ -111,16 +116,18 @@ export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number): r
 interface KeyHintRowProps {
   readonly hints: readonly KeyHint[]
   readonly columns: number
+  /** Whether to dim the labels, as for common keys such as enter and esc. */
   readonly dimmed?: boolean
 }
 
-/** A page's own keys are bright, and common keys such as enter and esc are dimmed. */
+/** One row of key hints in the footer. */
 export const KeyHintRow = memo(({ hints, columns, dimmed = false }: KeyHintRowProps): ReactNode => {
   const theme = useTheme()
   const lines = hints.map(hint => hintLine(hint, dimmed, theme.screenReader))
   const gap = gapOf(hints, columns)
   const row = lines.flatMap((line, index) => [{ text: ' '.repeat(index === 0 ? MARGIN_COLUMNS : gap) }, ...line])
-  // For a screen reader each hint is a separate line, so that only new ones are read out.
+  // For a screen reader each hint is a separate line, so that only new ones are read out. `PaintedRows` then shows
+  // all the lines, whatever its `height`.
   return (
     <PaintedRows
       rows={paintLines(theme.screenReader ? lines : [clipLine(row, columns)], theme)}

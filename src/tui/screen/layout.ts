@@ -4,7 +4,7 @@ export interface Size {
   readonly rows: number
 }
 
-/** The room that a whole screen is laid out in: the terminal's size, and whether it is projected. */
+/** The room that a whole screen is laid out in: the terminal's size, and whether it is on a projector. */
 export interface Viewport extends Size {
   /** Whether the screen is on a workshop's projector, which shows one pane at a time however much room there is. */
   readonly isProjected?: boolean
@@ -49,17 +49,27 @@ const FOOTER_ROWS = 3
 const MARGIN_COLUMNS = 1
 const PANE_GAP_COLUMNS = 3
 
+/** What tmux leaves of an 80x24 terminal. */
+const MIN_SIDE_BY_SIDE_SIZE: Size = { columns: 80, rows: 23 }
+
+// The thresholds for `Layout.isWide` and `Layout.isTall`, and the widths of the prose, are rough choices.
+const MIN_WIDE_SIZE: Size = { columns: 110, rows: 32 }
+const MIN_TALL_ROWS = 28
+const MIN_PROSE_COLUMNS = 30
+const WIDE_PROSE_COLUMNS = 42
+
 /** The stage's first column when it is beside the prose, counting from 0. */
 export const stageStartColumn = ({ proseColumns }: Layout): number => MARGIN_COLUMNS + proseColumns + PANE_GAP_COLUMNS
 
 /**
- * The layout for a terminal size. The prose and the stage are side by side if the terminal is at least 80x23, which is
- * what tmux leaves of an 80x24 terminal. With fewer than 24 rows, there is no blank row under the title.
+ * Divides a screen into its panes. The prose and the stage are side by side, unless the terminal is too small or is on
+ * a workshop's projector.
  */
 export const layoutOf = ({ columns, rows, isProjected }: Viewport): Layout => {
+  // A terminal with fewer than the usual 24 rows gets no blank row under the title.
   const paneTopRow = rows < 24 ? 1 : 2
   const body = rows - paneTopRow - FOOTER_ROWS
-  if (isProjected || columns < 80 || rows < 23) {
+  if (isProjected || columns < MIN_SIDE_BY_SIDE_SIZE.columns || rows < MIN_SIDE_BY_SIDE_SIZE.rows) {
     const fullWidth = columns - 2 * MARGIN_COLUMNS
     return {
       paneTopRow,
@@ -71,8 +81,9 @@ export const layoutOf = ({ columns, rows, isProjected }: Viewport): Layout => {
       isTall: false,
     }
   }
-  const isWide = columns >= 110 && rows >= 32
-  const proseColumns = isWide ? 42 : 30 + Math.floor((columns - 80) / 4)
+  const isWide = columns >= MIN_WIDE_SIZE.columns && rows >= MIN_WIDE_SIZE.rows
+  const spareColumns = columns - MIN_SIDE_BY_SIDE_SIZE.columns
+  const proseColumns = isWide ? WIDE_PROSE_COLUMNS : MIN_PROSE_COLUMNS + Math.floor(spareColumns / 4)
   return {
     paneTopRow,
     rows: body,
@@ -80,6 +91,6 @@ export const layoutOf = ({ columns, rows, isProjected }: Viewport): Layout => {
     stageColumns: columns - proseColumns - MARGIN_COLUMNS - PANE_GAP_COLUMNS,
     isSideBySide: true,
     isWide,
-    isTall: rows >= 28,
+    isTall: rows >= MIN_TALL_ROWS,
   }
 }

@@ -30,15 +30,15 @@ interface ScreenProps {
   readonly screenReaderGetsFullStage?: boolean
   /** Rows that span the full width and replace both the prose and the stage. */
   readonly fullWidth?: readonly Line[]
-  /** Whether `fullWidth` also covers the margins on the left and right. */
+  /** Whether the full-width lines start in the very first column and may end in the last, without the usual margins. */
   readonly edgeToEdge?: boolean
-  /** A message in its own row above the key hints (default: the context's notice). */
+  /** A message in its own row above the key hints. Omit it to show the context's notice, or pass null to show none. */
   readonly notice?: string | null
   /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * By default, a footer that grows pushes the panes up into the blank row below the title. If this returns true for
-   * the height that the footer leaves them, the panes shrink instead.
+   * Whether the panes' content fits in this many rows. It is asked when a tall footer takes rows from the panes. If the
+   * content still fits, the panes need not move up to regain a row.
    */
   readonly contentFitsIn?: (rows: number) => boolean
   /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */
@@ -51,20 +51,26 @@ type FooterProps = Pick<ScreenProps, 'context' | 'keys' | 'aside' | 'notice' | '
 
 const NO_STAGE: readonly Line[] = []
 
-/** The footer's usual height above its bottom row: one row for the notice, and one for the page's key hints. */
+const TITLE_ROWS = 1
+
+/**
+ * The rows set aside above the common key hints: one for the notice, and one for the page's key hints. The footer takes
+ * more if either of them wraps.
+ */
 const USUAL_FOOTER_ROWS = 2
 
 /**
- * Lays out the footer, and computes how many rows it leaves for the panes. A footer with more than `USUAL_FOOTER_ROWS`
- * moves the panes up into the blank row below the title. If that is not enough, it omits `aside`, and finally shortens
- * the panes.
+ * Lays out the footer, and works out where the panes above it start (`paneTopRow`) and how many `rows` they get.
+ *
+ * A footer that is taller than usual takes rows from the panes. Unless their content still fits, they regain one by
+ * moving up into the blank row under the title.
  */
 const layOutFooter = ({ context, keys, aside = null, notice = context.notice, contentFitsIn }: FooterProps) => {
   const { size, theme } = context
   const layout = layoutOf(size)
   const linesOf = (text: string | null): readonly Line[] => (text ? wrapText(text, size.columns - 2, size.columns) : [])
   const noticeLines = linesOf(notice)
-  const usualBlankRows = layout.paneTopRow - 1
+  const usualBlankRows = layout.paneTopRow - TITLE_ROWS
   const footerBudget = USUAL_FOOTER_ROWS + usualBlankRows
   const maxKeyRows = Math.min(2, footerBudget - noticeLines.length)
   const keyLines =
@@ -76,23 +82,23 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   const rowsIfUnmoved = layout.rows + USUAL_FOOTER_ROWS - noticeRows - keyLines.length
   const lostRows = Math.max(0, layout.rows - rowsIfUnmoved)
   const rowsMovedUp = lostRows === 0 || contentFitsIn?.(rowsIfUnmoved) ? 0 : Math.min(lostRows, usualBlankRows)
-  const blankRows = usualBlankRows - rowsMovedUp
-  return { asideLines, noticeLines, noticeRows, keyLines, blankRows, rows: rowsIfUnmoved + rowsMovedUp }
+  const paneTopRow = layout.paneTopRow - rowsMovedUp
+  return { asideLines, noticeLines, noticeRows, keyLines, paneTopRow, rows: rowsIfUnmoved + rowsMovedUp }
 }
 
 /**
- * `Layout.paneTopRow`, or less if a long notice in `context` pushes the panes up. Assumes that the page's key hints
- * take one row, as even an empty list of them does.
+ * The row on which the panes start, counting from 0. A notice that wraps makes the footer taller, and the panes then
+ * move up into the blank row under the title. Assumes that the page's key hints take one row.
  */
 export const paneTopRowAllowingForNotice = (context: ScreenContext): number =>
-  1 + layOutFooter({ context, keys: [] }).blankRows
+  layOutFooter({ context, keys: [] }).paneTopRow
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */
 export const Screen = (props: ScreenProps): ReactNode => {
   const { context, title, indicator, fullWidth, edgeToEdge = false } = props
   const { size, theme, focus } = context
   const layout = layoutOf(size)
-  const { asideLines, noticeLines, noticeRows, keyLines, blankRows, rows } = layOutFooter(props)
+  const { asideLines, noticeLines, noticeRows, keyLines, paneTopRow, rows } = layOutFooter(props)
   const prose = typeof props.prose === 'function' ? props.prose(rows) : props.prose
   const stage = typeof props.stage === 'function' ? props.stage(rows) : (props.stage ?? NO_STAGE)
   // A screen reader always gets both panes, one after the other.
@@ -119,7 +125,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
         <StyledText style="title">{title}</StyledText>
         <Box flexShrink={0}>{indicator}</Box>
       </Box>
-      <Box height={blankRows} />
+      <Box height={paneTopRow - TITLE_ROWS} />
       <Box
         height={rows}
         paddingLeft={edgeToEdge ? 0 : 1}

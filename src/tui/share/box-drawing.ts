@@ -6,8 +6,11 @@ export const CELL_WIDTH_PX = 9
 export const CELL_HEIGHT_PX = 18
 
 /** The centre of a cell, where its lines meet. */
-const CENTRE_X_PX = 4
-const CENTRE_Y_PX = 9
+const CENTRE_X_PX = Math.floor(CELL_WIDTH_PX / 2)
+const CENTRE_Y_PX = Math.floor(CELL_HEIGHT_PX / 2)
+
+const LIGHT_STROKE_PX = 1
+const HEAVY_STROKE_PX = 2
 
 /**
  * The arms of each character in `LIGHT` and `HEAVY`. An arm is a stroke from the cell's centre to one edge: `u` (up),
@@ -25,8 +28,7 @@ const ARMS_BY_ROUND_CORNER = new Map([
 
 /**
  * The rectangles for strokes from a cell's centre to its edges. `arms` has a letter for each direction, as in `ARMS`.
- * By default the strokes cover the centre. A `centreOverlapPx` of 0 leaves the centre empty, which makes a corner look
- * rounded.
+ * Each stroke reaches `centreOverlapPx` into the centre, and by default covers it.
  */
 const armRects = (arms: string | undefined, thickness: number, centreOverlapPx = thickness): readonly PixelRect[] =>
   [...(arms ?? '')].map((arm): PixelRect => {
@@ -47,8 +49,11 @@ const armRects = (arms: string | undefined, thickness: number, centreOverlapPx =
     ]
   })
 
+/** Leaves the centre of the cell empty, which makes the corner look rounded. */
+const roundCornerRects = (arms: string | undefined): readonly PixelRect[] => armRects(arms, LIGHT_STROKE_PX, 0)
+
 /** The characters in which a light line joins a heavy border, each with its heavy arms and its light arm. */
-const JOINTS = new Map([
+const ARMS_BY_JUNCTION = new Map([
   ['┷', ['lr', 'u']],
   ['┯', ['lr', 'd']],
   ['┠', ['ud', 'r']],
@@ -57,13 +62,13 @@ const JOINTS = new Map([
 
 /** The rectangles that make up a box-drawing or block character; empty for all other characters. */
 export const rectsOfCharacter = (character: string): readonly PixelRect[] => {
-  if (LIGHT.includes(character)) return armRects(ARMS[LIGHT.indexOf(character)], 1)
-  if (HEAVY.includes(character)) return armRects(ARMS[HEAVY.indexOf(character)], 2)
-  if (ARMS_BY_ROUND_CORNER.has(character)) return armRects(ARMS_BY_ROUND_CORNER.get(character), 1, 0)
+  if (LIGHT.includes(character)) return armRects(ARMS[LIGHT.indexOf(character)], LIGHT_STROKE_PX)
+  if (HEAVY.includes(character)) return armRects(ARMS[HEAVY.indexOf(character)], HEAVY_STROKE_PX)
+  if (ARMS_BY_ROUND_CORNER.has(character)) return roundCornerRects(ARMS_BY_ROUND_CORNER.get(character))
   if (character === '║') return [CENTRE_X_PX - 1, CENTRE_X_PX + 2].map((x): PixelRect => [x, 0, 1, CELL_HEIGHT_PX])
   if (character === '═') return [CENTRE_Y_PX - 1, CENTRE_Y_PX + 2].map((y): PixelRect => [0, y, CELL_WIDTH_PX, 1])
-  const joint = JOINTS.get(character)
-  if (joint) return [...armRects(joint[0], 2), ...armRects(joint[1], 1)]
+  const [heavyArms, lightArm] = ARMS_BY_JUNCTION.get(character) ?? []
+  if (heavyArms) return [...armRects(heavyArms, HEAVY_STROKE_PX), ...armRects(lightArm, LIGHT_STROKE_PX)]
   // U+2581 to U+2588 grow upwards in eighths to the full block, and U+2589 to U+258F then shrink towards the left edge.
   const eighths = character.charCodeAt(0) - 0x2580
   if (eighths >= 1 && eighths <= 8) {

@@ -72,14 +72,15 @@ export const toShiviz = ({ trace }: RunView): string => {
   const latest = new Map<NodeId, VectorClock>()
   /** Each node's vector clock after each of its events, keyed by `${node} ${eventIndex}`. */
   const clockAfterEvent = new Map<string, VectorClock>()
+  const clockAtSend = ({ from, sentAt: sendEventIndex }: MessageRecord) =>
+    clockAfterEvent.get(`${from} ${sendEventIndex}`)
   const lines = [String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`, '']
   for (const event of trace) {
     const { cause, index, atUs } = event
     const activity = describeActivity(event)
     // An `arrive` event means that the node could not handle the message yet. Only `deliver` counts as receiving it.
     if (cause.type === 'arrive' || activity.length === 0) continue
-    const senderClock =
-      cause.type === 'deliver' ? clockAfterEvent.get(`${cause.message.from} ${cause.message.sentAt}`) : {}
+    const senderClock = cause.type === 'deliver' ? clockAtSend(cause.message) : {}
     for (const node of cause.type === 'act' ? cause.nodes : [cause.node]) {
       const clock = { ...latest.get(node) }
       for (const [peer, count] of Object.entries(senderClock ?? {})) clock[peer] = Math.max(clock[peer] ?? 0, count)

@@ -13,8 +13,11 @@ export const SHARE_OPTIONS = [
 type SharedRunCode = string | null
 
 /**
- * The keys 1 to 3 export the run in one of the `SHARE_OPTIONS`, and any other key closes the dialogue. `lab` is
- * undefined unless a lesson or the sandbox is open. `showList` lists what an animation shows, such as `map`.
+ * Handles a key in the share dialogue. The keys 1 to 3 export the run in one of the `SHARE_OPTIONS`, and any other key
+ * closes the dialogue.
+ *
+ * `lab` is that of the screen behind the dialogue. Without one there is nothing to export, so every key closes it.
+ * `showList` names what the SVG or the recording draws, such as `map` and `story`.
  */
 export const onShareKey = (
   runCode: string,

@@ -20,7 +20,7 @@ const MAX_SUMMARY_SENTENCES = 8
 const KINDS_BY_IMPORTANCE: readonly StoryLine['kind'][] = ['finding', 'action', 'ends', 'lost', 'asks', 'machine']
 
 /** The most important sentences of a story, in their original order. */
-const summaryOf = (story: readonly StoryLine[]): readonly string[] => {
+const mainSentencesOf = (story: readonly StoryLine[]): readonly string[] => {
   const kept = story
     .toSorted((a, b) => KINDS_BY_IMPORTANCE.indexOf(a.kind) - KINDS_BY_IMPORTANCE.indexOf(b.kind))
     .slice(0, MAX_SUMMARY_SENTENCES)
@@ -28,23 +28,25 @@ const summaryOf = (story: readonly StoryLine[]): readonly string[] => {
 }
 
 /**
- * Strips the folders from a lab path that is absolute or starts with `..`. The recipient keeps the file elsewhere, and
- * should not learn the local path. `win32` is used because it understands both kinds of slash.
+ * The lab's id as others may see it. The id of a lab from a file is its path. One that is absolute or starts with `..`
+ * loses its folders, because the recipient keeps the file elsewhere and should not learn the local path. `win32`
+ * understands both kinds of slash.
  */
-const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id)
+const publicLabId = (id: string): string => (win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id)
 
 /**
- * Simulates the run that `code` describes, and returns the contents of a file that shares it in `format`.
+ * Simulates the run that a parsed run code describes, and returns the contents of a file that shares it in `format`.
  *
- * Only the animated formats, `svg` and `cast`, use `showList`. If it is empty, `recordScreencast` chooses what to draw.
+ * `showList` names the sections of the stage that `svg` and `cast` animate, such as `map` and `story`. If it is empty,
+ * they show a default choice. The other formats ignore it.
  */
 export const exportRunForSharing = (
   lab: Lab,
-  code: RunCodeInputs,
+  parsedCode: RunCodeInputs,
   format: ShareFormat,
   showList: readonly ShowEntry[] = [],
 ): string => {
-  const { seed, settings, commands, endUs } = code
+  const { seed, settings, commands, endUs } = parsedCode
   const inputs = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }
   const run = runLab(lab, inputs, { trace: true, collectsDisplayData: true, tracksGoalsAndLinearizability: false })
   if (format === 'mermaid') return toMermaid(run)
@@ -54,8 +56,8 @@ export const exportRunForSharing = (
     const visibleStory = run.story.filter(({ atUs }) => atUs >= setupEndUsOf(lab))
     return [
       title,
-      ...summaryOf(visibleStory),
-      `See for yourself: netsplit lab '${formatRunCode({ ...lab, id: publicName(lab.id) }, code)}'\n`,
+      ...mainSentencesOf(visibleStory),
+      `See for yourself: netsplit lab '${formatRunCode({ ...lab, id: publicLabId(lab.id) }, parsedCode)}'\n`,
     ].join('\n')
   }
   const frames = recordScreencast(lab, inputs, run.story.at(-1)?.atUs ?? 0, showList)

@@ -36,15 +36,12 @@ interface TextStyle {
 /** The SGR code and RGB value of the only colour that the theme takes from the 256-colour palette. */
 const AMBER = ['38;5;136', '#af8700'] as const
 
-/**
- * Pairs each of the 16 colours with its SGR code. The codes of the eight normal colours start at `black` (30 for the
- * foreground, 40 for the background), and those of the bright ones at `black + 60`.
- */
-const coloursByCode = (black: number): readonly (readonly [string, string])[] =>
-  COLOURS.map((colour, index) => [`${black + (index < 8 ? index : 52 + index)}`, colour])
+/** Pairs the eight normal and the eight bright `COLOURS` with their SGR codes, the numbers in ANSI escape sequences. */
+const coloursByCode = (firstNormalCode: number, firstBrightCode: number): readonly (readonly [string, string])[] =>
+  COLOURS.map((colour, index) => [`${(index < 8 ? firstNormalCode : firstBrightCode) + (index % 8)}`, colour])
 
-const FOREGROUNDS = new Map([...coloursByCode(30), AMBER])
-const BACKGROUNDS = new Map(coloursByCode(40))
+const FOREGROUNDS = new Map([...coloursByCode(30, 90), AMBER])
+const BACKGROUNDS = new Map(coloursByCode(40, 100))
 
 /** The style that these SGR codes produce: foreground, background, bold, dim, underline and inverse. */
 const styleOf = (codes: readonly string[]): TextStyle => {
@@ -132,7 +129,7 @@ export const rowsToSvg = (rows: readonly string[]): readonly string[] =>
       .join(''),
   )
 
-/** Like a `ScreencastFrame`, but `rowsToSvg` has converted its rows. */
+/** One frame of an animation: when it appears, and a string of SVG elements for each row of the screen. */
 interface SvgFrame {
   readonly atMs: number
   readonly rows: readonly string[]

@@ -55,7 +55,10 @@ export const describeChartsForScreenReader = (charts: readonly ChartView[]): rea
     ),
   ])
 
-/** The current data of the lab's charts with these `ids`. If `ids` is empty, the charts that have no id are used. */
+/**
+ * The current data of the lab's charts with these `ids`. An empty list selects the lab's default charts, which are
+ * those without an id.
+ */
 export const chartsOfRun = (session: LabSession, ids: readonly string[] = []): readonly ChartView[] =>
   session.lab.charts
     .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
@@ -105,19 +108,19 @@ export const barText = (
 }
 
 /**
- * Draws as many charts as fit, one below the other. If the first to be drawn has bars or rates and does not fit, it is
- * reduced to its labels and values. `timeText` goes at the right end of the first heading.
+ * Draws the charts one below the other, and skips any that does not fit. The top heading ends with `statusText`, such
+ * as "now 1.5 s" or "200 of 1,000 runs".
  */
 export const drawCharts = (
   charts: readonly ChartView[],
-  timeText: string,
+  statusText: string,
   width: number,
   height: number,
   theme: Theme,
 ): Line[] => {
   const rows: Line[] = []
   for (const { title, bars, rates, max = Math.max(...bars.map(({ value }) => value ?? 0)), table = [] } of charts) {
-    const heading = drawPanelHeading(title, rows.length === 0 ? timeText : '', width, theme)
+    const heading = drawPanelHeading(title, rows.length === 0 ? statusText : '', width, theme)
     const labelledBars = bars.map(({ label, value, valueText }) => ({
       label: alignLeftAndRight(line(label), line(valueText, 'strong'), width, theme),
       bar: line(barText(value ?? 0, max, width, theme), 'accent'),
@@ -130,28 +133,47 @@ export const drawCharts = (
       ...(ratePlots?.lines ?? []),
     ]
     const labelLines = ratePlots?.labelLines ?? labelledBars.map(({ label }) => label)
+    // Rather than leave the panel empty, reduce a chart to its labels and values. A table cannot be reduced.
+    const showsLabelsIfTooTall = rows.length === 0 && table.length === 0
     if (rows.length + chartLines.length <= height) rows.push(...chartLines, blankLine)
-    else if (rows.length === 0 && table.length === 0) rows.push(heading, ...labelLines, blankLine)
+    else if (showsLabelsIfTooTall) rows.push(heading, ...labelLines, blankLine)
   }
   return [...rows, ...Array.from({ length: Math.max(0, height - rows.length) }, () => blankLine)].slice(0, height)
 }
 
-/** The height of a chart in rows, if each of its plots of a rate over time takes `rowsPerRatePlot` rows. */
-const chartRows = ({ bars, table = [], rates }: ChartView, rowsPerRatePlot: number): number =>
-  1 + 2 * bars.length + table.length + (rates ? rates.series.length * rowsPerRatePlot + 1 : 0)
+/** The rows that one bar, or the plot of one rate, takes together with its label. */
+interface ChartItemRows {
+  readonly bar: number
+  readonly rate: number
+}
+
+/** At its smallest, a bar is only its label, and a plot is one row high. */
+const MIN_ITEM_ROWS: ChartItemRows = { bar: 1, rate: 2 }
+/** `drawRateChart` makes a plot at most five rows high. */
+const MAX_ITEM_ROWS: ChartItemRows = { bar: 2, rate: 6 }
+const HEADING_ROWS = 1
+const TIME_AXIS_ROWS = 1
+
+const chartHeight = ({ bars, table = [], rates }: ChartView, itemRows: ChartItemRows): number => {
+  const rateRows = rates ? rates.series.length * itemRows.rate + TIME_AXIS_ROWS : 0
+  return HEADING_ROWS + bars.length * itemRows.bar + table.length + rateRows
+}
 
 /** The maximum width of a chart, in terminal columns. Any wider, and it is hard to match a label to its number. */
 const MAX_CHART_WIDTH = 80
 
 /**
- * The panel for a lab file's `charts`. A page asks for it with `show: bars`, even if they are tables or rates, and
- * picks among them with `chart=ID`. `timeText` goes at the right end of the first heading.
+ * The panel for a lab's charts. It needs room for the first chart at its smallest, and can use enough for all of them
+ * at full size. The top heading ends with `statusText`, such as "now 1.5 s".
  */
-export const chartsPanel = (charts: readonly ChartView[], timeText: string): Panel => ({
-  heightRange: () => ({
-    min: charts[0] ? chartRows(charts[0], 2) - charts[0].bars.length : 0,
-    max: charts.reduce((rows, chart) => rows + chartRows(chart, 6) + 1, -1),
-  }),
-  draw: (width, height, theme) => drawCharts(charts, timeText, Math.min(width, MAX_CHART_WIDTH), height, theme),
+export const chartsPanel = (charts: readonly ChartView[], statusText: string): Panel => ({
+  heightRange: () => {
+    const blankRowsBetween = charts.length - 1
+    return {
+      min: charts[0] ? chartHeight(charts[0], MIN_ITEM_ROWS) : 0,
+      max: sum(charts.map(chart => chartHeight(chart, MAX_ITEM_ROWS))) + blankRowsBetween,
+    }
+  },
+  draw: (width, height, theme) => drawCharts(charts, statusText, Math.min(width, MAX_CHART_WIDTH), height, theme),
   describe: () => describeChartsForScreenReader(charts).map(text => line(text)),
 })

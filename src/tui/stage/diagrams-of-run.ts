@@ -9,8 +9,8 @@ import type { SpaceTimeView } from './space-time-diagram.ts'
 import type { DrawableRun } from './stage-run.ts'
 
 /**
- * Orders the lanes from left to right. The servers go in the middle, and each client goes on the side nearer the server
- * that it is attached to (`at`). An unattached client goes on the left.
+ * Orders the lanes from left to right. The servers go in the middle, and each client goes on the side nearer its home
+ * server. A client without one goes on the left.
  */
 const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): readonly NodeId[] => {
   // Two clients of a single server go on either side of it, so that their messages do not cross.
@@ -38,20 +38,22 @@ const sequenceDiagramOf = memoizeLast(
 )
 
 /**
- * The lanes of the diagram beside the story, one for each server and client. Its arrows come from the story's lines.
- * For `show: lanes`, see `spaceTimeViewOfRun`.
+ * The sequence diagram beside the story, with a vertical line (lane) for each server and client. The view holds no
+ * arrows, because they are drawn from the story's lines.
  */
 export const sequenceDiagramLanesOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
   sequenceDiagramOf(session.lab, session.servers, session.clients)
 
 /**
- * The space-time diagram (`show: lanes`) of the run so far. It includes the events from before the learner started
- * watching, because a prediction can ask about them.
+ * The space-time diagram of the run so far, which a page asks for with `show: lanes`. It is a panel of its own, but
+ * orders the nodes as the sequence diagram beside the story does. It includes the lab's set-up, which the story leaves
+ * out, because a question can ask about those events.
  */
 export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
   lanes: sequenceDiagramLanesOfRun(run).lanes.map(lane => {
-    const { siblings } = run.session.details(lane.id as NodeId)
-    return siblings === undefined ? lane : { ...lane, storedValues: siblings.length === 0 ? ['nothing'] : siblings }
+    const { siblings: concurrentValues } = run.session.details(lane.id as NodeId)
+    if (concurrentValues === undefined) return lane
+    return { ...lane, storedValues: concurrentValues.length === 0 ? ['nothing'] : concurrentValues }
   }),
   events: spaceTimeEventsOf(run.session.trace, run.showsBackgroundTraffic),
 })

@@ -1,7 +1,11 @@
 import type { Point } from './free-space.ts'
 
-/** Directions are numbered clockwise, so `direction ^ 2` is the opposite one. */
+/** The four directions, numbered clockwise. */
 export const [UP, RIGHT, DOWN, LEFT] = [0, 1, 2, 3] as const
+
+export const oppositeDirection = (direction: number): number => (direction + 2) % 4
+
+export const isHorizontal = (direction: number): boolean => direction === LEFT || direction === RIGHT
 
 /** The direction of a step from a cell to its neighbour. */
 export const directionOf = (from: Point, to: Point): number =>
@@ -10,14 +14,25 @@ export const directionOf = (from: Point, to: Point): number =>
 /** A direction's bit in a direction mask, which is the set of directions in which lines leave a cell. */
 export const directionBit = (direction: number): number => 1 << direction
 
-/** The direction masks of a cell that a straight line runs through. */
+/** The directions in which a vertical line (│) leaves a cell, as a bit mask. */
 export const VERTICAL_MASK: number = directionBit(UP) | directionBit(DOWN)
+/** The directions in which a horizontal line (─) leaves a cell, as a bit mask. */
 export const HORIZONTAL_MASK: number = directionBit(LEFT) | directionBit(RIGHT)
 
-/** The direction mask of a path's cell. `index` must not be the first or last, which have only one neighbour. */
+/**
+ * The two directions in which a path leaves its cell at `index`, as a bit mask. `index` must not be the first or last,
+ * which have only one neighbour.
+ */
 export const directionMaskAt = (path: readonly Point[], index: number): number =>
   directionBit(directionOf(path[index]!, path[index - 1]!)) | directionBit(directionOf(path[index]!, path[index + 1]!))
 
-/** Box-drawing characters, indexed by direction mask. */
+/**
+ * The box-drawing character for a cell, indexed by the directions in which lines leave it: the sum of 1 for up, 2 for
+ * right, 4 for down and 8 for left. For example, ╰ is at 3.
+ */
 export const SOLID_LINE_GLYPHS = ' │─╰││╭├─╯─┴╮┤┬┼'
+/**
+ * The characters for a dashed line, indexed like `SOLID_LINE_GLYPHS` by the directions in which lines leave a cell.
+ * Corners and junctions are solid, because Unicode has no dashed ones.
+ */
 export const DASHED_LINE_GLYPHS = ' ╎╌╰╎╎╭├╌╯╌┴╮┤┬┼'

@@ -29,9 +29,12 @@ export const boxesOverlap = (a: CellBox, b: CellBox): boolean =>
 const offsetsWithin = (radius: number): readonly number[] =>
   Array.from({ length: 2 * radius + 1 }, (_, index) => index - radius)
 
-/** How far `takeNear` may shift a box, nearest first. A row is about as high as two columns are wide. */
-const NEARBY_OFFSETS = offsetsWithin(4)
-  .flatMap(y => offsetsWithin(9).map(x => ({ x, y: -y })))
+/** How far `takeNear` may shift a box. It is a rough choice, which looks about equally far in both directions. */
+const MAX_SHIFT = { columns: 9, rows: 4 }
+
+/** The shifts that `takeNear` tries, nearest first. A row is about as high as two columns are wide. */
+const NEARBY_OFFSETS = offsetsWithin(MAX_SHIFT.rows)
+  .flatMap(y => offsetsWithin(MAX_SHIFT.columns).map(x => ({ x, y: -y })))
   .sort((a, b) => Math.hypot(a.x, 2 * a.y) - Math.hypot(b.x, 2 * b.y))
 
 /** Finds room on a canvas for labels and other boxes, and remembers which areas it has given away. */
@@ -63,8 +66,8 @@ export class FreeSpace {
   }
 
   /**
-   * Takes this place if it is free and suitable, or else the nearest one that is, up to 9 columns and 4 rows away.
-   * Undefined if there is none.
+   * Takes this place if it is free and suitable, or else the nearest one that is. Undefined if there is none within
+   * `MAX_SHIFT`.
    */
   takeNear({ x, y, width, height }: CellBox, isSuitable: (box: CellBox) => boolean = () => true): CellBox | undefined {
     for (const offset of NEARBY_OFFSETS) {

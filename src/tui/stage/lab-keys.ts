@@ -15,9 +15,10 @@ import {
   willActWithoutInput,
 } from './stage-run.ts'
 
-/** The run after a key that the lab defines, or a run control such as undo, and any notice for the learner. */
+/** The result of handling a key that acts on a run. */
 export interface RunAfterKeyPress {
   readonly run: StageRun
+  /** A message for the learner, such as "There is nothing to undo." */
   readonly notice?: string
 }
 
@@ -40,6 +41,7 @@ export const applyRunControlAction = (run: StageRun, action: KeyAction): RunAfte
         ? { run: pauseStageRun(stageRunWithSession(run, session.undo())) }
         : { run, notice: 'There is nothing to undo.' }
     case 'redo':
+      // Redo is `U`, so the learner may have meant `u`, which is undo.
       return session.canRedo
         ? { run: pauseStageRun(stageRunWithSession(run, session.redo())) }
         : { run, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
@@ -75,9 +77,12 @@ const cycleKnobAndRestart = (run: StageRun, name: string): RunAfterKeyPress => {
   return { run: fresh, notice: 'A new setting needs a new run, so make your moves again, then press space.' }
 }
 
+/** Starts playback. For a moment space does not pause it, because a learner who presses space now means "play". */
+export const playAfterLabKey = (run: StageRun): StageRun => playStageRun(run, true)
+
 /**
- * Handles a letter that the lab binds to a knob or to commands. A knob that cannot change mid-run, or that has
- * `forcesRestartOnKeyPress`, restarts the run.
+ * Handles a letter that the lab binds to a knob or to commands. Some knobs restart the run: those that cannot change
+ * mid-run, and those for which the lab's author has asked for a restart.
  *
  * Every other bound letter acts on the current run. Playback resumes if it had paused by itself, but stays paused if
  * the learner paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the letter's
@@ -95,7 +100,7 @@ export const onLabKey = (run: StageRun, letter: string): RunAfterKeyPress => {
   const press = next.commands.at(-1)
   const entry = next.commandLog.find(({ command }) => command === press)
   const moved = stageRunWithSession(run, next)
-  const pressed = run.playing || run.autoPaused ? playStageRun(moved, true) : moved
+  const pressed = run.playing || run.autoPaused ? playAfterLabKey(moved) : moved
   return entry?.state === 'skipped' && entry.why !== null
     ? { run: pressed, notice: `Nothing happened: ${entry.why.replace(/\.$/, '')}.` }
     : { run: pressed }

@@ -1,7 +1,14 @@
-import { directionBit, directionMaskAt, HORIZONTAL_MASK, VERTICAL_MASK } from './directions.ts'
+import {
+  directionBit,
+  directionMaskAt,
+  HORIZONTAL_MASK,
+  isHorizontal,
+  oppositeDirection,
+  VERTICAL_MASK,
+} from './directions.ts'
 import type { BoxSize, CellBox, Point } from './free-space.ts'
 
-/** One step's change of column and row, indexed by direction. */
+/** One step's change of column and row, indexed by direction: up, right, down, left. */
 const DX = [0, 1, 0, -1]
 const DY = [-1, 0, 1, 0]
 
@@ -52,11 +59,11 @@ export class LineRouter {
    * The extra cost of entering a cell: at `2 * cell` for a vertical move, and at `2 * cell + 1` for a horizontal one.
    */
   readonly #penalties: Uint16Array
-  /** For each cell, the direction mask of the lines routed so far. */
+  /** For each cell, the directions in which the lines routed so far leave it, with a `directionBit` for each. */
   readonly #directionMasks: Uint8Array
   /**
-   * For each cell and direction, the bundle whose line first left the cell that way, indexed by `4 * cell + direction`.
-   * It tells a later line whether it would merge with its own bundle there, or collide with another.
+   * For each cell and direction, the bundle (a named set of lines that may merge) whose line first left the cell that
+   * way. A later line merges there if it is of that bundle, and collides if not. Indexed by `4 * cell + direction`.
    */
   readonly #bundleByExit: (string | undefined)[]
   /**
@@ -97,7 +104,10 @@ export class LineRouter {
   }
 
   #isShared(cell: number, entry: number, exit: number, bundle: string): boolean {
-    return this.#bundleByExit[4 * cell + (entry ^ 2)] === bundle && this.#bundleByExit[4 * cell + exit] === bundle
+    return (
+      this.#bundleByExit[4 * cell + oppositeDirection(entry)] === bundle &&
+      this.#bundleByExit[4 * cell + exit] === bundle
+    )
   }
 
   #conflictOf(cell: number, entry: number, exit: number, bundle: string): number {
@@ -106,17 +116,22 @@ export class LineRouter {
     for (let direction = 0; direction < 4; direction++)
       if ((this.#bundleByExit[4 * cell + direction] ?? bundle) !== bundle) otherBundlesMask |= directionBit(direction)
     if (otherBundlesMask === 0) return 0
-    return entry === exit && otherBundlesMask === (exit & 1 ? VERTICAL_MASK : HORIZONTAL_MASK)
+    return entry === exit && otherBundlesMask === (isHorizontal(exit) ? VERTICAL_MASK : HORIZONTAL_MASK)
       ? LINE_ROUTING_COSTS.crossing
       : LINE_ROUTING_COSTS.overlap
   }
 
-  /** The cost of entering a cell while moving in the direction `entry`, and leaving it in the direction `exit`. */
+  /**
+   * The cost for a line of `bundle` to enter a cell while moving in the direction `entry`, and to leave it in the
+   * direction `exit`.
+   */
   #costOf(cell: number, entry: number, exit: number, bundle: string): number {
     if (this.#directionMasks[cell] !== 0 && this.#isShared(cell, entry, exit, bundle)) return LINE_ROUTING_COSTS.shared
     const step =
-      (exit & 1 ? LINE_ROUTING_COSTS.column : LINE_ROUTING_COSTS.row) + (entry === exit ? 0 : LINE_ROUTING_COSTS.bend)
-    return step + this.#penalties[2 * cell + (entry & 1)]! + this.#conflictOf(cell, entry, exit, bundle)
+      (isHorizontal(exit) ? LINE_ROUTING_COSTS.column : LINE_ROUTING_COSTS.row) +
+      (entry === exit ? 0 : LINE_ROUTING_COSTS.bend)
+    const penalty = this.#penalties[2 * cell + (isHorizontal(entry) ? 1 : 0)]!
+    return step + penalty + this.#conflictOf(cell, entry, exit, bundle)
   }
 
   /**
@@ -127,7 +142,7 @@ export class LineRouter {
   #search(starts: readonly LineAnchor[], ends: readonly LineAnchor[], bundle: string): readonly number[] {
     const { width } = this.#size
     const costByEndState = new Map(
-      ends.map(({ x, y, outward, cost }) => [4 * this.#cellAt(x, y) + (outward ^ 2), cost]),
+      ends.map(({ x, y, outward, cost }) => [4 * this.#cellAt(x, y) + oppositeDirection(outward), cost]),
     )
     const costs = new Int32Array(4 * this.#directionMasks.length).fill(UNREACHED_COST)
     const previous = new Int32Array(costs.length)
@@ -164,7 +179,7 @@ export class LineRouter {
           return states.reverse()
         }
         for (let exit = 0; exit < 4; exit++)
-          if (exit !== ((state & 3) ^ 2))
+          if (exit !== oppositeDirection(state & 3))
             reach(
               cell % width,
               Math.floor(cell / width),
@@ -178,7 +193,8 @@ export class LineRouter {
 
   /**
    * Routes the cheapest line from any of `starts` to any of `ends`, and returns its cells, including both ends. The
-   * line may merge with earlier lines of the same `bundle`. Returns an empty path if obstacles block every way.
+   * line may merge with earlier lines that were given the same `bundle` name, and avoids all others. Returns an empty
+   * path if obstacles block every way.
    */
   connect(starts: readonly LineAnchor[], ends: readonly LineAnchor[], bundle: string): readonly Point[] {
     const { width } = this.#size
@@ -193,7 +209,7 @@ export class LineRouter {
       const conflict = this.#conflictOf(cell, entry, exit, bundle)
       if (conflict > 0) this.conflictCostByBundle.set(bundle, (this.conflictCostByBundle.get(bundle) ?? 0) + conflict)
       this.#directionMasks[cell]! |= directionMaskAt(path, index)
-      for (const direction of [entry ^ 2, exit]) this.#bundleByExit[4 * cell + direction] ??= bundle
+      for (const direction of [oppositeDirection(entry), exit]) this.#bundleByExit[4 * cell + direction] ??= bundle
     }
     return path
   }
