@@ -26,7 +26,7 @@ export interface RunInputs {
   readonly commands?: readonly ScheduledCommand[]
   /**
    * When the run ends, in microseconds. If it is null or omitted, `runLab` uses the lab's end time, whereas a run from
-   * `startRun` or a `LabSession` is open-ended.
+   * `createRun` or a `LabSession` is open-ended.
    */
   readonly untilUs?: number | null
 }
@@ -39,28 +39,31 @@ export interface AnalysisOptions {
   /** The kinds of anomaly, such as `stale-read`, to detect (default all). */
   readonly findings?: readonly FindingName[]
   /**
-   * Whether to check goals and linearizability after each event (default true). If false, no goal is ever reached, and
-   * linearizability is checked only when a verdict is asked for.
+   * Whether to check goals and linearizability after each event (default true). They share a flag because a caller that
+   * looks only for findings needs neither. If false, no goal is ever reached, and linearizability is checked only when
+   * a verdict is asked for.
    */
   readonly tracksGoalsAndLinearizability?: boolean
   /** Whether to collect what only the screen needs: the story and the panels' states (default false). */
   readonly collectsDisplayData?: boolean
 }
 
-/** The part of a `RunState` that never changes, which `startRun` derives from the lab, the inputs and the options. */
+/** The part of a `RunState` that never changes, which `createRun` derives from the lab, the inputs and the options. */
 export interface RunConstants {
   readonly lab: Lab
   readonly spec: SimSpec
   readonly settings: KnobSettings
-  /** The commands that the caller scheduled before the start. The lab's own script is not included. */
+  /** The commands from `RunInputs`, such as those of a run code. The lab's own script is not included. */
   readonly commands: readonly ScheduledCommand[]
   /** When the run ends; null if it is open-ended. */
   readonly untilUs: number | null
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
-  /** One detector for each kind of finding that the run looks for. */
+  /** One detector for each kind of finding that the run looks for. Each may skip events that it does not need. */
   readonly detectors: readonly EventSkippingDetector[]
+  /** Whether the two checks that follow every event are on. A search for findings needs neither. */
   readonly tracksGoalsAndLinearizability: boolean
+  /** Whether the run keeps the story, the charts and the panels' states, which only the screen needs. */
   readonly collectsDisplayData: boolean
 }
 
@@ -89,19 +92,22 @@ export interface CommandLogEntry {
   readonly events: readonly number[]
 }
 
-/** A command that is waiting for its time, its condition or a target such as `leader`. */
+/**
+ * A command that is waiting for its time or its condition, or for its target to exist. For example, `crash(leader)`
+ * waits until there is a leader.
+ */
 export interface WaitingCommand {
   /** The id of the command's entry in `RunState.commandLog`. */
   readonly id: string
   readonly command: ScheduledCommand
   /**
-   * For a command timed like `@500&when(…)`, true once the run has reached 500 ms (`command.when.from`). The condition
-   * is then checked after every event, until `dueUs` is set.
+   * Whether the run is checking the command's condition after every event. A command can ask that its condition be
+   * ignored until a given time (`command.when.from`), and this field is false until then.
    */
   readonly isConditionArmed: boolean
   /**
-   * When the command is due, as worked out by `assignDueTimes`; null until then. A command with a fixed time or event
-   * index does not use this field.
+   * When the command is due: the moment at which its target existed, or at which its condition first held plus any
+   * delay. Null until that moment comes. Always null for a command with a fixed time or event index.
    */
   readonly dueUs: number | null
 }
@@ -112,6 +118,7 @@ export interface WaitingCommand {
  */
 export type CommandStep = { readonly id: string } & (
   | { readonly command: Command }
+  /** `verb` is that of the action's command, such as `crash`, for `RunState.lastExecutedUs`. */
   | { readonly action: SimAction; readonly verb: string }
 )
 
@@ -148,25 +155,22 @@ export interface RunState {
   // How far each client has got with the requests that the lab's workloads make it send.
   workloadStates: readonly WorkloadState[]
   /**
-   * The time of the latest event, and how many events have happened at exactly that time. The timing `@500+2` waits for
-   * this count to reach 2 at 500 ms. Events caused by commands are not counted, so that adding a command does not shift
-   * such timings.
+   * The time of the latest event, and how many events have happened at exactly that time. The count lets a command run
+   * between simultaneous events, such as after the second event at 500 ms. A command's own event, such as a crash, is
+   * not counted, so that adding a command does not shift the others. Its later consequences are counted.
    */
   latestInstant: { readonly us: number; readonly events: number }
   /** How many values have been generated for writes that did not specify one. */
   generatedValueCount: number
   /** Caches each node's `NodeView` until that node's next event. */
-  readonly viewCache: Map<NodeId, NodeView | undefined>
+  readonly viewCache: Map<NodeId, NodeView>
   /** One state for each of `constants.detectors`. */
   detectorStates: unknown[]
-  /**
-   * For each detector, the time before which it skips events that only send messages and set timers (see
-   * `EventSkippingDetector`).
-   */
+  /** For each detector, the time before which it need not see the events that only send messages and set timers. */
   readonly detectorSkipsUntilUs: number[]
   /**
-   * Caches `hasActiveFault`. The cache is cleared by the events that can change the answer: a simulator action, or a
-   * node coming up.
+   * Caches `hasActiveFault`. The cache is cleared by the events that can change the answer: a fault or repair is
+   * applied, or a node starts.
    */
   cachedHasActiveFault: boolean | undefined
   linearizabilityCheck: LinearizabilityCheckState
@@ -182,20 +186,20 @@ export interface RunState {
   /** When each kind of command, such as `crash`, last took effect, keyed by its verb. */
   lastExecutedUs: { readonly [verb: string]: number }
   readonly counters: RunCounters
-  /** Empty unless `constants.collectsDisplayData` is on. */
+  /** The run told in sentences. Empty unless `constants.collectsDisplayData` is on. */
   story: Story
-  /** Empty unless `constants.collectsDisplayData` is on. */
+  /** The charts' counts for each interval of time. Empty unless `constants.collectsDisplayData` is on. */
   rateChartCounts: RateChartCounts
-  /** Empty unless `constants.collectsDisplayData` is on. */
+  /** What each panel has gathered from the events so far. Empty unless `constants.collectsDisplayData` is on. */
   panelStates: PanelStates
 }
 
 /**
- * Copies a run, so that the copy and the original can advance independently. Only the fields whose contents are mutated
- * need copying.
+ * Copies a run, so that the copy and the original can advance independently. Only the fields that a run changes in
+ * place need copying.
  *
- * `verdictCache` and `measureCache` can be shared, because a run starts a new cache as soon as anything that the
- * entries depend on changes.
+ * The two runs may share `verdictCache` and `measureCache`. When one run's entries go out of date, that run takes a
+ * new, empty cache and leaves the shared one alone. `viewCache` is copied, because a run deletes its entries in place.
  */
 export const copyRun = (run: RunState): RunState => ({
   ...run,

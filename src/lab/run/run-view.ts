@@ -37,7 +37,7 @@ import { checkRunHistory, incrementalLinearizabilityVerdict } from './history-ch
 import { evaluateMeasure, HISTORY_ONLY_MEASURES } from './measure.ts'
 import type { CommandLogEntry, GoalCompletion, RunState } from './run-state.ts'
 
-/** The default limit on a consistency checker's search steps. */
+/** The default limit on a consistency checker's search steps, whose number can grow exponentially. A rough choice. */
 const DEFAULT_STEP_BUDGET = 20_000
 
 /** Read-only access to a run, for detectors, conditions and the screen. It is valid only until the run advances. */
@@ -184,8 +184,8 @@ export class RunView implements ConditionContext {
   }
   // Whether any injected fault is active now.
   get faulty(): boolean {
-    // Nodes are down until they start, so being down counts as a fault only after time 0. The answer can thus change
-    // when the clock leaves 0, without an event that would clear the cache. So it is not cached at time 0.
+    // The answer is not cached at time 0, because it can change without any event once the clock moves on. A node that
+    // is down at 0 may be about to start, whereas one that is down later counts as a fault.
     if (this.nowUs === 0) return hasActiveFault(this.spec, this.world)
     this.run.cachedHasActiveFault ??= hasActiveFault(this.spec, this.world)
     return this.run.cachedHasActiveFault
@@ -208,8 +208,8 @@ export class RunView implements ConditionContext {
     return this.run.world.history
   }
   /**
-   * A function that looks up an operation by id, for matching a selector such as `alice.write#2`. It tells, for
-   * example, that `alice#5` is a write, and that it is Alice's second write.
+   * A function that tells from an operation's id what kind it is, and which of its client's operations of that kind.
+   * For example, Alice's fifth operation may be her second write.
    */
   get operationKinds(): KindAndOrdinalLookup {
     return createKindAndOrdinalLookup(this.history)

@@ -2,10 +2,10 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { applyAction, idleUntil, nextEventUs, runNextEvent } from '../../sim/simulator.ts'
 import type { RunPosition } from '../language/command.ts'
 import { createRequestAction } from './resolve-command.ts'
-import { handleDueCommand, performCommandStep, skipWaitingCommands } from './run-commands.ts'
+import { handleDueCommand, performCommandStep } from './run-commands.ts'
 import type { RunState, WaitingCommand } from './run-state.ts'
-import { recordEndOfRun, updateRunAfterEvent } from './update-run.ts'
-import { nextWorkloadRequest, workloadAfterRequest } from './workloads.ts'
+import { endRun, updateRunAfterEvent } from './update-run.ts'
+import { nextWorkloadRequest, workloadStateAfterRequest } from './workloads.ts'
 
 /**
  * The order of things that are due in the same microsecond, lowest number first.
@@ -26,6 +26,7 @@ const duePositionOf = (
   { world }: RunState,
   { command: { when }, isConditionArmed, dueUs }: WaitingCommand,
 ): RunPosition | null => {
+  // `eventsBefore: 0` puts the command ahead of all the events that are still due in this microsecond.
   const now = { atUs: world.nowUs, eventsBefore: 0 }
   if (dueUs !== null) return dueUs <= world.nowUs ? now : { atUs: dueUs }
   switch (when.type) {
@@ -82,9 +83,9 @@ export const isAnythingDue = (run: RunState, us: number): boolean =>
   run.commandSteps.length > 0 || (nextDue(run)?.us ?? Number.POSITIVE_INFINITY) <= us
 
 /**
- * The point that the run has reached, so that a replay can execute a command between the same two events. If something
- * is still due in the current microsecond, the position also counts the events that have already happened in that
- * microsecond.
+ * The point that the run has reached. A command that is issued now records it, so that a replay executes the command at
+ * the same point. If something is still due in the current microsecond, the time alone is ambiguous, so the position
+ * also counts the events that have already happened in that microsecond.
  */
 export const currentRunPosition = (run: RunState): RunPosition => {
   const { nowUs } = run.world
@@ -106,29 +107,33 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
   const event = applyAction(spec, run.world, request.action)
   const op = 'refusalReason' in event || event.cause.type !== 'invoke' ? null : event.cause.request.id
   run.generatedValueCount = request.generatedValueCount
-  run.workloadStates = run.workloadStates.with(index, workloadAfterRequest(workload, op, spec.seed))
+  run.workloadStates = run.workloadStates.with(index, workloadStateAfterRequest(workload, op, spec.seed))
   return 'refusalReason' in event ? null : event
 }
 
 /**
- * Does the next thing that is due by `limitUs`: a step of a command, a workload's request or a simulator event. Not
- * every step produces an event; skipping a command does not, for example.
+ * Does the next thing that is due by `limitUs`: a step of a command, a workload's request or a simulator event. Returns
+ * the event that results, or `'nothing-due'` if there was nothing to do. Some steps produce no event, such as working
+ * out which nodes a command acts on.
  */
-export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'no-event' | 'nothing-due' => {
+export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-without-event' | 'nothing-due' => {
+  // A command that has begun takes no simulated time to finish, so `limitUs` does not apply to its steps.
   const commandStep = run.commandSteps[0]
   if (commandStep !== undefined) {
     const event = performCommandStep(run, commandStep)
-    return event ? updateRunAfterEvent(run, event) : 'no-event'
+    return event ? updateRunAfterEvent(run, event) : 'stepped-without-event'
   }
   const next = nextDue(run)
   if (next === undefined || next.us > limitUs) return 'nothing-due'
   if (next.type !== 'event') idleUntil(run.world, next.us)
   if (next.type === 'command') {
     handleDueCommand(run, next.command)
-    return 'no-event'
+    return 'stepped-without-event'
   }
   const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.constants.spec, run.world)
-  if (!event) return 'no-event'
+  if (!event) return 'stepped-without-event'
+  // Count the events of this microsecond, so that a command can be timed between them. The events of commands are left
+  // out, so that adding a command does not shift the others.
   run.latestInstant = { us: next.us, events: run.latestInstant.us === next.us ? run.latestInstant.events + 1 : 1 }
   return updateRunAfterEvent(run, event)
 }
@@ -137,17 +142,15 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'no-event'
 export const advanceRunByOneEvent = (run: RunState, limitUs: number): TraceEvent | undefined => {
   for (;;) {
     const result = stepRun(run, limitUs)
-    if (result !== 'no-event') return result === 'nothing-due' ? undefined : result
+    if (result !== 'stepped-without-event') return result === 'nothing-due' ? undefined : result
   }
 }
 
 /**
- * Advances the clock without any event, and ends the run if `toUs` is its end time. The caller must first have
+ * Lets time pass until `toUs` without any event. The run ends if that is its end time. The caller must first have
  * performed everything that is due by `toUs`.
  */
 export const advanceClockAndEndIfDue = (run: RunState, toUs: number): void => {
   idleUntil(run.world, toUs)
-  if (run.ended || toUs !== run.constants.untilUs) return
-  recordEndOfRun(run)
-  skipWaitingCommands(run)
+  if (!run.ended && toUs === run.constants.untilUs) endRun(run)
 }

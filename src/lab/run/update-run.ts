@@ -7,7 +7,7 @@ import { goalHoldsNow } from './condition-holds.ts'
 import { updateRunCounters } from './counters.ts'
 import { linearizabilityCheckStateAfterEvent } from './history-check.ts'
 import { rateChartCountsAfterEvent } from './rate-chart-counts.ts'
-import { assignDueTimes } from './run-commands.ts'
+import { assignDueTimes, skipWaitingCommands } from './run-commands.ts'
 import type { RunState } from './run-state.ts'
 import { RunView } from './run-view.ts'
 import { workloadStatesAfterEvent } from './workloads.ts'
@@ -28,27 +28,34 @@ const recordReachedGoals = (run: RunState, view: RunView): void => {
   }
 }
 
-/** Passes an event to the detectors. `canSkip` is true for the many events that only send messages and set timers. */
-const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: boolean): void => {
+/**
+ * Passes an event to the detectors. To save time, each detector says until when it has no use for events that only send
+ * messages and set timers. An event that `isSkippable` is kept from the detector until then.
+ */
+const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isSkippable: boolean): void => {
   const { constants, detectorStates, detectorSkipsUntilUs } = run
   for (let i = 0; i < detectorSkipsUntilUs.length; i++) {
-    if (canSkip && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
+    if (isSkippable && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
     const detector = constants.detectors[i] as EventSkippingDetector
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // Being down is a fault only after time 0, when nodes start (`isNodeFaulty`). No event marks that change, so a
-    // detector may not skip events until it has seen one after 0.
+    // Skipping starts only after time 0, so that every detector sees the first later event. A node that crashed at 0
+    // counts as a fault only from then on, and a detector that skipped the event would overlook that fault.
     if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
   }
 }
 
-/** Ends the run, and checks detectors and goals once more, because time alone can produce a finding or reach a goal. */
-export const recordEndOfRun = (run: RunState): void => {
+/**
+ * Ends the run. Detectors and goals are checked once more, because time alone can produce a finding or reach a goal.
+ * The commands that are still waiting are marked as skipped.
+ */
+export const endRun = (run: RunState): void => {
   run.ended = true
+  // Cached counts may change, because an operation that is still unanswered now counts as `unknown`.
   run.measureCache = new WeakMap()
   const view = new RunView(run)
   if (run.event !== null) {
-    // Detectors act only on events, so they get a dummy that is not part of the trace. They learn of the end from
-    // `view.ended`, not from this timer's node or name.
+    // Detectors act only on events, so they get a dummy timer event, and learn of the end from `view.ended`. The dummy
+    // is not part of the trace. A timer must belong to a node, so it borrows the node of the latest event.
     const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
     const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
     // Replace the array: `run` may be a shallow copy (see `seekRun`) that shares it with an older `LabSession`.
@@ -57,6 +64,7 @@ export const recordEndOfRun = (run: RunState): void => {
     )
   }
   recordReachedGoals(run, view)
+  skipWaitingCommands(run)
 }
 
 /**
@@ -66,20 +74,22 @@ export const recordEndOfRun = (run: RunState): void => {
 export const updateRunAfterEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   const { lab, spec } = run.constants
   run.event = event
-  const isSkippable = onlySendsAndSetsTimers(event)
-  if (!isSkippable) run.workloadStates = workloadStatesAfterEvent(run.workloadStates, event, spec.seed)
+  // Most events are routine. Such an event starts and completes no operation, so some of the work below is left out.
+  const isRoutine = onlySendsAndSetsTimers(event)
+  if (!isRoutine) run.workloadStates = workloadStatesAfterEvent(run.workloadStates, event, spec.seed)
   if (event.cause.type === 'act' || event.cause.type === 'start') run.cachedHasActiveFault = undefined
   updateRunCounters(run.counters, event)
-  if (!isSkippable && changesHistory(event)) {
+  if (!isRoutine && changesHistory(event)) {
     run.verdictCache = new Map()
     run.measureCache = new WeakMap()
   }
-  for (const node of nodesTouchedBy(event, run)) run.viewCache.set(node, undefined)
+  for (const node of nodesTouchedBy(event, run)) run.viewCache.delete(node)
   const view = new RunView(run)
-  runDetectors(run, event, view, isSkippable && !run.ended)
+  // A detector's permission to skip events holds only until the run ends.
+  runDetectors(run, event, view, isRoutine && !run.ended)
   run.linearizabilityCheck = linearizabilityCheckStateAfterEvent(run.linearizabilityCheck, event, view.history, lab)
   if (run.constants.collectsDisplayData) {
-    run.story = storyAfterEvent(run, event, view.history)
+    run.story = storyAfterEvent(run, event)
     run.rateChartCounts = rateChartCountsAfterEvent(run.rateChartCounts, lab.charts, event)
     run.panelStates = panelStatesAfterEvent(run.panelStates, event, view)
   }

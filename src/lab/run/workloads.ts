@@ -85,9 +85,9 @@ export const nextWorkloadRequest = (
 /**
  * The state of a workload after its client has sent a request. `op` is the id of the resulting operation, or null if
  * the simulator refused the request. In a closed loop, the client now waits for `op` to complete. In an open loop, or
- * after a refusal, the next request is scheduled at once.
+ * after a refusal, the next request is due one sampled delay after this one.
  */
-export const workloadAfterRequest = (state: WorkloadState, op: string | null, seed: number): WorkloadState => {
+export const workloadStateAfterRequest = (state: WorkloadState, op: string | null, seed: number): WorkloadState => {
   const next = { ...state, sentRequestCount: state.sentRequestCount + 1 }
   const sentUs = state.nextUs ?? 0
   if (state.workload.load.type === 'closed' && op !== null) return { ...next, nextUs: null, awaitedOperationId: op }

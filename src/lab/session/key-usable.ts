@@ -26,14 +26,17 @@ const namedNodes = (command: Command): readonly NodeSetExpression[] => {
 }
 
 /**
- * Knobs can remove nodes, and `present` lists those that remain. A key is usable if one of its commands names only
- * present nodes. A group is present if any of its members is, and a role such as `leader` always is.
+ * Whether pressing one of the lab's keyboard keys can have an effect. Knob settings can leave nodes out of a run, and a
+ * command that names such a node is skipped. The key's other commands still run, so one command whose nodes are all in
+ * the run is enough.
  */
-export const isLabKeyUsable = ({ commands }: LabKeyBinding, lab: Lab, present: readonly NodeId[]): boolean => {
-  const isPresent = (name: string): boolean => {
+export const isLabKeyUsable = ({ commands }: LabKeyBinding, lab: Lab, nodesInRun: readonly NodeId[]): boolean => {
+  const isInRun = (name: string): boolean => {
     const group = lookup(lab.groups, name)
-    if (group !== undefined) return group.some(node => present.includes(node))
-    return !lab.nodes.some(({ id }) => id === name) || present.some(node => node === name)
+    if (group !== undefined) return group.some(node => nodesInRun.includes(node))
+    const node = lab.nodes.find(({ id }) => id === name)
+    // A name that is neither a group nor a node is a role such as `leader`, which any node may come to have.
+    return node === undefined || nodesInRun.includes(node.id)
   }
-  return commands.some(command => namedNodes(command.do).flat().every(isPresent))
+  return commands.some(command => namedNodes(command.do).flat().every(isInRun))
 }

@@ -67,8 +67,11 @@ class MissingMessageTracker {
 }
 
 /**
- * The direct causes of each event, by index. These are the previous event of the same process, the sending of a
- * delivered message, and the faults and message losses that `MissingMessageTracker` finds.
+ * The direct causes of each event, by index. Any event is caused by the previous event at the same node, and a delivery
+ * also by the sending of its message.
+ *
+ * Two more rules explain timeouts. The loss of a message is caused by its sending and by the fault that stopped it. The
+ * firing of a timer is caused by the recent losses of messages to its node, and by any crash or pause still in effect.
  */
 const predecessors = (events: readonly TraceEvent[]): ReadonlyMap<number, readonly number[]> => {
   const lastEventOf = new Map<NodeId, number>()
@@ -111,7 +114,7 @@ const reachableFrom = (from: number, edges: ReadonlyMap<number, readonly number[
  * clocks, and the ordering of events in a distributed system", CACM 21(7), 1978.
  *
  * The relation is extended, because a timeout is a reaction to a message that did not arrive. A timer's causes
- * therefore include the loss of any message to its node, and any crash or pause that is still in effect.
+ * therefore include the loss of any message to its node, and the crash or pause of any node that is still stopped.
  */
 export const lightCone = (events: readonly TraceEvent[], index: number): LightCone => {
   const before = predecessors(events)

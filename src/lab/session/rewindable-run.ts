@@ -4,37 +4,44 @@ import { copyRun, type RunState } from '../run/run-state.ts'
 import { advanceClockAndEndIfDue, isAnythingDue, stepRun } from '../run/scheduler.ts'
 import type { UndoStackEntry } from './undo-stack.ts'
 
-/** A run's state at one moment. It includes the learner's commands up to and including `lastIssued`. */
+/** A run's state at one moment. It includes the learner's commands up to and including `lastIssuedCommand`. */
 interface Snapshot {
   readonly run: RunState
-  readonly lastIssued: UndoStackEntry | null
+  readonly lastIssuedCommand: UndoStackEntry | null
 }
 
 /**
- * The playback part of a `LabSession`: a run with snapshots to rewind to. `run` is its state at the playback position.
- * Immutable: `seekRun` returns a new one.
+ * The playback part of a `LabSession`: a run with snapshots to rewind to. Its own `run` and `lastIssuedCommand` are the
+ * state at the playback position. Immutable: `seekRun` returns a new one.
  */
 export interface RewindableRun extends Snapshot {
   /** The events just before the playback position, oldest first; at most `MAX_RETAINED_EVENTS` of them. */
   readonly events: readonly TraceEvent[]
-  /** Saved states to replay from, both before and after the playback position, and closest together near it. */
+  /**
+   * Saved states to replay from, both before and after the playback position. They are dense near that position, and
+   * sparse elsewhere.
+   */
   readonly snapshots: readonly Snapshot[]
 }
 
-/**
- * Limits on `RewindableRun.events`, a sliding window of recent events. The maximum bounds memory use. The minimum
- * ensures that `LabSession.trace` still has a recent past to show after a rewind.
- */
+/** The most events that `RewindableRun.events` keeps, which bounds memory use. */
 const MAX_RETAINED_EVENTS = 4096
+/**
+ * How many events before the playback position `RewindableRun.events` still holds after a rewind, if the run has had
+ * that many. The screen needs them to show recent traffic. The number is a rough choice.
+ */
 export const MIN_RETAINED_EVENTS = 256
 /** The number of events between snapshots near the playback position. It is small, so that stepping back is cheap. */
 const DENSE_SNAPSHOT_SPACING = 64
-/** Snapshots are kept dense within this many events of the playback position, and sparse elsewhere. */
+/**
+ * Within this many events of the playback position, snapshots may be as close as `DENSE_SNAPSHOT_SPACING`. Further away
+ * they are thinned out.
+ */
 const DENSE_SNAPSHOT_RANGE = 1024
 const MAX_SPARSE_SNAPSHOTS = 64
 
 export const createRewindableRun = (run: RunState): RewindableRun => {
-  const start = { run, lastIssued: null }
+  const start = { run, lastIssuedCommand: null }
   return { ...start, events: [], snapshots: [start] }
 }
 
@@ -68,18 +75,19 @@ const commandAfter = (
  * Whether a snapshot agrees with the learner's current `commands`. It must include exactly the commands that were
  * issued before the point at which it was taken. An undo or a new command can invalidate later snapshots.
  */
-const isSnapshotValid = (commands: readonly UndoStackEntry[], { run, lastIssued }: Snapshot): boolean => {
-  if (lastIssued !== null && commands[lastIssued.stackIndex] !== lastIssued) return false
-  const next = commandAfter(lastIssued, commands)
-  if (next === undefined) return true
-  // A command runs before the run ends, even if issued at the end time. So a run that ended without `next` is stale.
+const isSnapshotValid = (commands: readonly UndoStackEntry[], { run, lastIssuedCommand }: Snapshot): boolean => {
+  if (lastIssuedCommand !== null && commands[lastIssuedCommand.stackIndex] !== lastIssuedCommand) return false
+  const missingCommand = commandAfter(lastIssuedCommand, commands)
+  if (missingCommand === undefined) return true
+  // The snapshot lacks a command, so it is valid only if that command is still to come. No command comes after the end
+  // of a run, not even one that is issued at the end time.
   if (run.ended) return false
-  return next.atEventIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs
+  return missingCommand.atEventIndex >= run.world.nextIndex && missingCommand.atUs >= run.world.nowUs
 }
 
 /**
- * Returns the run moved to the state from which a seek starts to replay. That is the latest state before the seek's
- * target that still agrees with `commands`: either a snapshot or the current state.
+ * Returns the run moved to the state from which a seek starts to replay: either a snapshot or the current state. It is
+ * the latest state before the seek's target that no undo or new command has invalidated.
  *
  * `LabSession.trace` needs a recent past to show. So if a rewind would keep fewer than `MIN_RETAINED_EVENTS` events,
  * the replay starts from an earlier snapshot and produces those events again.
@@ -129,22 +137,22 @@ export const seekRun = (
   const events = [...start.events]
   const snapshots = [...start.snapshots]
   const untilUs = Math.min(us, start.run.constants.untilUs ?? us)
-  let { lastIssued } = start
+  let { lastIssuedCommand } = start
   // During playback, most frames fall between two events. Only the time changes, so the run needs no deep copy.
-  const onlyTimeChanges = commandAfter(lastIssued, commands) === undefined && !isAnythingDue(start.run, untilUs)
+  const onlyTimeChanges = commandAfter(lastIssuedCommand, commands) === undefined && !isAnythingDue(start.run, untilUs)
   const run = onlyTimeChanges ? { ...start.run, world: { ...start.run.world } } : copyRun(start.run)
   while (run.world.nextIndex < targetCount && !shouldStop(run)) {
-    const nextCommand = commandAfter(lastIssued, commands)
+    const nextCommand = commandAfter(lastIssuedCommand, commands)
     if (nextCommand !== undefined && nextCommand.atEventIndex === run.world.nextIndex && nextCommand.atUs <= untilUs) {
       scheduleCommand(run, nextCommand.command)
-      lastIssued = nextCommand
+      lastIssuedCommand = nextCommand
     }
     const event = stepRun(run, untilUs)
     if (event === 'nothing-due') {
       if (us !== Number.POSITIVE_INFINITY) advanceClockAndEndIfDue(run, untilUs)
       break
     }
-    if (event === 'no-event') continue
+    if (event === 'stepped-without-event') continue
     events.push(event)
     const eventCount = run.world.nextIndex
     // Take few snapshots, because copying a large run takes longer than replaying its events. Take more only when
@@ -152,11 +160,11 @@ export const seekRun = (
     const spacing =
       targetCount - eventCount < DENSE_SNAPSHOT_RANGE ? DENSE_SNAPSHOT_SPACING : sparseSnapshotSpacing(eventCount)
     if (eventCount % spacing === 0 && !snapshots.some(snapshot => eventCountOf(snapshot) === eventCount))
-      snapshots.push({ run: copyRun(run), lastIssued })
+      snapshots.push({ run: copyRun(run), lastIssuedCommand })
   }
   return {
     run,
-    lastIssued,
+    lastIssuedCommand,
     events: events.slice(-MAX_RETAINED_EVENTS),
     snapshots: thinSnapshots(snapshots, run.world.nextIndex),
   }

@@ -6,7 +6,10 @@ import { type KnobSettings, parseKnobSettings } from '../language/knob-text.ts'
 import { ScriptError } from '../language/scanner.ts'
 import { formatScheduledCommand, formatScript, parseScript } from '../language/script-text.ts'
 
-/** Thrown for a run code, the line of text that shares a run. `message` is one sentence that includes the remedy. */
+/**
+ * Thrown if a run code, the line of text that shares a run, cannot be read or does not fit its lab. `message` is one
+ * sentence for the user.
+ */
 export class InvalidRunCodeError extends Error {
   constructor(message: string) {
     super(message)
@@ -27,8 +30,8 @@ export interface ParsedRunCode {
   /** When the run ends, in microseconds; null for the lab's default. */
   readonly endUs: number | null
   /**
-   * The playback position at which the run code was copied from the screen. Null if the code was not made on the
-   * screen.
+   * The playback position: how far the run had been played when its code was copied from the screen, in microseconds.
+   * Null if the code was not made on the screen.
    */
   readonly atUs: number | null
   /** The lab's hash when the code was made. */
@@ -37,7 +40,8 @@ export interface ParsedRunCode {
 
 const FORMAT_VERSION = 1
 /**
- * The characters that need no escaping. `|<>&!^` are left out, because single quotes do not protect them in cmd.exe.
+ * The characters that need no escaping. A run code is pasted into shells, so `|<>&!^` are left out: cmd.exe acts on
+ * them even between single quotes.
  */
 const SAFE_CHARACTER = /^[A-Za-z0-9_.@=+,()#*/[\]-]$/
 
@@ -74,7 +78,10 @@ const unescapeLabId = (field: string): string => {
 /** A checksum of four base-36 digits (hence the modulus 36^4), which detects a truncated or mistyped run code. */
 const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toString(36).padStart(4, '0')
 
-/** The seed, settings, commands and end time in a run code. Unlike in `RunInputs`, none of them is optional. */
+/**
+ * The parts of a run code that determine how its lab runs: the seed, settings, commands and end time. Unlike in
+ * `RunInputs`, none of them is optional.
+ */
 export type RunCodeInputs = Omit<ParsedRunCode, 'lab' | 'labHash' | 'atUs'>
 
 /**
@@ -153,10 +160,13 @@ const parseCommandsField = (text: string): readonly ScheduledCommand[] => {
 
 /** Parses a run code without loading its lab. Throws InvalidRunCodeError if it is damaged or has a newer format. */
 export const parseRunCode = (text: string): ParsedRunCode => {
-  const [lab, seedText, knobs, commands, end, labHash] = splitFields(text)
+  const [lab, seedText, knobs, commands, times, labHash] = splitFields(text)
   const seed = Number(seedText)
-  const [endUs = null, atUs = null] = end.split('@').map(ms => (ms === '' ? null : Math.round(Number(ms) * 1000)))
-  const isInvalid = !Number.isSafeInteger(seed) || seed < 0 || (endUs !== null && !(endUs > 0)) || Number.isNaN(atUs)
+  const [endUs = null, playbackUs = null] = times
+    .split('@')
+    .map(ms => (ms === '' ? null : Math.round(Number(ms) * 1000)))
+  const isInvalid =
+    !Number.isSafeInteger(seed) || seed < 0 || (endUs !== null && !(endUs > 0)) || Number.isNaN(playbackUs)
   if (isInvalid) throw new InvalidRunCodeError(DAMAGED_MESSAGE)
   return {
     lab,
@@ -164,7 +174,7 @@ export const parseRunCode = (text: string): ParsedRunCode => {
     settings: parseSettingsField(knobs),
     commands: parseCommandsField(commands),
     endUs,
-    atUs,
+    atUs: playbackUs,
     labHash,
   }
 }

@@ -18,7 +18,7 @@ import {
   redoLastCommand,
   type UndoStack,
   undoLastCommand,
-  undoStackEndingWith,
+  undoStackWithNewCommand,
 } from './undo-stack.ts'
 
 // The layers of a run, from the inside out:
@@ -67,8 +67,8 @@ export class LabSession extends RunView {
   }
 
   /**
-   * Whether nothing more can happen without a command: the run has no end time, nothing is due, and no client is
-   * waiting for a reply.
+   * Whether nothing more can happen without a command: nothing is due, and no client is waiting for a reply. A run with
+   * an end time is never idle, because its clock has to run on to that time.
    */
   get isIdle(): boolean {
     if (this.run.constants.untilUs !== null) return false
@@ -97,8 +97,8 @@ export class LabSession extends RunView {
   }
 
   /**
-   * Moves the playback position to a time, forwards or backwards. Stops early after `stop.events` events, or at the
-   * next event for which `stop.isAt` is true.
+   * Plays the run on to a time. Stops early after `stop.events` events, or at the next event for which `stop.isAt` is
+   * true. A time in the past rewinds the run, and `stop` then has no effect.
    */
   advanceTo(
     us: number,
@@ -117,12 +117,15 @@ export class LabSession extends RunView {
   issueCommand({ do: action, when }: ScheduledCommand): LabSession {
     const { nowUs, eventCount } = this
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
-    const previous = this.#rewindable.lastIssued
-    const undoStack = undoStackEndingWith({ command, atUs: nowUs, atEventIndex: eventCount, previous })
+    const previous = this.#rewindable.lastIssuedCommand
+    const undoStack = undoStackWithNewCommand(previous, { command, atUs: nowUs, atEventIndex: eventCount })
     return this.#goTo({ us: nowUs, shouldStop: run => isCommandDoneOrAwaitingCondition(run, command) }, undoStack)
   }
 
-  /** Presses one of the lab's keyboard keys at the playback position. A key runs commands or cycles a knob. */
+  /**
+   * Presses one of the lab's keyboard keys. The press is issued as a command at the playback position. A key runs
+   * commands or cycles a knob.
+   */
   press(key: string): LabSession {
     return this.issueCommand({ do: { verb: 'key', key }, when: { type: 'soon' } })
   }

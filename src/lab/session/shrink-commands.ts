@@ -6,10 +6,10 @@ import { runLab } from '../run/run-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 
 /**
- * Whether a finding can be trusted once its run has ended. A finding that is not `final` is only tentative: a write
- * that looks lost might turn up if the run went on.
+ * Whether a finding would still stand if its run had gone on for longer. A run can reach its end time while replicas
+ * are still repairing themselves. A write that looks lost might then yet turn up, and its finding is not `final`.
  *
- * `unacked-but-kept` is always accepted: even if the write were lost later, it did take effect unacknowledged.
+ * `unacked-but-kept` stands even if it is not `final`, because the write has already taken effect.
  */
 export const isConclusiveFinding = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 
@@ -21,8 +21,9 @@ export const reproducesFinding = (lab: Lab, inputs: RunInputs, finding: FindingN
   runLab(lab, inputs, { findings: [finding], tracksGoalsAndLinearizability: false }).findings.some(isConclusiveFinding)
 
 /**
- * Shrinks a run's commands until each remaining one is needed to produce the finding, and simplifies their times. It
- * yields the shortest list so far once per trial run, so that the caller can show progress or stop early.
+ * Shrinks a run's commands until each remaining one is needed to produce the finding. It also moves them closer
+ * together and to round times. It yields the shortest list so far once per trial run, so that the caller can show
+ * progress or stop early.
  *
  * Large chunks of commands are removed first, and then smaller ones. This is delta debugging: Zeller and Hildebrandt,
  * "Simplifying and Isolating Failure-Inducing Input", IEEE Transactions on Software Engineering 28(2), 2002.
@@ -39,8 +40,9 @@ export function* shrinkCommandsWithProgress(
     previousLength = kept.length
     for (let size = Math.ceil(previousLength / 2); size >= 1; size = size > 1 ? Math.ceil(size / 2) : 0) {
       // Tries the last chunk first, because later commands depend on earlier ones, as a `heal` does on a `cut`.
-      for (let start = kept.length - size; start > -size; start -= size) {
-        const shorter = kept.toSpliced(Math.max(0, start), size + Math.min(0, start))
+      for (let end = kept.length; end > 0; end -= size) {
+        const start = Math.max(0, end - size)
+        const shorter = kept.toSpliced(start, end - start)
         if (shorter.length < kept.length && isReproducedBy(shorter)) kept = shorter
         yield kept
       }
@@ -62,8 +64,9 @@ export const shrinkCommands = (lab: Lab, inputs: RunInputs, finding: FindingName
   runToCompletion(shrinkCommandsWithProgress(lab, inputs, finding))
 
 /**
- * Shorter gaps to try between two commands, with those that are easiest to watch first. The first that still produces
- * the finding is kept.
+ * The gaps to try between two commands, in order of preference. A gap is tried only if it is shorter than the present
+ * one, and the first that still produces the finding is kept. 100 ms is easy to watch, so it comes first. The order of
+ * the rest is a rough choice.
  */
 const GAPS_MS = [100, 50, 20, 10, 200, 500, 1000]
 

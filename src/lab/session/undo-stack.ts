@@ -31,9 +31,15 @@ export const commandsUpTo = (last: UndoStackEntry | null): readonly UndoStackEnt
   return commands.reverse()
 }
 
-/** Returns an undo stack that has `issued` on top of `issued.previous`, and nothing to redo. */
-export const undoStackEndingWith = (issued: Omit<UndoStackEntry, 'stackIndex'>): UndoStack => ({
-  last: { ...issued, stackIndex: issued.previous === null ? 0 : issued.previous.stackIndex + 1 },
+/**
+ * The undo stack after the learner issues a command: its `entry` lies on top of `previous`, and there is nothing to
+ * redo.
+ */
+export const undoStackWithNewCommand = (
+  previous: UndoStackEntry | null,
+  entry: Omit<UndoStackEntry, 'previous' | 'stackIndex'>,
+): UndoStack => ({
+  last: { ...entry, previous, stackIndex: previous === null ? 0 : previous.stackIndex + 1 },
   undone: [],
 })
 

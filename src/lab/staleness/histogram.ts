@@ -44,7 +44,7 @@ export const mergeHistograms = (a: LatencyHistogram, b: LatencyHistogram): Laten
 }
 
 /**
- * The duration at a percentile, in ms and to three significant digits, by the nearest-rank method. `fraction` is from 0
+ * The duration at a quantile, in ms and to three significant digits, by the nearest-rank method. `fraction` is from 0
  * to 1, so 0.5 gives the median.
  */
 export const histogramPercentileMs = (histogram: LatencyHistogram, fraction: number): number => {
@@ -54,8 +54,10 @@ export const histogramPercentileMs = (histogram: LatencyHistogram, fraction: num
     remaining -= count
     return remaining <= 0
   })
+  // The first bin holds all durations of up to a microsecond, which count as zero.
   return bin <= 0 ? 0 : Number(msOf(FIRST_BIN + bin).toPrecision(3))
 }
+
 /** The fraction of the durations that are at most `ms`, to the precision of a bin. */
 export const fractionAtMost = (histogram: LatencyHistogram, ms: number): number => {
   const last = binOf(ms) - FIRST_BIN

@@ -17,7 +17,7 @@ const paretoWithExponentialTail = (
   ],
 })
 
-/** Latencies for the WARS model (see wars.ts) in which all messages but the write share one distribution. */
+/** The latencies of a quorum store's four messages, where all but the write share one distribution. */
 const warsLatencies = (write: DurationDistributionMs, others: DurationDistributionMs): WarsLatencies => ({
   write,
   acknowledgement: others,
@@ -38,10 +38,10 @@ const ymmr = warsLatencies(
  * section 5.5: LinkedIn with SSDs and with spinning disks, Yammer, and a WAN of three data centres.
  */
 const LATENCY_PROFILES = {
-  'lnkd-ssd': { latencies: lnkdSsd, remoteMs: 0 },
-  'lnkd-disk': { latencies: lnkdDisk, remoteMs: 0 },
-  ymmr: { latencies: ymmr, remoteMs: 0 },
-  wan: { latencies: lnkdDisk, remoteMs: 75 },
+  'lnkd-ssd': { latencies: lnkdSsd, interDataCentreMs: 0 },
+  'lnkd-disk': { latencies: lnkdDisk, interDataCentreMs: 0 },
+  ymmr: { latencies: ymmr, interDataCentreMs: 0 },
+  wan: { latencies: lnkdDisk, interDataCentreMs: 75 },
 } as const
 
 /** The name of a latency profile from the paper on probabilistically bounded staleness, such as `lnkd-ssd`. */
@@ -52,6 +52,6 @@ export type LatencyProfileName = keyof typeof LATENCY_PROFILES
  * response) of Bailis et al., "Probabilistically Bounded Staleness". A read waits for `r` replicas and a write for `w`.
  */
 export const warsModelOfProfile = (profile: LatencyProfileName, n: number, r: number, w: number): WarsModel => {
-  const { latencies, remoteMs } = LATENCY_PROFILES[profile]
-  return { replicas: new Array<WarsLatencies>(n).fill(latencies), r, w, remoteMs }
+  const { latencies, interDataCentreMs } = LATENCY_PROFILES[profile]
+  return { replicas: new Array<WarsLatencies>(n).fill(latencies), r, w, interDataCentreMs }
 }

@@ -101,9 +101,11 @@ const pointsOf = (lab: Lab, tradeoff: TradeoffChartSetup, settings: KnobSettings
 const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffChartPoint[]>>()
 
 /**
- * The points of the lab's chart of latency against stale reads: one for each value of the chart's knob that gives a
- * working quorum store, with the other knobs at `settings`. They are Monte Carlo estimates for the lab's network
- * without faults; the lab itself is not run. Empty if the lab has no such chart.
+ * The points of the lab's chart of latency against stale reads: one for each value of the chart's knob, with the other
+ * knobs at `settings`. A value gets no point if the servers then run no quorum protocol, or if R or W exceeds N.
+ *
+ * The points are Monte Carlo estimates for the lab's network without faults; the lab itself is not run. Empty if the
+ * lab has no such chart.
  */
 export const estimateTradeoffChartPoints = (lab: Lab, settings: KnobSettings): readonly TradeoffChartPoint[] => {
   const { tradeoffChart } = lab

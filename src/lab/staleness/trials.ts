@@ -52,7 +52,11 @@ export interface StalenessReport {
   readonly write999Ms: number
 }
 
-/** Summarises the trials as probabilities and 99.9th percentiles. */
+/**
+ * Summarises the trials in the notation of Bailis et al., where t is the time from a write's return to the start of a
+ * read. `pConsistent` lists for several t the probability that the read is fresh, which the paper calls consistent.
+ * `t999Ms` is the t at which 99.9 % of reads are fresh.
+ */
 export const stalenessReport = ({
   count,
   freshCountByDelay,

@@ -3,15 +3,19 @@ import type { DurationDistributionMs, SimSpec } from '../../sim/spec.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
-/** The nodes that coordinate a trial's write and its read. Either may also be a replica. */
+/**
+ * The nodes that coordinate the write and the read that follows it, in a Monte Carlo estimate of staleness. Either may
+ * also be a replica.
+ */
 export interface StalenessTrialCoordinators {
   readonly writeCoordinator: NodeId
   readonly readCoordinator: NodeId
 }
 
 /**
- * Builds the WARS model (see wars.ts) of these replicas of a lab, for estimating the staleness of reads. The latencies
- * are those of the lab's links between the coordinators and the replicas, and 0 from a node to itself.
+ * Describes a lab's quorum store by its Write, Ack, Read and reSponse (WARS) latencies, for estimating the staleness of
+ * reads. The latencies are those of the links in `spec` between the coordinators and the replicas, and 0 from a node to
+ * itself.
  */
 export const warsModelOfLab = (
   spec: SimSpec,
@@ -29,5 +33,6 @@ export const warsModelOfLab = (
       response: latencyOf(replica, readCoordinator),
     }),
   )
-  return { replicas: latencies, r, w, remoteMs: 0 }
+  // The links' latencies already include any distance between data centres, so none is added.
+  return { replicas: latencies, r, w, interDataCentreMs: 0 }
 }

@@ -14,7 +14,7 @@
 import { RANDOM_STREAMS, sampleRandomBits } from '../../sim/random.ts'
 import type { DurationDistributionMs } from '../../sim/spec.ts'
 import { addToHistogram, createLatencyHistogram } from './histogram.ts'
-import { createSamplingTable, type SamplingTable, sampleFromTableMs } from './sampling-table.ts'
+import { createSamplingTable, type SamplingTable, sampleDurationMs } from './sampling-table.ts'
 import { READ_DELAYS_MS, type StalenessTrialResults } from './trials.ts'
 
 /** The four one-way latencies of the WARS model (Bailis et al.) between a coordinator and a replica, in ms. */
@@ -33,10 +33,10 @@ export interface WarsModel {
   readonly r: number
   readonly w: number
   /**
-   * The extra one-way latency between data centres, in ms. Each replica has its own data centre, and each coordinator
-   * is in one of them, chosen at random. At 0, locations do not matter.
+   * The time that is added to a message's latency if it goes from one data centre to another, in ms. Each replica has
+   * its own data centre, and each coordinator is in one of them, chosen at random. At 0, locations do not matter.
    */
-  readonly remoteMs: number
+  readonly interDataCentreMs: number
 }
 
 /** The tables for sampling one replica's write, acknowledgement, read and response latencies. */
@@ -81,7 +81,7 @@ export const runStalenessTrials = (
   firstTrialNumber: number,
   count: number,
 ): StalenessTrialResults => {
-  const { r, w, remoteMs } = model
+  const { r, w, interDataCentreMs } = model
   const n = model.replicas.length
   const tables = tablesOf(model)
   const freshCountByDelay = READ_DELAYS_MS.map(() => 0)
@@ -101,26 +101,24 @@ export const runStalenessTrials = (
     substream.lo = trial
     let replicaLocalToWriter = -1
     let replicaLocalToReader = -1
-    if (remoteMs > 0) {
-      // Each coordinator shares a data centre with one random replica. This is draw number `n` of the trial's
-      // substream, because the loop below uses draws 0 to `n - 1`, one for each replica.
+    if (interDataCentreMs > 0) {
+      // Each coordinator shares a data centre with a random replica. One draw fills `words`, and so serves both. It is
+      // draw number `n` of the trial, because the loop below uses draws 0 to `n - 1`.
       sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, n, words)
       replicaLocalToWriter = chooseReplica(words[0] as number, n)
       replicaLocalToReader = chooseReplica(words[1] as number, n)
     }
     for (let i = 0; i < n; i++) {
       const replicaTables = tables[i] as LatencyTables
-      const toWriterMs = i === replicaLocalToWriter ? 0 : remoteMs
-      const toReaderMs = i === replicaLocalToReader ? 0 : remoteMs
+      const toWriterMs = i === replicaLocalToWriter ? 0 : interDataCentreMs
+      const toReaderMs = i === replicaLocalToReader ? 0 : interDataCentreMs
       sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, i, words)
-      writeArrivalMs[i] = sampleFromTableMs(replicaTables.write, words[0] as number) + toWriterMs
+      writeArrivalMs[i] = sampleDurationMs(replicaTables.write, words[0] as number) + toWriterMs
       ackArrivalMs[i] =
-        (writeArrivalMs[i] as number) +
-        sampleFromTableMs(replicaTables.acknowledgement, words[1] as number) +
-        toWriterMs
-      readArrivalMs[i] = sampleFromTableMs(replicaTables.read, words[2] as number) + toReaderMs
+        (writeArrivalMs[i] as number) + sampleDurationMs(replicaTables.acknowledgement, words[1] as number) + toWriterMs
+      readArrivalMs[i] = sampleDurationMs(replicaTables.read, words[2] as number) + toReaderMs
       responseArrivalMs[i] =
-        (readArrivalMs[i] as number) + sampleFromTableMs(replicaTables.response, words[3] as number) + toReaderMs
+        (readArrivalMs[i] as number) + sampleDurationMs(replicaTables.response, words[3] as number) + toReaderMs
     }
     let writeReturnedMs = 0
     for (let i = 0; i < n; i++) if (rankOf(ackArrivalMs, i) === w - 1) writeReturnedMs = ackArrivalMs[i] as number

@@ -35,8 +35,9 @@ export const arrowsOfEvent = ({ cause, effects }: TraceEvent): readonly StoryArr
 }
 
 /**
- * A reply that a server passes on. `incoming` came from a service that the server had called, and `outgoing` goes to
- * the server's own caller.
+ * A reply that a server passes on, as when a shop tells Alice what the bank has answered. `incoming` is the arrow from
+ * the bank to the shop, ready to be drawn. `outgoing` is the shop's message to Alice, and serves only to find the story
+ * line that gets the arrow.
  */
 export interface RelayedReply {
   readonly incoming: StoryArrow
@@ -44,14 +45,16 @@ export interface RelayedReply {
 }
 
 /**
- * How many `RelayedReply` entries a story remembers, which bounds its size. An entry is needed only until its reply
- * reaches the client and gets a story line. If it is forgotten earlier, that line lacks the `incoming` arrow.
+ * How many replies that servers have passed on a story remembers. The number is a rough choice that bounds the story's
+ * size. An entry is needed only until its reply reaches the client and gets a story line. If it is forgotten earlier,
+ * that line lacks the arrow of the previous hop.
  */
 const MAX_RELAYED_REPLIES = 24
 
 /**
- * Appends to `relayed` the replies that a server passes on in this event, so that `withPreviousHops` can later draw
- * their way into that server too. Returns the same array if the event relays no reply.
+ * The replies that servers have passed on, including those of this event. A reply's story line uses them to show its
+ * previous hop too, such as from the bank to the shop that answers Alice. Only the latest `MAX_RELAYED_REPLIES` are
+ * kept. Returns `relayed` itself if the event passes on no reply.
  */
 export const relayedRepliesAfterEvent = (
   relayed: readonly RelayedReply[],

@@ -3,8 +3,8 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 
 /**
- * Whether a message is background traffic: a heartbeat, or any other message between servers that serves no client
- * request. Election messages never count as background.
+ * Whether a message is background traffic, which is hidden by default: a heartbeat, or any other upkeep that serves no
+ * client operation. Requests, replies and election messages are never background, even if they serve no operation.
  */
 export const isBackgroundTraffic = ({ purpose, op }: MessageInfo): boolean =>
   purpose === 'heartbeat' ||

@@ -2,12 +2,12 @@ import type { FindingName } from '../../check/finding.ts'
 import type { Operation, Outcome } from '../../kernel/operation.ts'
 
 /**
- * The story's default sentence templates, which a lab can override (see `formatSentence` for the syntax). An empty
- * template means that the event is not narrated. An operation uses the template for its kind (`asks write`), or else
- * the general one (`asks`).
+ * The story's default sentence templates, which a lab can override. An operation uses the template for its kind (`asks
+ * write`), or else the general one (`asks`). An empty template means that the event is not narrated, unless the lab
+ * gives it a sentence.
  *
- * `{at}` is the server to which the client sends the request. If no message was sent, it is the server that the client
- * is attached to.
+ * `{gets|get}` chooses the singular or the plural, to agree with the placeholder before it. `{at}` is the server to
+ * which the client sends the request. If no message was sent, it is the server that the client is attached to.
  */
 export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   'asks read': '{client} asks {at} for {key}',
@@ -21,7 +21,9 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   answered: '{client} {gets|get} an OK',
   refused: '{client} {gets|get} a no',
   unanswered: '{client} {gives|give} up without an answer',
+  // A server forwards a request to another server.
   'passes on': '',
+  // A fault or repair happens some time after its command, as when a pause ends by itself (`after resume`).
   'after crash': '',
   'after restart': '',
   'after pause': '',
@@ -36,30 +38,32 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
 /**
  * The default template for each finding, short enough for one line of the story. `{by}` is the affected client, and
  * `{key}` the data key. `{nodes}` are all the nodes involved, `{node}` is the first of them, and `{others}` are the
- * rest.
+ * rest. A choice such as `{reads|read}` is singular|plural, and agrees with the placeholder before it: "Alice reads",
+ * but "Alice and Bob read".
  *
  * A sentence must be true of every run in which its detector reports, and of several findings merged into one line.
  */
 export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: string } = {
   'stale-read': '{by} {reads|read} an old value',
-  // The earlier read may be another client's.
+  // Does not say "than before", because the earlier read may be another client's.
   'new-then-old': '{by} {gets|get} an older value than an earlier read',
   'acked-write-lost': "{by}'s confirmed {write is|writes are} gone",
   'unacked-but-kept': "{by}'s {write counts|writes count} after all",
   'dirty-read': '{by} {reads|read} a value that is rolled back',
-  // Names no client: while the replicas disagree, `{by}` is only a guess at whose write will be lost.
+  // This sentence names no client, because it might name the wrong one. While the replicas disagree, the detector can
+  // only guess whose write will be lost.
   'lost-update': 'One change overwrites another unseen',
   'invariant-broken': '{nodes} {breaks|break} an invariant',
   'split-brain': '{nodes} both act as the one in charge',
   'two-leaders': '{nodes} both think they lead',
   diverged: '{nodes} hold different values',
-  // Names the key, because other keys may still differ.
+  // Says "on {key}", because the machines may still disagree on other keys.
   converged: 'All machines agree on {key} again',
   'refused-at-live-node': '{node} {is|are} up, but {does|do} not serve {by}',
   'duplicate-applied': '{nodes} {does|do} the same work twice',
   'out-of-order': '{nodes} {does|do} the second before the first',
   'false-suspicion': '{others} {is|are} up, but {seems|seem} dead',
-  // One node can make both decisions, if it loses its disk in between.
+  // The singular is for one node that makes both decisions, having lost its disk in between.
   disagreement: '{nodes} {changes its decision|decide differently}',
 }
 

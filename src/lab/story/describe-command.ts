@@ -91,8 +91,9 @@ export const describeCommand = (command: Command): string => {
 }
 
 /**
- * Like `describeCommand`, but describes a key press by the first command that the key runs. If that command is a
- * client's request, or the key cycles a knob, the label from the lab file is used instead.
+ * Like `describeCommand`, but describes the press of a keyboard key by the first command that the key runs. The key's
+ * label from the lab file is used instead in two cases: the key cycles a knob, or its command is a client's request,
+ * for which `describeCommand` has only script syntax.
  */
 export const describeCommandResolvingKeys = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)

@@ -23,7 +23,10 @@ import {
   withActionEntry,
 } from './story.ts'
 
-/** What the screen calls a node: `Alice`, `n1`, `the bank`. */
+/**
+ * What the screen calls a node: `Alice`, `n1`, `the bank`. A server's id with a digit reads as a name, so it gets no
+ * "the".
+ */
 export const displayNameOf = (lab: Lab, id: NodeId): string => {
   const node = lab.nodes.find(candidate => candidate.id === id)
   if (node === undefined) return id
@@ -45,7 +48,7 @@ const storyContextOf = (
       : spec.nodes.find(({ id }) => id === node)?.protocol.noteSentences?.[key]),
 })
 
-/** Describes the knob value that a command set, as in `Calls: all at once`. Undefined if it set no knob. */
+/** Describes the knob value that a command set, as `Knob's label: value's label`. Undefined if it set no knob. */
 const describeKnobChange = ({ lab }: RunConstants, settings: KnobSettings, command: Command): string | undefined => {
   const knob = lab.knobs.find(({ name, key }) =>
     command.verb === 'key' ? key === command.key : command.verb === 'set' && name === command.knob,
@@ -63,7 +66,8 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
   const { lab } = run.constants
   const key = labKeyBindingOf(lab, command)
   const description = key?.label ?? describeCommand(command)
-  // Scripted commands were not issued by the learner, so their sentences do not start with "You".
+  // Only the commands that the learner issues during the run get a sentence with "You". Those that the run began with,
+  // from the lab's script or from its inputs, do not.
   const isByLearner = ![...lab.script, ...run.constants.commands].some(scripted => scripted.do === command)
   const defaultText = isHealOfAllLinks(command)
     ? 'The network is repaired'
@@ -94,15 +98,21 @@ const narrateDelayedFault = (
   return withActionEntry(story, text, { atUs, index })
 }
 
-/** The run's story with this event added. `history` must already include the event. */
-export const storyAfterEvent = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story =>
-  withNetworkChange(
-    narrateEvent(narrateDelayedFault(run, event), event, storyContextOf(run.constants, history)),
-    event,
-    (from, to) => isLinkCut(run.world, from, to),
-  )
+/**
+ * The run's story, brought up to date with the event that has just happened. The story gains sentences for what the
+ * nodes did, and for a fault that an earlier command scheduled. It also records which links are now cut and which nodes
+ * are down, for the sequence diagram.
+ */
+export const storyAfterEvent = (run: RunState, event: TraceEvent): Story => {
+  const withFaultSentence = narrateDelayedFault(run, event)
+  const withAllSentences = narrateEvent(withFaultSentence, event, storyContextOf(run.constants, run.world.history))
+  return withNetworkChange(withAllSentences, event, (from, to) => isLinkCut(run.world, from, to))
+}
 
-/** Caches the latest lines of each run. The screen requests them for every frame, and usually they have not changed. */
+/**
+ * Caches the lines that were last computed for each run. The screen requests them for every frame, and usually they
+ * have not changed. The key is the run's `constants`, because all copies of a run share that object.
+ */
 const linesCache = new WeakMap<
   RunConstants,
   { readonly story: Story; readonly findings: readonly Finding[]; readonly lines: readonly StoryLine[] }
@@ -146,11 +156,16 @@ export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly Sched
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]
     .map(({ do: command, when }): StoryLine | undefined => {
       if (when.type !== 'at') return undefined
-      const key = labKeyBindingOf(lab, command)
-      const first = key?.commands[0]?.do ?? command
+      const keyBinding = labKeyBindingOf(lab, command)
+      // A key press gets a single line, for the first command that the key runs.
+      const first = keyBinding?.commands[0]?.do ?? command
       const line = { atUs: when.atUs, index: Number.MAX_SAFE_INTEGER, arrows: [], cuts: NO_CUT_LINKS }
       if (first.verb !== 'request') {
-        return { ...line, kind: 'action', text: key?.storyTextOverride ?? formatSentence(describeCommand(first), {}) }
+        return {
+          ...line,
+          kind: 'action',
+          text: keyBinding?.storyTextOverride ?? formatSentence(describeCommand(first), {}),
+        }
       }
       const template =
         lab.story[`asks ${first.kind}`] ??

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { addToHistogram, createLatencyHistogram, histogramPercentileMs } from '../../../src/lab/staleness/histogram.ts'
 import { type LatencyProfileName, warsModelOfProfile } from '../../../src/lab/staleness/latency-profiles.ts'
-import { createSamplingTable, sampleFromTableMs } from '../../../src/lab/staleness/sampling-table.ts'
+import { createSamplingTable, sampleDurationMs } from '../../../src/lab/staleness/sampling-table.ts'
 import {
   mergeStalenessTrialResults,
   type StalenessReport,
@@ -78,7 +78,7 @@ describe('a quorum store', () => {
     // The writer stands at the first replica, the reader at the last: the write is there after 120 ms, and W decides
     // when it returns.
     const replicas = [sameBothWays(1, 120), sameBothWays(40, 80), sameBothWays(120, 1)]
-    const reports = [1, 2, 3].map(w => reportOf({ replicas, r: 1, w, remoteMs: 0 }, 100))
+    const reports = [1, 2, 3].map(w => reportOf({ replicas, r: 1, w, interDataCentreMs: 0 }, 100))
     expect(reports.map(({ write999Ms }) => write999Ms)).toEqual([2, 80, 240])
     expect(reports.map(({ read999Ms }) => read999Ms)).toEqual([2, 2, 2])
     expect(reports.map(({ t999Ms }) => t999Ms)).toEqual([117, 39, 0])
@@ -129,7 +129,7 @@ describe('a table of quantiles', () => {
       fc.property(fc.integer({ min: 0, max: 0xffffffff }), word => {
         for (const table of tables) {
           const exact = Math.max(0, sampleDistributionMs(table.distribution, (word + 0.5) / 0x100000000))
-          expect(Math.abs(sampleFromTableMs(table, word) - exact)).toBeLessThanOrEqual(0.001 * exact)
+          expect(Math.abs(sampleDurationMs(table, word) - exact)).toBeLessThanOrEqual(0.001 * exact)
         }
       }),
       { seed: 1, numRuns: 5000 },
