@@ -21,21 +21,21 @@ export type QuizAnswer =
   | { readonly kind: 'order'; readonly order: readonly number[] }
   | { readonly kind: 'number'; readonly value: number }
 
-/** One option of a graded question: its text (`say`), and the explanation of why it is right or wrong (`why`). */
+/** One option of a graded question, as the feedback shows it. */
 export interface OptionFeedback {
+  /** The option's text. */
   readonly say: string
   /** Whether the option is part of the right answer, as every step of an `order` question is. */
   readonly right: boolean
-  /** For a step of an `order` question, whether the learner placed it correctly. */
+  /** Whether the option is part of the learner's answer, as every step of an `order` question is. */
   readonly chosen: boolean
+  /** Why the option is right or wrong. */
   readonly why: string
 }
 
-/** A graded answer. It always comes with an explanation, never just right or wrong. */
+/** A graded answer: whether it is right, and an explanation for each option. */
 export interface AnswerGrade {
   readonly right: boolean
-  /** The explanation to show first: why the answer is right, or why the mistake is tempting. */
-  readonly explanation: string
   /**
    * One entry for each option, or for each step of an `order` question. An `estimate` has an entry for the learner's
    * number if it was wrong, and then one for the right number.
@@ -46,11 +46,11 @@ export interface AnswerGrade {
 type ChoiceQuestion = Extract<QuizQuestion, { kind: 'single' | 'multiple' | 'line' }>
 
 /**
- * The texts of a question's options, in file order. The options of an `order` question are its steps, and those of a
- * `line` question are lines of a program.
+ * The texts of the options that `quiz.yaml` lists for a question, in file order. The options of an `order` question are
+ * its steps, and those of a `line` question are lines of a program.
  *
- * The list is empty for an `estimate`. It is also empty for a question of kind `run` ("what happens in this run?"),
- * whose options are stored with a prediction in the lab file.
+ * Two kinds list none. An `estimate` asks for a number. A `run` question ("what happens in this run?") only gets its
+ * options when `toGradableQuestion` copies them from the lab.
  */
 export const optionTexts = (question: QuizQuestion): readonly string[] => {
   switch (question.kind) {
@@ -59,7 +59,7 @@ export const optionTexts = (question: QuizQuestion): readonly string[] => {
       return question.options.map(option => option.say)
     case 'line': {
       const lines = question.code.split('\n')
-      // The screen numbers only the lines that can be chosen, so count those.
+      // The screen numbers only the lines that can be chosen, so "line 2" is the second of those.
       const numberOf = (line: number): number => question.options.filter(option => option.line <= line).length
       return question.options.map(({ line }) => `line ${numberOf(line)}: ${(lines[line - 1] ?? '').trim()}`)
     }
@@ -100,41 +100,21 @@ const gradeChoices = (question: ChoiceQuestion, choices: readonly number[]): Ans
     chosen: choices.includes(index),
     why: option.why,
   }))
-  const right = options.every(option => option.right === option.chosen)
-  // After a right answer, explain the first right option. After a wrong one, explain a wrongly chosen option if there
-  // is one, and otherwise a right option that was missed.
-  const optionToExplain =
-    options.find(option => (right ? option.right : option.chosen && !option.right)) ??
-    options.find(option => option.right && !option.chosen)
-  return { right, explanation: optionToExplain?.why ?? '', options }
+  return { right: options.every(option => option.right === option.chosen), options }
 }
 
-const gradeOrder = (question: Extract<QuizQuestion, { kind: 'order' }>, order: readonly number[]): AnswerGrade => {
-  const right = question.steps.every((_, index) => order[index] === index)
-  const firstWrong = order.findIndex((step, index) => step !== index)
-  const stepToExplain = question.steps[right ? question.steps.length - 1 : Math.max(firstWrong, 0)]
-  return {
-    right,
-    explanation: stepToExplain?.why ?? '',
-    options: question.steps.map((step, index) => ({
-      say: step.say,
-      right: true,
-      chosen: order[index] === index,
-      why: step.why,
-    })),
-  }
-}
+const gradeOrder = ({ steps }: Extract<QuizQuestion, { kind: 'order' }>, order: readonly number[]): AnswerGrade => ({
+  right: steps.every((_, index) => order[index] === index),
+  options: steps.map(({ say, why }) => ({ say, right: true, chosen: true, why })),
+})
 
 const gradeEstimate = (question: Extract<QuizQuestion, { kind: 'estimate' }>, value: number): AnswerGrade => {
   const right = value >= question.answer / question.within && value <= question.answer * question.within
-  const explanation = right ? question.why : value < question.answer ? question.low : question.high
   const withUnit = (amount: number): string => `${amount} ${question.unit}`.trim()
   const say =
     right && value !== question.answer ? `${withUnit(question.answer)} (you said ${value})` : withUnit(question.answer)
-  const options = [{ say, right: true, chosen: right, why: question.why }]
-  return {
-    right,
-    explanation,
-    options: right ? options : [{ say: withUnit(value), right: false, chosen: true, why: explanation }, ...options],
-  }
+  const rightNumber = { say, right: true, chosen: right, why: question.why }
+  if (right) return { right, options: [rightNumber] }
+  const why = value < question.answer ? question.low : question.high
+  return { right, options: [{ say: withUnit(value), right: false, chosen: true, why }, rightNumber] }
 }
