@@ -1,6 +1,6 @@
 /**
- * The id of the only released lesson that has been removed from the course. Its lab still ships, because users' shell
- * scripts may pass this id to `netsplit run` and rely on that lab's key bindings.
+ * The id of the only released lesson that has been removed from the course. Its lab still ships, so that users' shell
+ * scripts that pass this id to `netsplit run` keep working.
  */
 export const RETIRED_LESSON_ID = 'start/how-to-use-the-lab'
 

@@ -6,26 +6,31 @@ import type { LoadedLabDefinition } from './notices.ts'
 import type { FirstReleaseLab } from './shipped-labs.ts'
 
 /**
- * Finds the lab for an old run code among the legacy labs, which still ship so that such codes keep working.
- *
- * The returned lab's `hash()` is `OLD.NEW`, its hashes before and after migration, and a run that the learner shares
- * from this lab gets that hash in its code. `OLD` lets this function find the lab again. `NEW` shows that the code was
- * made after the migration, and lets `labChangedNotice` warn if the migrated lab has changed since.
+ * When this release makes a run code in a lab of the first release, the code carries two hashes: `ORIGINAL.CURRENT`.
+ * The lab's original hash identifies it, and the current hash reveals later changes to it. A code that the first
+ * release made itself has only `ORIGINAL`.
  */
-export const findFirstReleaseLab = (code: ParsedRunCode, legacyLabs: readonly FirstReleaseLab[]): Lab | undefined => {
-  const found = legacyLabs.find(({ hash, lab }) => lab.id === code.lab && code.labHash.startsWith(hash))
+const HASH_SEPARATOR = '.'
+
+/**
+ * Finds the lab of netsplit's first release in which a run code was made. Those labs still ship, migrated to the
+ * current format, so that their run codes keep working.
+ */
+export const findFirstReleaseLab = (code: ParsedRunCode, labs: readonly FirstReleaseLab[]): Lab | undefined => {
+  const found = labs.find(({ hash, lab }) => lab.id === code.lab && code.labHash.startsWith(hash))
   if (found === undefined) return undefined
   const lab = resolveLabWithBuiltIns(found.lab)
-  return { ...lab, hash: () => `${found.hash}.${lab.hash()}` }
+  return { ...lab, hash: () => `${found.hash}${HASH_SEPARATOR}${lab.hash()}` }
 }
 
 /**
- * Throws InvalidRunCodeError if a legacy run code uses a knob value or key binding that the migration dropped from its
- * lab. Any other run code passes.
+ * Throws InvalidRunCodeError if a run code from the first release uses a knob value or key binding that was dropped
+ * when its lab was migrated to the current format. Any other run code passes.
  */
 export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLabDefinition): void => {
-  const wasMadeAfterMigration = code.labHash.includes('.')
-  if (migration === undefined || wasMadeAfterMigration) return
+  // A code with two hashes was made in the migrated lab, so it cannot use anything that was dropped.
+  const hasTwoHashes = code.labHash.includes(HASH_SEPARATOR)
+  if (migration === undefined || hasTwoHashes) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)
   if (why !== undefined)
     throw new InvalidRunCodeError(`this run code cannot be run: ${why}; use the netsplit that made it.`)

@@ -4,16 +4,19 @@ import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile } from '../loading/yaml-file.ts'
 import type { LoadedLabDefinition } from './notices.ts'
 
-/** A lab of the first release, already migrated to the current format, and the hash by which old run codes name it. */
+/** A lab of netsplit's first release, already migrated to the current format. */
 export interface FirstReleaseLab {
+  /** The hash that the lab had before it was migrated, which is the one in the first release's run codes. */
   readonly hash: string
   readonly lab: LoadedLabDefinition
 }
 
 /**
- * Reads the labs of netsplit's first release, which still ship so that their run codes keep working. Each file is in
- * the current format, with an extra field `hash` by which those run codes identify the lab. Throws LabError if a lab
- * cannot be run.
+ * Reads the labs of netsplit's first release, which still ship so that their run codes keep working. Throws LabError if
+ * a lab cannot be run.
+ *
+ * Each file has been migrated to the current format, which changed its hash. An extra field, `hash`, therefore keeps
+ * the original one, by which those run codes identify the lab.
  */
 export const readFirstReleaseLabs = (folder: string, labEvaluator: LabEvaluator): readonly FirstReleaseLab[] =>
   fileNamesIn(folder, ['.yaml']).map(name => {

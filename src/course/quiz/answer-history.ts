@@ -21,11 +21,11 @@ export const answersTo = (
     .sort(compareProgressEventsByTime)
 
 /**
- * The learner's answers since they last started a quiz over, oldest first. A repeated question marks such a restart, so
- * the answers may span several rounds and days.
+ * The learner's answers in their latest pass through a quiz, oldest first. No event records that a quiz was started
+ * over. A pass asks each question once, so a second answer to any question is taken as the start of a new pass.
  *
- * `quiz` is the quiz id that was saved with the answers, such as the id of a topic. It is undefined for questions asked
- * within a lesson.
+ * Only answers that were saved with the id `quiz` count, which leaves out retries of mistakes. `quiz` is the id of a
+ * topic, or undefined for the questions within a lesson.
  */
 export const answersSinceQuizRestart = (
   sets: readonly Pick<QuestionSet, 'id' | 'questionIds'>[],

@@ -16,7 +16,10 @@ export const misconceptionsSchema = z.record(
 /** What people wrongly believe and what is true instead, by the name of the misconception. */
 export type Misconceptions = z.infer<typeof misconceptionsSchema>
 
-/** A question or one of its options, in a quiz or a lab. */
+/**
+ * A question or one of its options. An option in a quiz names one `misconception`, whereas a question, or an option in
+ * a lab, has a list of `misconceptions`.
+ */
 interface QuestionOrOption {
   readonly misconception?: string | undefined
   readonly misconceptions?: readonly string[] | undefined

@@ -146,7 +146,7 @@ export type QuizQuestion = z.infer<typeof quizQuestionSchema>
 export const quizSchema = z.strictObject({ items: z.array(quizQuestionSchema).min(1) })
 
 /**
- * A `QuizQuestion` whose text and answer are in `quiz.yaml` itself. That is every kind but `run` ("what happens in this
- * run?"), which only refers to a prediction in the lab file until `toGradableQuestion` converts it.
+ * A `QuizQuestion` that holds its own text and answer. That is every kind but `run` ("what happens in this run?"),
+ * which only refers to a prediction in the lab file. `toGradableQuestion` turns a `run` question into one of these.
  */
 export type SelfContainedQuestion = Exclude<QuizQuestion, { kind: 'run' }>

@@ -35,13 +35,16 @@ export interface QuizTopic {
   readonly hasRounds?: boolean
 }
 
-/** A quiz on a track or the whole course is split into rounds if it has more questions than this. No other quiz is. */
+/**
+ * A long quiz is asked in batches of this many questions, called rounds. Only a quiz on a track or on the whole course
+ * has rounds, and only if it has more questions than this.
+ */
 export const QUESTIONS_PER_ROUND = 10
 
 const questionCount = (sets: readonly QuestionSet[]): number =>
   sets.reduce((sum, set) => sum + set.questionIds.length, 0)
 
-const tracksTopic = (id: string, title: string, tracks: readonly Track[]): QuizTopic => {
+const topicOfTracks = (id: string, title: string, tracks: readonly Track[]): QuizTopic => {
   const handWrittenSets = questionSets(tracks)
   const count = questionCount(handWrittenSets)
   const hasRounds = count > QUESTIONS_PER_ROUND
@@ -51,7 +54,10 @@ const tracksTopic = (id: string, title: string, tracks: readonly Track[]): QuizT
   return { id, title, about, handWrittenSets, generatedKinds: [], hasRounds }
 }
 
-/** Topics whose id starts with `runs` generate their questions from simulator runs. */
+/**
+ * The topics that the quiz menu offers, in its order: questions generated from simulator runs (all kinds mixed, then
+ * each kind alone), each track, and the whole course.
+ */
 export const quizMenuTopics = (course: CourseIndex): readonly QuizTopic[] => [
   {
     id: 'runs',
@@ -69,8 +75,8 @@ export const quizMenuTopics = (course: CourseIndex): readonly QuizTopic[] => [
       generatedKinds: [name],
     }),
   ),
-  ...course.tracks.map(track => tracksTopic(track.id, track.title, [track])),
-  tracksTopic('everything', 'Everything', course.tracks),
+  ...course.tracks.map(track => topicOfTracks(track.id, track.title, [track])),
+  topicOfTracks('everything', 'Everything', course.tracks),
 ]
 
 /** The topic of the quiz that ends a route. It has only the questions that the route lists. */
@@ -100,7 +106,7 @@ export const allQuizTopicIds = (course: CourseIndex): readonly string[] => [
   ...allLessons(course).map(lesson => lesson.id),
 ]
 
-/** A quiz without rounds sorts a lesson's questions by the status of the latest answer, in this order. */
+/** The order in which the full quiz on a topic asks one lesson's questions, by the learner's latest answer to each. */
 const ASKING_ORDER = ['confidently-wrong', 'unanswered', 'wrong', 'guessed', 'right'] as const
 
 const answerStatusOf = (progress: Progress, ownerId: string, questionId: string): (typeof ASKING_ORDER)[number] => {
@@ -110,7 +116,7 @@ const answerStatusOf = (progress: Progress, ownerId: string, questionId: string)
   return answer.certainty === CERTAINTY_SURE ? 'confidently-wrong' : 'wrong'
 }
 
-/** Sorts by `ASKING_ORDER`. Questions with the same status are shuffled, with the set's id as the seed. */
+/** The set's questions, sorted by `ASKING_ORDER`. Ties are shuffled, with the set's id as the seed. */
 const questionsInAskingOrder = (
   { id: ownerId, questionIds }: QuestionSet,
   progress: Progress,
@@ -122,8 +128,8 @@ const questionsInAskingOrder = (
 
 /**
  * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. The lessons are
- * interleaved, so that a learner who stops early has seen questions from all of them. Within a lesson, the questions
- * follow `ASKING_ORDER`.
+ * interleaved, so that a learner who stops early has seen questions from all of them. Within a lesson, confident
+ * mistakes come first, then new questions, other mistakes, lucky guesses and the rest.
  */
 export const remainingTopicQuestions = (
   topic: QuizTopic,
@@ -134,25 +140,28 @@ export const remainingTopicQuestions = (
     .flatMap(set => {
       const all = questionsInAskingOrder(set, progress)
       const remaining = all.filter(ref => !done.some(answered => isDeepStrictEqual(answered, ref)))
-      return remaining.map((ref, at) => ({ ref, sortKey: (all.length - remaining.length + at) / all.length }))
+      const doneCount = all.length - remaining.length
+      // The next question always comes from the set of which the smallest share has been asked.
+      return remaining.map((ref, at) => ({ ref, shareAskedBefore: (doneCount + at) / all.length }))
     })
-    .sort((a, b) => a.sortKey - b.sortKey)
+    .sort((a, b) => a.shareAskedBefore - b.shareAskedBefore)
     .map(({ ref }) => ref)
 
 /**
  * The stand-in lesson id under which answers to one kind of generated question are saved. Answers are saved by lesson
- * id, but these questions belong to no lesson.
+ * id, but these questions belong to no lesson, so they use the id of their quiz topic.
  */
 export const pseudoLessonIdFor = (kind: GeneratedQuestionKind): string => `runs/${kind}`
 
 /**
- * Identifies the generated question at index `at`. The quiz cycles through `topic.generatedKinds`, and the result is
- * undefined if that list is empty. The seed is one more than the number of questions of that kind that the learner has
- * answered, so each question is new to them.
+ * Identifies the generated question to ask now, at position `at` of the quiz. The position only picks the kind of
+ * question, by cycling through `topic.generatedKinds`. Undefined if that list is empty.
+ *
+ * The seed counts the learner's saved answers of that kind, so the same question comes up until they have answered it.
  */
 export const generatedQuestionRefAt = (topic: QuizTopic, at: number, progress: Progress): QuestionRef | undefined => {
   const generatedKind = topic.generatedKinds[at % Math.max(1, topic.generatedKinds.length)]
   if (generatedKind === undefined) return undefined
-  const { answers } = lessonProgress(progress, pseudoLessonIdFor(generatedKind))
-  return { kind: 'generated', generatedKind, seed: answers.size + 1 }
+  const answeredOfKind = lessonProgress(progress, pseudoLessonIdFor(generatedKind)).answers.size
+  return { kind: 'generated', generatedKind, seed: answeredOfKind + 1 }
 }

@@ -1,9 +1,10 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { CourseIndex } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
 import { type AnswerEvent, answersTo } from './answer-history.ts'
 import { CERTAINTY_GUESSED } from './grade.ts'
 import { type HandWrittenQuestionRef, QUESTIONS_PER_ROUND, type QuizTopic } from './quiz-topic.ts'
-import { RETRY_QUIZ_ID, whereQuestionIsTaught } from './scores.ts'
+import { RETRY_QUIZ_ID, toScorableAnswer, whereQuestionIsTaught } from './scores.ts'
 import { shuffle } from './shuffle.ts'
 
 /**
@@ -16,16 +17,16 @@ interface Candidate {
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
   readonly attemptCount: number
   /**
-   * A which-lesson question describes a situation and offers a track's lessons as answers: "Which fallacy is behind
-   * it?" Set only in the quiz on the question's own track, whose rounds have a quota of them.
+   * Whether the question is one of the topic's diagnoses. A diagnosis describes a failure, and its options are the
+   * titles of lessons: "Which fallacy is behind it?" Only a topic that is one track has diagnoses.
    */
-  readonly isWhichLessonQuestion: boolean
+  readonly isDiagnosis: boolean
 }
 
 const HALF_ROUND = QUESTIONS_PER_ROUND / 2
 
 const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly AnswerEvent[]): readonly Candidate[] => {
-  const whichLessonIds = course.tracks.find(({ id }) => id === topic.id)?.whichLessonQuestionIds ?? []
+  const diagnosisIds = course.tracks.find(({ id }) => id === topic.id)?.whichLessonQuestionIds ?? []
   return topic.handWrittenSets.flatMap(({ id, questionIds }) =>
     questionIds.map((questionId): Candidate => {
       const ref: HandWrittenQuestionRef = { kind: 'hand-written', ownerId: id, questionId }
@@ -38,25 +39,26 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
         lesson: whereQuestionIsTaught(course, ref).id,
         status: !last ? 'unseen' : !last.right ? 'missed' : last.certainty === CERTAINTY_GUESSED ? 'guessed' : 'known',
         attemptCount: history.length,
-        isWhichLessonQuestion: id === topic.id && whichLessonIds.includes(questionId),
+        isDiagnosis: id === topic.id && diagnosisIds.includes(questionId),
       }
     }),
   )
 }
 
 /**
- * How many more questions a round needs in order to meet two quotas. One question can count towards both.
- * - Half of the round consists of which-lesson questions, if the track has enough of them.
- * - Every lesson that answers one of the track's which-lesson questions gets at least one question of any kind.
+ * How many more questions a round needs to reach two minimums. They make sure that the round practises telling a
+ * track's lessons apart, which is what `diagnoses` ask for ("Which fallacy is behind it?").
+ * - Half of the round are diagnoses, if the track has enough of them.
+ * - Each lesson whose title is the right answer to a diagnosis gets a question of some kind.
+ *
+ * One question can count towards both.
  */
-const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], picked: readonly Candidate[]): number => {
-  const uncovered = new Set(whichLessonQuestions.map(({ lesson }) => lesson))
-  for (const { lesson } of picked) uncovered.delete(lesson)
-  return Math.max(
-    uncovered.size,
-    Math.min(HALF_ROUND, whichLessonQuestions.length) -
-      picked.filter(candidate => candidate.isWhichLessonQuestion).length,
-  )
+const questionsNeededForMinimums = (diagnoses: readonly Candidate[], picked: readonly Candidate[]): number => {
+  const missingLessons = new Set(diagnoses.map(({ lesson }) => lesson))
+  for (const { lesson } of picked) missingLessons.delete(lesson)
+  const missingDiagnoses =
+    Math.min(HALF_ROUND, diagnoses.length) - picked.filter(({ isDiagnosis }) => isDiagnosis).length
+  return Math.max(missingLessons.size, missingDiagnoses)
 }
 
 /**
@@ -69,32 +71,32 @@ const RANKS = { missed: 0, unseen: 0, missedBeyondHalf: 1, guessed: 2, known: 3 
 const trackOf = ({ lesson }: Candidate): string | undefined => lesson.split('/')[0]
 
 /**
- * Rates `candidate` as the next question to add to a round. Each penalty in the result is one criterion, the most
- * important first. Candidates are compared penalty by penalty, and the lower value wins.
+ * Rates `candidate` as the next question to add to those already `picked`. Each penalty in the result is one criterion,
+ * the most important first. Candidates are compared penalty by penalty, and the lower value wins.
  */
 const penaltiesOf = (
   candidate: Candidate,
   picked: readonly Candidate[],
-  whichLessonQuestions: readonly Candidate[],
+  diagnoses: readonly Candidate[],
 ): readonly number[] => {
   const count = (matches: (other: Candidate) => boolean): number => picked.filter(matches).length
-  const leavesTooFewSlotsForQuotas =
-    questionsNeededForQuotas(whichLessonQuestions, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
+  const leavesNoRoomForMinimums =
+    questionsNeededForMinimums(diagnoses, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
   const isMissed = candidate.status === 'missed'
   const isMissedBeyondHalf = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND
   const rank = RANKS[isMissedBeyondHalf ? 'missedBeyondHalf' : candidate.status]
-  // If the quiz has which-lesson questions, let lessons repeat freely, or the learner could find the last answer by
-  // elimination. The quota per lesson only sets a minimum, and questions of any kind meet it.
+  // Spread the questions evenly over tracks and lessons, unless some ask the learner to name a lesson (`diagnoses`). If
+  // no lesson could come up twice, the learner could rule out those that have already been the answer.
   const picksFromSameTrackAndLesson =
-    whichLessonQuestions.length > 0
+    diagnoses.length > 0
       ? []
       : [count(other => trackOf(other) === trackOf(candidate)), count(other => other.lesson === candidate.lesson)]
-  // Prefer which-lesson questions until they fill half of the round. Then avoid them, because a track has few and later
-  // rounds need some too.
-  const wantsWhichLessonQuestion = count(({ isWhichLessonQuestion }) => isWhichLessonQuestion) < HALF_ROUND
-  const isUnwantedKind = candidate.isWhichLessonQuestion !== wantsWhichLessonQuestion
+  // Half of a round should be diagnoses, the questions that ask the learner to name a lesson. Beyond that, avoid them,
+  // because a track has few and later rounds need some too.
+  const wantsDiagnosis = count(({ isDiagnosis }) => isDiagnosis) < HALF_ROUND
+  const isUnwantedKind = candidate.isDiagnosis !== wantsDiagnosis
   return [
-    Number(leavesTooFewSlotsForQuotas),
+    Number(leavesNoRoomForMinimums),
     rank,
     ...picksFromSameTrackAndLesson,
     Number(!isMissed),
@@ -107,11 +109,12 @@ const compareLexicographically = (a: readonly number[], b: readonly number[]): n
   a.map((value, at) => value - (b[at] ?? 0)).find(difference => difference !== 0) ?? 0
 
 /**
- * Picks the questions for one round of a long quiz, given the learner's earlier `answers`. Wrongly answered and
- * unseen questions come first, then guessed ones. Each group is shuffled by `seed`, so that the order does not reveal
- * which lesson a question comes from.
+ * Picks the next `QUESTIONS_PER_ROUND` questions of a long quiz (one round), given the learner's earlier `answers`.
+ * Wrongly answered and unseen questions come first, then guessed ones. Each group is shuffled by `seed`, so that the
+ * order does not reveal which lesson a question comes from.
  *
- * A track's which-lesson questions, if it has any, get about half of the round.
+ * Some tracks have diagnoses: questions that describe a failure and ask which lesson explains it. They fill about half
+ * of a round on that track, so that the learner practises telling its lessons apart.
  */
 export const pickQuizRound = (
   course: CourseIndex,
@@ -120,12 +123,12 @@ export const pickQuizRound = (
   seed: string,
 ): readonly HandWrittenQuestionRef[] => {
   const all = shuffle(candidatesOf(course, topic, answers), seed)
-  const whichLessonQuestions = all.filter(({ isWhichLessonQuestion }) => isWhichLessonQuestion)
+  const diagnoses = all.filter(({ isDiagnosis }) => isDiagnosis)
   const picked: Candidate[] = []
   while (picked.length < Math.min(QUESTIONS_PER_ROUND, all.length)) {
     const ranked = all
       .filter(candidate => !picked.includes(candidate))
-      .map(candidate => ({ candidate, penalties: penaltiesOf(candidate, picked, whichLessonQuestions) }))
+      .map(candidate => ({ candidate, penalties: penaltiesOf(candidate, picked, diagnoses) }))
       .sort((a, b) => compareLexicographically(a.penalties, b.penalties))
     picked.push(...ranked.slice(0, 1).map(({ candidate }) => candidate))
   }
@@ -145,15 +148,19 @@ export interface QuizRound {
   readonly remainingQuestions: readonly HandWrittenQuestionRef[]
 }
 
-/** The number of the topic's round in which the answer was given, such as 2 for `fallacies#2`, or 0 if in none. */
+/**
+ * The number of the round in which the answer was given, such as 2 for the quiz id `fallacies#2`. It is 0 if the answer
+ * was not given in a round on this topic.
+ */
 export const roundNumberOf = ({ quiz }: Pick<AnswerEvent, 'quiz'>, topic: Pick<QuizTopic, 'id'>): number => {
   const [, name, number] = /^(.*)#(\d{1,9})$/.exec(quiz ?? '') ?? []
   return name === topic.id ? Number(number) : 0
 }
 
 /**
- * The learner's unfinished round on this topic, or else the next round. Rounds are not stored, but reconstructed from
- * the round id that is saved with each answer.
+ * A long quiz is asked in rounds of `QUESTIONS_PER_ROUND` questions. This is the learner's unfinished round on the
+ * topic, or else their next one. Rounds are not stored, but reconstructed from the round id that is saved with each
+ * answer.
  */
 export const currentOrNextQuizRound = (course: CourseIndex, topic: QuizTopic, progress: Progress): QuizRound => {
   const answers = answersTo(topic.handWrittenSets, progress)
@@ -165,16 +172,10 @@ export const currentOrNextQuizRound = (course: CourseIndex, topic: QuizTopic, pr
   const id = `${topic.id}#${isUnfinished ? latest : latest + 1}`
   const givenAnswers = isUnfinished ? latestAnswers : []
   // Ignore the answers given since the round started, so that a resumed round has the same questions.
-  const remainingQuestions = pickQuizRound(
-    course,
-    topic,
-    isUnfinished ? answers.slice(0, answers.indexOf(first)) : answers,
-    id,
-  )
-    .filter(
-      ({ ownerId, questionId }) =>
-        !givenAnswers.some(answer => answer.lesson === ownerId && answer.item === questionId),
-    )
+  const answersBeforeRound = isUnfinished ? answers.slice(0, answers.indexOf(first)) : answers
+  const answeredRefs = givenAnswers.map(answer => toScorableAnswer(answer).questionRef)
+  const remainingQuestions = pickQuizRound(course, topic, answersBeforeRound, id)
+    .filter(ref => !answeredRefs.some(answered => isDeepStrictEqual(answered, ref)))
     .slice(0, QUESTIONS_PER_ROUND - givenAnswers.length)
   return { id, givenAnswers, remainingQuestions }
 }

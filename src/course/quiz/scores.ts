@@ -1,6 +1,6 @@
 import { lookup } from '../../kernel/lookup.ts'
 import { type CourseIndex, questionSets, type TeachingPage } from '../catalogue/course.ts'
-import { GENERATED_QUESTION_KINDS } from '../generated/kinds.ts'
+import { GENERATED_QUESTION_KINDS, type GeneratedQuestionKind } from '../generated/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { type AnswerEvent, answersTo } from './answer-history.ts'
 import { CERTAINTY_GUESSED, type Certainty } from './grade.ts'
@@ -16,8 +16,12 @@ export interface ScorableAnswer {
   readonly certainty: Certainty
 }
 
-/** The learner's score on the questions that one lesson teaches, or on a track's questions that no lesson teaches. */
+/**
+ * The learner's score on the questions that one lesson teaches. A track's own quiz may have questions that name no
+ * lesson. Those get a score of their own, under the id and title of the track.
+ */
 export interface LessonOrTrackScore {
+  /** A lesson's id, such as `cap/cp-or-ap`, or a track's, such as `cap`. */
   readonly id: string
   readonly title: string
   readonly asked: number
@@ -28,7 +32,10 @@ export interface LessonOrTrackScore {
 }
 
 /**
- * The answer must be to a hand-written question. Its `lesson` is the lesson or track whose quiz.yaml has the question.
+ * Reduces a saved answer to what scoring needs. In the event, `item` is the question's id, and `lesson` is the lesson
+ * or track whose `quiz.yaml` has the question.
+ *
+ * Do not pass an answer to a generated question, because the result always refers to a question in a `quiz.yaml`.
  */
 export const toScorableAnswer = ({
   lesson,
@@ -50,31 +57,29 @@ const latestScorableAnswers = (answers: readonly AnswerEvent[]): readonly Return
   return [...new Map(counted.map(answer => [`${answer.lesson} ${answer.item}`, toScorableAnswer(answer)])).values()]
 }
 
+const generatedKindNamed = (name: GeneratedQuestionKind): (typeof GENERATED_QUESTION_KINDS)[number] => {
+  const kind = GENERATED_QUESTION_KINDS.find(candidate => candidate.name === name)
+  if (kind === undefined) throw new Error(`there is no kind of generated question called ${name}`)
+  return kind
+}
+
 /**
- * The lesson under which a question is scored, with the page in it that explains the answer. If no page explains the
- * answer, the result names the lesson or track whose quiz holds the question.
+ * The lesson that teaches a question, and the page in it that explains the answer. If no page does, the result falls
+ * back to the lesson or track whose quiz holds the question.
  *
- * A generated question has no page of its own. It borrows the page of a similar hand-written question, which is named
- * by `taughtLike` in `GENERATED_QUESTION_KINDS`.
+ * A generated question has no page of its own. It borrows the page of a similar hand-written question (`taughtLike`).
  */
 export const whereQuestionIsTaught = (
   course: CourseIndex,
   ref: QuestionRef,
 ): Pick<LessonOrTrackScore, 'id' | 'title' | 'page'> => {
-  const { ownerId, questionId } =
-    ref.kind === 'hand-written'
-      ? ref
-      : (GENERATED_QUESTION_KINDS.find(({ name }) => name === ref.generatedKind) ?? GENERATED_QUESTION_KINDS[0])
-          .taughtLike
+  const { ownerId, questionId } = ref.kind === 'generated' ? generatedKindNamed(ref.generatedKind).taughtLike : ref
   const sets = questionSets(course.tracks)
   const page = lookup(sets.find(({ id }) => id === ownerId)?.teachingPageByQuestion ?? {}, questionId)
   const id = page?.lesson ?? ownerId
-  // A user's own course may lack the lesson that explains a generated question. The title then comes from the kind of
-  // question.
-  const generatedKind = GENERATED_QUESTION_KINDS.find(
-    ({ name }) => ref.kind === 'generated' && name === ref.generatedKind,
-  )
-  return { id, title: sets.find(set => set.id === id)?.title ?? generatedKind?.title ?? id, page }
+  // A user's own course may lack the lesson that explains a generated question.
+  const fallbackTitle = ref.kind === 'generated' ? generatedKindNamed(ref.generatedKind).title : id
+  return { id, title: sets.find(set => set.id === id)?.title ?? fallbackTitle, page }
 }
 
 /**
@@ -88,8 +93,8 @@ export const lessonScores = (
   const all = answers.map(answer => ({ ...answer, ...whereQuestionIsTaught(course, answer.questionRef) }))
   return [...new Map(all.map(({ id, title }) => [id, title]))].map(([id, title]) => {
     const lessonAnswers = all.filter(answer => answer.id === id)
-    const pages = lessonAnswers.flatMap(({ right, page }) => (right ? [] : (page ?? [])))
-    const mistakesOn = (page: TeachingPage): number => pages.filter(other => other.id === page.id).length
+    const pagesOfMistakes = lessonAnswers.flatMap(({ right, page }) => (right ? [] : (page ?? [])))
+    const mistakesOn = (page: TeachingPage): number => pagesOfMistakes.filter(other => other.id === page.id).length
     const right = lessonAnswers.filter(answer => answer.right)
     return {
       id,
@@ -97,18 +102,18 @@ export const lessonScores = (
       asked: lessonAnswers.length,
       right: right.length,
       rightWithoutGuessing: right.filter(({ certainty }) => certainty !== CERTAINTY_GUESSED).length,
-      page: pages.toSorted((a, b) => mistakesOn(b) - mistakesOn(a))[0],
+      page: pagesOfMistakes.toSorted((a, b) => mistakesOn(b) - mistakesOn(a))[0],
     }
   })
 }
 
-/** The scores of the lessons with a mistake, the weakest first. The screen and the JSON call them weak topics. */
+/** The scores with at least one mistake, the weakest first. The screen and the JSON call them weak topics. */
 export const weakLessonScores = (scores: readonly LessonOrTrackScore[]): readonly LessonOrTrackScore[] =>
   scores
     .filter(({ asked, right }) => right < asked)
     .sort((a, b) => a.right / a.asked - b.right / b.asked || b.asked - a.asked)
 
-/** `lessonScores` for the learner's latest saved answer to each question of the course. */
+/** The learner's score on each lesson, counting only their latest saved answer to each question of the course. */
 export const latestLessonScores = (course: CourseIndex, progress: Progress): readonly LessonOrTrackScore[] =>
   lessonScores(course, latestScorableAnswers(answersTo(questionSets(course.tracks), progress)))
 
@@ -120,23 +125,25 @@ export const latestLessonScores = (course: CourseIndex, progress: Progress): rea
 export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 
 /**
- * Takes the lessons in `quizScores` that the learner has not started, and whose questions they never got wrong or
- * guessed. Returns each one's score over all quizzes so far.
+ * Finds the lessons that the learner may already know: they have not started them, yet have never missed or guessed one
+ * of their questions. Only the lessons of the quiz that has just ended (`endedQuizScores`) are considered. The returned
+ * scores also count the questions answered in earlier quizzes.
  *
  * A score may rest on a single answer, so check `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising a skip.
  */
 export const perfectScoresOfUnstartedLessons = (
   course: CourseIndex,
   progress: Progress,
-  quizScores: readonly LessonOrTrackScore[],
+  endedQuizScores: readonly LessonOrTrackScore[],
 ): readonly LessonOrTrackScore[] => {
   const answers = answersTo(questionSets(course.tracks), progress)
   const isPerfectIn = (scores: readonly LessonOrTrackScore[], id: string): boolean =>
     scores.some(score => score.id === id && score.rightWithoutGuessing === score.asked)
   const isTrackScore = ({ id }: LessonOrTrackScore): boolean => course.tracks.some(track => track.id === id)
-  // Any wrong attempt disqualifies a lesson, even if corrected later, because by then the answer had been shown.
+  // Check every attempt, not only the latest. A right answer after a wrong one proves little, because the answer had
+  // been shown.
   const scoresOfAllAttempts = lessonScores(course, answers.map(toScorableAnswer))
   return lessonScores(course, latestScorableAnswers(answers))
     .filter(score => !isTrackScore(score) && lessonProgress(progress, score.id).status === 'new')
-    .filter(({ id }) => isPerfectIn(quizScores, id) && isPerfectIn(scoresOfAllAttempts, id))
+    .filter(({ id }) => isPerfectIn(endedQuizScores, id) && isPerfectIn(scoresOfAllAttempts, id))
 }

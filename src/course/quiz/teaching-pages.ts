@@ -13,11 +13,11 @@ export const pageIdOfTrackQuestion = ({ page }: QuizQuestion, lesson: Lesson): s
 }
 
 /**
- * The page to open for the page id `name`. An answer page makes no sense alone, so the prediction page before it is
- * used instead. If the id is unknown or undefined, the lesson's first page is used.
+ * The page to open for `pageId`. An answer page makes no sense alone, so the prediction page before it is used instead.
+ * If the id is unknown or undefined, the lesson's first page is used.
  */
-const teachingPage = ({ id: lesson, pages }: Lesson, name: string | undefined): TeachingPage => {
-  const found = pages.findIndex(({ id }) => id === name)
+const teachingPage = ({ id: lesson, pages }: Lesson, pageId: string | undefined): TeachingPage => {
+  const found = pages.findIndex(({ id }) => id === pageId)
   const at = Math.max(0, pages[found]?.task.kind === 'answer' ? found - 1 : found)
   return { lesson, id: pages[at]?.id ?? '', title: pages[at]?.title ?? '', position: at + 1 }
 }
@@ -39,7 +39,16 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPageByQuestion => {
   ])
 }
 
-/** Builds the course index's entry for the questions in a track's own `quiz.yaml`. */
+/**
+ * Whether the right answer is the title of the lesson that teaches the question, as in "Which fallacy is behind it?"
+ */
+const isDiagnosis = (question: QuizQuestion, lesson: Lesson): boolean =>
+  question.kind === 'single' && question.options.some(({ say, right }) => right && say === lesson.title)
+
+/**
+ * Builds the course index's entry for the questions in a track's own `quiz.yaml`. It lists the diagnoses (questions
+ * that ask which lesson explains a failure) separately, because a quiz on the track reserves room for them.
+ */
 export const summariseTrackQuiz = (
   track: string,
   questions: readonly QuizQuestion[],
@@ -50,13 +59,10 @@ export const summariseTrackQuiz = (
     const lesson = lessons.find(candidate => pageIdOfTrackQuestion(question, candidate) !== undefined)
     return lesson === undefined ? [] : { question, lesson }
   })
-  const whichLessonQuestions = withLesson.filter(
-    ({ question, lesson }) =>
-      question.kind === 'single' && question.options.some(({ say, right }) => right && say === lesson.title),
-  )
+  const diagnoses = withLesson.filter(({ question, lesson }) => isDiagnosis(question, lesson))
   return {
     questionIds: questions.map(({ id }) => id),
-    whichLessonQuestionIds: whichLessonQuestions.map(({ question }) => question.id),
+    whichLessonQuestionIds: diagnoses.map(({ question }) => question.id),
     teachingPageByQuestion: Object.fromEntries(
       withLesson.map(({ question, lesson }) => [
         question.id,

@@ -40,7 +40,7 @@ export const parseTrackQuiz = (
   })
 }
 
-/** Throws ContentError if a question in the track's `quiz.yaml` names a page that this lesson does not have. */
+/** Throws ContentError if a question in the track's `quiz.yaml` points into `lesson`, but to a page that it lacks. */
 export const validateTrackQuizPages = (lesson: Lesson, trackFolder: string): void => {
   if (!findFile(trackFolder, 'quiz.yaml')) return
   const { file, text } = readContentFile(trackFolder, 'quiz.yaml')

@@ -9,7 +9,10 @@ export interface ScheduledQuestion {
   readonly questionId: string
   /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
-  /** Whether the learner was sure but wrong in the latest attempt that counts (see `oneAttemptPerDay`). */
+  /**
+   * Whether the learner was sure but wrong when they last answered. Of several answers on that day, the first wrong one
+   * counts.
+   */
   readonly wasConfidentlyWrong: boolean
 }
 

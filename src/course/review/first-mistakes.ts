@@ -50,7 +50,8 @@ const withExplanation = ({ say, why }: { readonly say: string; readonly why: str
 
 /**
  * The predictions and questions of a lesson that the learner got wrong at the first attempt, each with the right
- * answer. Those whose saved answer no longer fits the lesson are left out. `questionOf` looks up a question by id.
+ * answer. A mistake is left out if the lesson has since changed so that the chosen option is gone. `questionOf` looks
+ * up a question by id.
  */
 export const firstAttemptMistakesIn = (
   course: Course,

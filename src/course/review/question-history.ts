@@ -13,7 +13,7 @@ export interface DatedAnswer {
 export interface QuestionHistory {
   /** The id of the lesson or track that the question belongs to. */
   readonly ownerId: string
-  /** For a prediction, this is its `predictionQuestionId`. */
+  /** The question's id in `quiz.yaml`, or `prediction:ID` for a prediction. */
   readonly questionId: string
   readonly attempts: readonly DatedAnswer[]
 }
@@ -33,13 +33,14 @@ export const questionHistories = (sets: readonly QuestionSet[], progress: Progre
     const saved = lessonProgress(progress, ownerId)
     const answersTo = (id: string): readonly DatedAnswer[] => saved.answers.get(id)?.history ?? []
     const predicted = predictionIds.flatMap((id): QuestionHistory | [] => {
-      const first = saved.predictions.get(id)
-      if (first === undefined || first.truth === null) return []
+      const prediction = saved.predictions.get(id)
+      if (prediction === undefined || prediction.truth === null) return []
+      const { firstChoice, truth: rightOption } = prediction
       const questionId = predictionQuestionId(id)
       return {
         ownerId,
         questionId,
-        attempts: [{ ...first, right: first.firstChoice === first.truth }, ...answersTo(questionId)],
+        attempts: [{ ...prediction, right: firstChoice === rightOption }, ...answersTo(questionId)],
       }
     })
     const questions = questionIds.map(

@@ -27,7 +27,10 @@ const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext
   return Math.ceil(sum(onPages) + stops.length * MINUTES_PER_STOP + questions.length * MINUTES_PER_QUESTION)
 }
 
-/** The YAML keys of the texts that the route adds to this page: `scene` (its `introduction`) and `closing`. */
+/**
+ * Which texts the route adds to this page, by the keys that its author wrote in the route file: `scene` for the text
+ * above the page, and `closing` for the text below it.
+ */
 const addedTextKeys = ({ shownPages }: RouteStop, { id }: Page): readonly string[] => {
   const entry = shownPages.find(({ pageId }) => pageId === id)
   return [...(entry?.introduction ? ['scene'] : []), ...(entry?.closing ? ['closing'] : [])]

@@ -114,8 +114,8 @@ const recommendationOf = (
 }
 
 /**
- * Reads the route in the file `name`, one of `listRouteFiles`. Throws ContentError at the first error. The returned
- * `errorAt` lets the caller locate further errors in that file.
+ * Reads the route in the file `name`, one of `listRouteFiles`. Throws ContentError at the first error. For a caller
+ * that makes further checks, the returned `errorAt` creates an error that points at a place in that file.
  */
 export const readRoute = (
   name: string,

@@ -18,6 +18,7 @@ const page = z.union([
 /** A lesson that the route visits. */
 const stop = z.strictObject({
   lesson: text,
+  /** Replaces the lesson's title. It is kept short, because it must fit the top row of a page. */
   title: text.max(38).optional(),
   /** How to solve the problem that the stop demonstrates. It appears in the route's summary. */
   remedy: sentence,
@@ -36,8 +37,9 @@ const recommendation = z.strictObject({
   why: text.max(400),
 })
 
-/** The schema of `routes/NAME.yaml`. The titles must fit a row of the home screen and the top row of a page. */
+/** The schema of `routes/NAME.yaml`. */
 export const routeSchema = z.strictObject({
+  /** Kept short, because it shares a row of the home screen's menu with the route's duration. */
   title: text.max(23),
   about: text.max(400),
   minutes: z.int().min(1).max(600),

@@ -2,7 +2,10 @@ import type { CourseIndex } from '../catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../learner/progress.ts'
 import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from './route.ts'
 
-/** Whether the learner has answered every question of the route's closing quiz, within that quiz. */
+/**
+ * Whether the learner has answered every question of the route's closing quiz. Answers to the same questions in a
+ * lesson or another quiz do not count.
+ */
 const isQuizDone = ({ id, questions }: Route, progress: Progress): boolean =>
   questions.every(({ ownerId, questionId }) =>
     lessonProgress(progress, ownerId)

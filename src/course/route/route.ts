@@ -10,7 +10,7 @@ export interface RouteStop {
   readonly title: string
   /**
    * How to solve the problem that the stop's pages demonstrate, for the summary at the end of the route: "Make fewer
-   * round trips, by asking for many things in one call." The YAML key is `remedy`.
+   * round trips, by asking for many things in one call." YAML: `remedy`.
    */
   readonly advice?: string | undefined
   /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
@@ -44,7 +44,7 @@ export interface BrokenRoute {
   readonly error: ContentError
 }
 
-/** The ids of a page on a route and of its lesson, under the same names as in a saved `position` event. */
+/** Identifies a page on a route, by the ids of its lesson and of the page. */
 export interface RoutePageRef {
   readonly lesson: string
   readonly page: string
@@ -63,13 +63,20 @@ export const pagesOfRoute = ({ stops }: Route): readonly RoutePageRef[] =>
 export const pageIndexInRoute = (route: Route, wanted: RoutePageRef | undefined): number =>
   pagesOfRoute(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
-/** The lesson with the stop's title and pages. Unlike `lessonOnRoute`, it does not set `Lesson.route`. */
+/**
+ * A copy of the lesson with only the stop's pages, under the stop's title. It serves to measure or reuse those pages,
+ * as a workshop does. For a learner who is following the route, use `lessonOnRoute`.
+ */
 export const excerptForRouteStop = ({ title, shownPages }: RouteStop, lesson: Lesson): Lesson => ({
   ...excerptOf(lesson, shownPages),
   title,
 })
 
-/** The lesson as it is shown on this route. A lesson that the route does not visit is returned unchanged. */
+/**
+ * The lesson as a learner who follows this route sees it. The result carries the route's id, so that the screens save
+ * the learner's place on the route and lead on to its next stop. A lesson that the route does not visit is returned
+ * unchanged.
+ */
 export const lessonOnRoute = (route: Route | undefined, lesson: Lesson): Lesson => {
   const stop = route?.stops.find(candidate => candidate.lesson === lesson.id)
   return route && stop ? { ...excerptForRouteStop(stop, lesson), route: route.id } : lesson

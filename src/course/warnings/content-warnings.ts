@@ -12,7 +12,7 @@ import { ContentError } from '../loading/content-error.ts'
 import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
-import { factLabelsIn, undeclaredNameUsesIn } from './name-references.ts'
+import { factLabelsIn, runtimeNameReferencesIn } from './name-references.ts'
 import { slowDiskWarnings } from './slow-disk-warnings.ts'
 import { findUnknownNames } from './unknown-names.ts'
 import { unknownNodeWarnings } from './unknown-nodes.ts'
@@ -44,7 +44,7 @@ export const labWarnings = (
   const lab = resolveLabWithBuiltIns(definition)
   const { yaml, migration } = parseAndMigrateLabYaml(labFile)
   // Skip the names in a migrated lab's `cards`. The migration generates those, so the author cannot correct them.
-  const inLab = undeclaredNameUsesIn(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
+  const inLab = runtimeNameReferencesIn(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
   const inPages = pages.flatMap(({ startScript, jumpToCondition, line }) =>
     [startScript, jumpToCondition]
       .flatMap(setting => factLabelsIn(setting ?? '', lab))

@@ -6,16 +6,18 @@ import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
 /**
- * A name that a lab file uses but need not declare, unlike `LabNames`. Its spelling is checked by simulating the lab.
+ * A place where a lab file mentions a name that exists only while the lab runs, such as the fact `commitIndex` in `n1
+ * shows commitIndex=3`. No list of such names exists. To find a typo, the lab is simulated to see whether the name ever
+ * turns up.
  */
-export interface UndeclaredNameUse {
+export interface RuntimeNameReference {
   /**
    * - `fact`: the label of a value that a node reports, as used in a condition or measure.
    * - `card`: the `x` of `{x}` in a card template, which is a fact or a data key.
    * - `field`: the `x` of `{n1.x}` in a panel, which is also a fact or a data key.
-   * - `event`: a key of the lab file's `story` section.
+   * - `story`: a key of the lab file's `story` section, which names the event to narrate, such as `asks write`.
    */
-  readonly kind: 'fact' | 'card' | 'field' | 'event'
+  readonly kind: 'fact' | 'card' | 'field' | 'story'
   readonly name: string
   readonly path: DefinitionPath
 }
@@ -34,9 +36,11 @@ export const stringsIn = (
 
 /** The labels of the facts (values that nodes report) used in a condition, measure or script. Empty for other text. */
 export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly string[] => {
+  // The lab language has only these two keywords that take the label of a fact.
   if (!/\b(fact|shows)\b/.test(text)) return []
   // Panels and charts use `*` as a wildcard for a node. Substitute any real node, so that the text parses.
   const expression = text.replaceAll('*', nodes[0]?.id ?? '')
+  // The caller does not know which of the three the text is, so try each parser.
   return [parseCondition, parseMeasureExpression, parseKnobsAndScript].flatMap(parse => {
     try {
       return stringsIn(parse(expression, names)).flatMap(([path, name]) => (path.at(-1) === 'fact' ? name : []))
@@ -47,7 +51,7 @@ export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly stri
   })
 }
 
-const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly UndeclaredNameUse[] => {
+const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly RuntimeNameReference[] => {
   const placeholders = splitPlaceholders(text).filter((_, index) => index % 2 === 1)
   const withoutFormats = placeholders.map(placeholder => placeholder.replace(/\|.*/, ''))
   if (path[0] === 'cards' || path[0] === 'cardSets') return withoutFormats.map(name => ({ kind: 'card', name, path }))
@@ -57,13 +61,16 @@ const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly Un
   })
   const facts = [text, ...withoutFormats].flatMap(expression => factLabelsIn(expression.trim(), lab))
   return [
-    ...fields.map((name): UndeclaredNameUse => ({ kind: 'field', name, path })),
-    ...[...new Set(facts)].map((name): UndeclaredNameUse => ({ kind: 'fact', name, path })),
+    ...fields.map((name): RuntimeNameReference => ({ kind: 'field', name, path })),
+    ...[...new Set(facts)].map((name): RuntimeNameReference => ({ kind: 'fact', name, path })),
   ]
 }
 
-/** Every use of an undeclared name in the lab file, to compare with `ObservedNames`. */
-export const undeclaredNameUsesIn = (lab: Lab): readonly UndeclaredNameUse[] => [
+/**
+ * Every place where the lab file mentions a fact, a data key or a story event. These names exist only at run time, so
+ * the caller checks their spelling against the names that turn up in a simulation.
+ */
+export const runtimeNameReferencesIn = (lab: Lab): readonly RuntimeNameReference[] => [
   ...stringsIn(lab.definition).flatMap(([path, text]) => referencesIn(text, path, lab)),
-  ...Object.keys(lab.story).map((name): UndeclaredNameUse => ({ kind: 'event', name, path: ['story', name] })),
+  ...Object.keys(lab.story).map((name): RuntimeNameReference => ({ kind: 'story', name, path: ['story', name] })),
 ]

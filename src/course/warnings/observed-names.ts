@@ -7,8 +7,8 @@ import { advanceRunByOneEvent } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
 
 /**
- * The names that occurred while a lab was simulated. The names used in the lab file are compared with these to find
- * typos.
+ * The names of the facts, data keys, notes and faults that turned up while a lab was simulated. The names used in the
+ * lab file are compared with these to find typos.
  */
 export interface ObservedNames {
   /** The labels of the values that nodes report for their cards. */
@@ -22,9 +22,10 @@ export interface ObservedNames {
 }
 
 /**
- * The runs that a lab file describes: its goals' solutions and wrong attempts, and the runs of its predictions and
- * claims. A `break` puzzle is one of the lab's `goals`. A `hold` puzzle adds each scenario with the knob settings of
- * its solution and of each wrong attempt.
+ * Every run that a lab file describes:
+ * - the solution and the wrong attempts of each goal, including the goal that a `break` puzzle is stored as;
+ * - the runs of its predictions and claims;
+ * - each scenario of a `hold` puzzle, with the knob settings of its solution and of each wrong attempt.
  */
 export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
   ...goals.flatMap(({ solution, wrongAttempts }) => [solution, ...wrongAttempts]),
@@ -36,8 +37,8 @@ export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): rea
 ]
 
 /**
- * Runs in which every keyboard key that the lab binds is pressed once. One run uses the initial settings, and there is
- * a further run for each value of each knob.
+ * Makes up runs that press each of the lab's keyboard keys once, to bring out names that the lab's own runs miss. One
+ * run uses the initial settings, and there is a further run for each value of each knob.
  */
 const keyPressRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly RunInputs[] => {
   const gapMs = Math.max(0, untilUs / 1000 - openAtMs) / (keys.length + 1)
@@ -55,8 +56,8 @@ const recordNames = (names: ObservedNames, { cause, effects }: TraceEvent, run: 
     const { facts, values, clockCorrectionUs } = run.view(node)
     for (const { label } of facts) names.facts.add(label)
     for (const key of Object.keys(values)) names.keys.add(key)
-    // The card of a node that corrects its clock can show `{clock}`. The UI supplies that value, so count `clock` as a
-    // known name.
+    // A card template can show the placeholder `{clock}` if the node corrects its clock. It is written like a data key,
+    // so count it as one, although the screen supplies its value.
     if (clockCorrectionUs !== undefined) names.keys.add('clock')
   }
 }
@@ -75,8 +76,8 @@ const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => 
 }
 
 /**
- * Simulates a lab to collect the fact labels, data keys, trace notes and fault kinds that its file may refer to.
- * Unlike `LabNames`, these names cannot be declared, because many depend on options, peers or data.
+ * Simulates a lab to collect the fact labels, data keys, trace notes and fault kinds that its file may refer to. They
+ * cannot be listed in advance, because many depend on options, peers or data.
  *
  * It tries the runs that the lab file describes, then `extraRuns`, and then runs that press every keyboard key. It
  * stops as soon as `isEnough` returns true.

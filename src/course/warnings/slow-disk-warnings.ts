@@ -6,8 +6,10 @@ import type { NodeSpec } from '../../sim/spec.ts'
 
 /**
  * Warns about each node that has a slow disk (`syncMs`) and acknowledges writes before they are durable. It checks the
- * initial settings, and each change of a single knob. This is not an error, because the lab may be meant to show such
- * writes being lost.
+ * initial settings, and each change of a single knob.
+ *
+ * The lab may be meant to show such writes being lost, so nothing is thrown. Each LabError only carries a warning's
+ * text and its place in the file.
  */
 export const slowDiskWarnings = (lab: Lab): readonly LabError[] => {
   const slowEntries = Object.entries(lab.definition.nodes).filter(([, { syncMs = 0 }]) => syncMs !== 0)

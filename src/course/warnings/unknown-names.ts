@@ -4,10 +4,10 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { possibleProtocols } from '../../lab/definition/possible-protocols.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../../lab/story/default-sentences.ts'
-import type { UndeclaredNameUse } from './name-references.ts'
+import type { RuntimeNameReference } from './name-references.ts'
 import { collectNamesBySimulating, type ObservedNames } from './observed-names.ts'
 
-type Reference = Pick<UndeclaredNameUse, 'kind' | 'name'>
+type Reference = Pick<RuntimeNameReference, 'kind' | 'name'>
 
 const REQUEST_EVENTS = ['asks', 'answered', 'refused', 'unanswered'].flatMap(event => [
   event,
@@ -30,7 +30,7 @@ const knownNames = (lab: Lab, observed: ObservedNames): Record<Reference['kind']
     // `{x}` in a card template is also valid if there is a fact `x?`, which is an uncommitted value of `x`.
     card: [...facts, ...[...facts].map(label => label.replace(/\?$/, '')), ...keys, 'role'],
     field: [...facts, ...keys, 'role', 'term', 'answer'],
-    event: storyKeysOf(lab, observed),
+    story: storyKeysOf(lab, observed),
   }
 }
 
@@ -45,7 +45,7 @@ const COMPLAINTS: Readonly<Record<Reference['kind'], string>> = {
   fact: 'no machine shows the fact',
   card: 'no machine has the key or fact',
   field: 'no machine has the key or fact',
-  event: 'the story has no event',
+  story: 'the story has no event',
 }
 
 /**

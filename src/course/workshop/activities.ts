@@ -7,15 +7,16 @@ import type { ChosenCourse } from './chosen-course.ts'
 import { type PastEventsByParticipant, type TimedPage, timedPagesOf } from './page-times.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
-/** `number` is the lesson's 1-based position in the workshop. */
+/** The part of a workshop that is spent on a lesson's pages, or on the puzzle that ends the lesson. */
 export interface LessonOrPuzzleActivity {
   readonly kind: 'lesson' | 'puzzle'
   readonly lesson: Lesson
+  /** The lesson's 1-based position in the workshop. */
   readonly number: number
   readonly pages: readonly TimedPage[]
   /**
-   * Whether the lesson was split in two because time runs out during it. Both halves have this flag: the activity with
-   * the pages that fit, and the activity with the pages that are left out.
+   * Whether `pages` are only a part of the lesson, because time runs out during it. The plan then has the first part
+   * among the activities that it takes, and the rest among those that it lists as left out.
    */
   readonly isPartialLesson?: boolean
   readonly minutes: number
@@ -29,7 +30,7 @@ export type WorkshopActivity =
       readonly exercise: Exercise
       /** The exercise's position in the course's list of exercises, from 1. */
       readonly number: number
-      /** The lesson that the exercise follows in this workshop, or `NO_PRECEDING_LESSON_ID`. */
+      /** The lesson that the exercise follows in this workshop, or `NO_PRECEDING_LESSON_ID` if it comes first. */
       readonly afterLessonId: string
       readonly minutes: number
     }
@@ -40,12 +41,15 @@ export type WorkshopActivity =
 export const totalMinutes = (parts: readonly { readonly minutes: number }[]): number =>
   sum(parts.map(({ minutes }) => minutes))
 
-/** A project (a series of exercises) takes hours, so a workshop includes it only if asked to. */
+/**
+ * The course's exercises, except those of a project. A project is a series of exercises that takes hours, which is too
+ * long to add to a workshop unasked.
+ */
 const nonProjectExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
   index.exercises.filter(({ project }) => project === undefined)
 
-/** The `candidates` that follow this lesson, as activities with added time for discussing each. */
-const exercisesAfter = (
+/** The `candidates` that belong to this lesson, as activities with added time for discussing each. */
+const exerciseActivitiesOfLesson = (
   afterLessonId: string,
   candidates: readonly ExerciseSummary[],
   course: ChosenCourse,
@@ -75,14 +79,17 @@ export const candidateActivitiesOf = (
       const pages = timed.filter(({ page }) => (page.task.kind === 'puzzle') === (kind === 'puzzle'))
       return pages.length === 0 ? [] : { kind, lesson, number: at + 1, pages, minutes: totalMinutes(pages) }
     })
-    return [...parts, ...exercisesAfter(id, exercises, course)]
+    return [...parts, ...exerciseActivitiesOfLesson(id, exercises, course)]
   })
-  return [...exercisesAfter(NO_PRECEDING_LESSON_ID, exercises, course), ...lessons]
+  return [...exerciseActivitiesOfLesson(NO_PRECEDING_LESSON_ID, exercises, course), ...lessons]
 }
 
 /**
- * The exercises of `lesson`, then those of the lesson before it, and so on, except those that belong to a project. The
- * order of lessons comes from `fullIndex`, because `course` may list only the workshop's lessons.
+ * The exercises that can fill spare time in a workshop that gets as far as `lesson`: those of that lesson and of all
+ * earlier ones. The most recently taught lesson comes first. Exercises of a project are left out, because a project
+ * takes hours.
+ *
+ * The order of lessons comes from `fullIndex`, because `course` may list only the workshop's lessons.
  */
 export const exerciseActivitiesBackFromLesson = (
   lesson: string,
@@ -91,19 +98,26 @@ export const exerciseActivitiesBackFromLesson = (
 ): readonly WorkshopActivity[] => {
   const ids = allLessons(fullIndex).map(({ id }) => id)
   const coveredIds = ids.slice(0, ids.indexOf(lesson) + 1).reverse()
-  return coveredIds.flatMap(id => exercisesAfter(id, nonProjectExercises(course), course))
+  return coveredIds.flatMap(id => exerciseActivitiesOfLesson(id, nonProjectExercises(course), course))
 }
 
-/** The incidents listed under `incidents:`. Empty for an `incident` activity, which has no pages. */
+/**
+ * The numbers of the incidents (simulated outages) that the activity's lesson pages ask the learner to solve. A page
+ * sets that task with a line such as `incidents: 1 2 3`. Only lessons and puzzles have pages.
+ */
 export const incidentNumbersOnPagesOf = (activity: WorkshopActivity): readonly number[] =>
   'pages' in activity
     ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))
     : []
 
-/** Creates an `incident` activity for each incident that no page of `activities` offers. */
-export const activitiesForUnusedIncidents = (activities: readonly WorkshopActivity[]): readonly WorkshopActivity[] =>
-  INCIDENT_CAUSES.flatMap((_, at) =>
-    activities.flatMap(incidentNumbersOnPagesOf).includes(at + 1)
-      ? []
-      : { kind: 'incident', number: at + 1, minutes: WORKSHOP_PLANNING_MINUTES.incident },
-  )
+/**
+ * Creates an activity for each incident, except those that a lesson page in `activities` already asks the learner to
+ * solve.
+ */
+export const activitiesForUnusedIncidents = (activities: readonly WorkshopActivity[]): readonly WorkshopActivity[] => {
+  const allNumbers = INCIDENT_CAUSES.map((_, at) => at + 1)
+  const usedNumbers = activities.flatMap(incidentNumbersOnPagesOf)
+  return allNumbers
+    .filter(number => !usedNumbers.includes(number))
+    .map(number => ({ kind: 'incident', number, minutes: WORKSHOP_PLANNING_MINUTES.incident }))
+}

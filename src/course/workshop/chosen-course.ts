@@ -42,20 +42,23 @@ const workshopSchema = z.strictObject({ title: z.string().min(1).max(24), lesson
 type Entry = z.infer<typeof entrySchema>
 type ErrorFactory = (key: string, sentence: string) => ContentError
 
-/** A course narrowed to what the user named on the command line: a track, a route, a lesson or a workshop file. */
+/**
+ * The material that the user named on the command line to learn or teach: a track, a route, a lesson, a workshop file
+ * or a course of their own. It has the form of a `Course`, so that the screens can treat all of these alike.
+ */
 export interface ChosenCourse extends Course {
-  /**
-   * The title of a workshop file, route or selection of lessons. If absent, `titleOfCourse` uses the tracks' titles.
-   */
+  /** The title to show for the material. If absent, `titleOfCourse` uses the tracks' titles. */
   readonly title?: string
   /**
-   * Whether a workshop plan must take the pages and exercises in order, instead of choosing among them. True if the
-   * user named a workshop file or a route, or listed lessons, as in `cap:1-3`.
+   * Whether the user has already chosen the pages and exercises, by naming a workshop file or a route, or by listing
+   * lessons as in `cap:1-3`. If time is short, a workshop then follows that sequence until time runs out. Otherwise the
+   * planner chooses the pages that fit.
    */
   readonly hasFixedContent?: boolean
   /**
-   * The exercises that a workshop may use (default: the course's exercises that belong to no project). Each one's
-   * `after` is the id of the lesson that it follows in the workshop, or `NO_PRECEDING_LESSON_ID`.
+   * The exercises that the user listed, in a workshop file or on the command line. If absent, the planner chooses from
+   * the course's exercises. Each one's `after` is the id of the lesson that it follows in the workshop, or
+   * `NO_PRECEDING_LESSON_ID`.
    */
   readonly prescribedExercises?: readonly ExerciseSummary[]
   /**
@@ -66,8 +69,8 @@ export interface ChosenCourse extends Course {
 }
 
 /**
- * A copy of the course whose index lists only these lessons. The others can still be loaded by id, as run codes and
- * `netsplit gallery` require.
+ * A copy of the course whose index lists only these lessons, and no routes, which would lead to other lessons. Those
+ * can still be loaded by id, as run codes and `netsplit gallery` require.
  */
 const courseWithOnlyLessons = (course: Course, title: string, lessons: readonly Lesson[]): Course => ({
   ...course,
@@ -97,13 +100,14 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
   allLessons(index).some(lesson => lesson.id === id)
 
 /**
- * Makes each orphan exercise follow the last lesson of `chosen`, which is a part of `loadedCourse`. An orphan's `after`
- * names no lesson of `loadedCourse`, as when an exercise in a user's own course names a bundled lesson.
+ * Moves each orphan exercise to after the last lesson of `chosen`. An orphan's `after` names a lesson that is not even
+ * in `wholeCourse`, from which `chosen` was taken. That happens when an exercise in a user's own course names a bundled
+ * lesson.
  */
-const withOrphanExercisesAtEnd = (chosen: ChosenCourse, loadedCourse: Course): ChosenCourse => {
+const withOrphanExercisesAtEnd = (chosen: ChosenCourse, wholeCourse: Course): ChosenCourse => {
   const after = allLessons(chosen.index).at(-1)?.id ?? NO_PRECEDING_LESSON_ID
   const exercises = chosen.index.exercises.map(exercise =>
-    hasLesson(loadedCourse, exercise.after) ? exercise : { ...exercise, after },
+    hasLesson(wholeCourse, exercise.after) ? exercise : { ...exercise, after },
   )
   return { ...chosen, index: { ...chosen.index, exercises } }
 }
@@ -157,8 +161,8 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const courseExercises = courses.flatMap(owner => owner.exercises())
   const localExercises = readLocalExercises(path, lessons, courseExercises)
   const known = [...courseExercises, ...localExercises]
-  // So that nobody can jump past a locked page, later pages inherit its code until the next locked page, across
-  // lessons.
+  // A page listed under `locked` opens only with an unlock code. So that nobody can jump past it, the pages after it
+  // need the same code, even in later lessons, until another listed page brings a new one.
   let unlockCode: string | undefined
   const prescribedExercises: ExerciseSummary[] = []
   const chosen = lessons.flatMap((entry, index): Lesson | [] => {
@@ -184,7 +188,8 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
         return lesson.pages.indexOf(page)
       }),
     )
-    // Pages inherit codes in file order, so assign them before `inReadingOrder` moves the optional pages to the end.
+    // An optional page takes the unlock code that applies at its place in lesson.md. So hand out the codes first, and
+    // only then let `inReadingOrder` move the optional pages to the end.
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageShown(page, at, wanted)
       if (locked?.includes(at)) {
@@ -221,6 +226,7 @@ const readSingleLesson = (folder: string, course: Course): Course => {
 /** Reads a user's own course. If it has no lessons, the workshop consists of all its exercises. */
 const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
   const loaded = loadCourseFolder(folder, createLabEvaluator(), { bundled })
+  // The user chose all of the course, so it is both the chosen part and the whole.
   const course = withOrphanExercisesAtEnd(loaded, loaded)
   if (allLessons(course.index).length > 0) return course
   return { ...course, title: 'Your exercises', hasFixedContent: true, prescribedExercises: course.index.exercises }
@@ -236,8 +242,8 @@ export const pathOfCourseArgument = (argument: string): string => {
 }
 
 /**
- * Presents a route as a course without exercises, so that a workshop can teach it. The plan must take its pages in
- * order (`hasFixedContent`), because the text that a route adds to a page assumes that the earlier pages were read.
+ * Presents a route as a course without exercises, so that a workshop can teach it. A short workshop may stop early but
+ * must not skip pages, because the text that a route adds to a page assumes that the earlier pages were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
   const lessons = stops.map(stop => excerptForRouteStop(stop, course.lesson(stop.lesson)))
@@ -267,17 +273,16 @@ const namedCourse = (name: string, course: Course): ChosenCourse => {
   )
 }
 
-/** The title of the workshop file, route or selection that the user named, or else the titles of the tracks. */
+/** The heading for the material that the user chose: its own title, or else the titles of its tracks. */
 export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 
 /**
- * Narrows a course to the lessons and exercises in `selectionText`, a dot-separated list: `1.3-5` means lesson 1 and
- * lessons 3 to 5 (see `formatWorkshopSelection`). An exercise whose lesson is not selected follows the last selected
- * lesson.
+ * Narrows a course to the lessons and exercises that `selectionText` lists by number. Dots separate the entries, like
+ * commas: `1.3-5.e2` means lesson 1, lessons 3 to 5, and exercise 2.
  *
- * Throws ContentError if the selection is invalid or the course `hasFixedContent`. `argument` is what the user typed,
- * for the error message.
+ * Throws ContentError if the list is invalid, or if the course's pages are already chosen, as those of a route are.
+ * `argument` is what the user typed, for the error message.
  */
 export const narrowCourseToSelection = (
   course: ChosenCourse,
@@ -288,10 +293,11 @@ export const narrowCourseToSelection = (
     throw new ContentError({ file: argument }, `this already says which pages it has; leave out ":${selectionText}"`)
   const { lessons, exercises } = resolveWorkshopSelection(selectionText, course, argument)
   const ids = lessons.map(({ id }) => id)
-  const prescribedExercises = ids.flatMap(after =>
-    exercises.flatMap(exercise =>
-      (ids.find(id => id === exercise.after) ?? ids.at(-1)) === after ? { ...exercise, after } : [],
-    ),
+  // An exercise is placed after its own lesson or, if that is not selected, after the last one.
+  const precedingLessonOf = ({ after }: ExerciseSummary): string | undefined =>
+    ids.find(id => id === after) ?? ids.at(-1)
+  const prescribedExercises = ids.flatMap(id =>
+    exercises.filter(exercise => precedingLessonOf(exercise) === id).map(exercise => ({ ...exercise, after: id })),
   )
   const title = titleOfCourse(course)
   return {
@@ -307,9 +313,9 @@ export const narrowCourseToSelection = (
 }
 
 /**
- * Returns `course` narrowed to what the user chose with the command-line argument `name`. The argument names a track, a
- * route, a lesson, a workshop file, or the folder of a lesson or course. A suffix can narrow the result further:
- * `fallacies:1-3` is the first three lessons of that track (see `formatWorkshopSelection`).
+ * Loads the material that the command-line argument `name` asks to learn or teach, in the form of a course. `name` is
+ * the id of a track, route or lesson of `course`, or the path of a workshop file or of the user's own lesson or course.
+ * A suffix can narrow the result: `fallacies:1-3` is the first three lessons of that track.
  */
 export const resolveChosenCourse = (name: string, course: Course): ChosenCourse => {
   const { base, selection } = splitOffSelectionSuffix(name)

@@ -26,13 +26,13 @@ const goalOrQuestionIdOf = (event: ProgressEvent): string =>
   'goal' in event ? event.goal : 'prediction' in event ? event.prediction : 'item' in event ? event.item : ''
 
 /**
- * Translates a legacy progress event so that it refers to the current lessons. Other events, and those already
- * translated, stay as they are.
+ * Translates a progress event of the first release so that it refers to the current lessons. A newer event is returned
+ * unchanged. Translating an event twice does no harm.
  */
 export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
   if (!isLegacyEvent(event) || !('lesson' in event)) return event
-  // One legacy lesson was replaced by a lesson with different goals and questions. Only the events for opening a page
-  // (`position`) and for finishing the lesson carry over.
+  // The retired lesson's successor inherits only whether it was opened (`position`) or finished, because its goals and
+  // questions are different. The other events keep the retired id, and so count for no current lesson.
   if (event.lesson === RETIRED_LESSON_ID && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: RETIRED_LESSON_SUCCESSOR }
   const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${goalOrQuestionIdOf(event)}`) ?? event.lesson
@@ -44,15 +44,18 @@ export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
 }
 
 /**
- * The page at which to resume after a `position` event. A legacy page's id becomes that of the page that replaced it.
+ * The id of the page at which to resume after a `position` event, which records that a page was opened. For a page of
+ * the first release, this is the current page that replaced it.
  *
- * `migrateProgressEvent` leaves page ids alone, or `minutesOnPages` would count an old page's time for its replacement.
+ * Use it only for resuming. The replacement has other content, so the time spent on the old page says nothing about it.
  */
 export const migratedPageIdOf = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page
-  const matches = (prefix: string): boolean => `${event.page}-`.startsWith(`${prefix}-`)
-  const found = Object.entries(LEGACY_PAGES_BY_CURRENT_PAGE[event.lesson] ?? {}).find(([, old]) =>
-    old.split(' ').some(matches),
+  // To stay short, the table has only the first words of each legacy id: `quiz` stands for `quiz-anything`.
+  const matchesPage = (firstWords: string): boolean =>
+    event.page === firstWords || event.page.startsWith(`${firstWords}-`)
+  const found = Object.entries(LEGACY_PAGES_BY_CURRENT_PAGE[event.lesson] ?? {}).find(([, legacyPages]) =>
+    legacyPages.split(' ').some(matchesPage),
   )
   return found?.[0] ?? event.page
 }
