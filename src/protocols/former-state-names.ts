@@ -1,6 +1,9 @@
 /**
  * Fields of the protocols' states, each with the names that it had in earlier releases. Labs and run codes name such
  * fields in `corrupt` and `flip` faults, so a field that is renamed needs an entry here.
+ *
+ * All protocols share this table, and an old name such as `taken` may be listed under several fields. It then stands
+ * for whichever of them the node's state has.
  */
 export const FORMER_STATE_FIELD_NAMES: { readonly [field: string]: readonly string[] } = {
   accepted: ['taken'],
@@ -211,7 +214,8 @@ const wasCalled = (field: string, name: string | number): boolean =>
   Object.hasOwn(FORMER_STATE_FIELD_NAMES, field) && FORMER_STATE_FIELD_NAMES[field]!.includes(String(name))
 
 /**
- * Replaces the former names of fields in a path into a node's state with their current names. An unknown field and the
+ * Replaces the former names of fields in a path into a node's state with their current names. Such paths come from the
+ * `corrupt` and `flip` faults of labs and run codes that were written for an earlier release. An unknown field and the
  * rest of the path are left as they are, for the simulator to refuse.
  */
 export const translateFormerFieldNames = (state: unknown, path: StatePath): StatePath => {

@@ -3,12 +3,15 @@ import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, formatCall, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 
-/** The single operation of a transaction, which every participant executes if the transaction commits. */
+/**
+ * The work of a transaction: one client operation, such as `write x=2`, which every participant executes if the
+ * transaction commits. `op` is the operation's id, and also identifies the transaction.
+ */
 export type TwoPhaseCommitOperation = Pick<Call, 'op' | 'kind' | 'key' | 'input'>
 
 /**
- * The messages of two-phase commit, between a client, the coordinator and the participants. `op` identifies the
- * transaction.
+ * The messages of two-phase commit, between a client, the coordinator and the participants. A transaction consists of
+ * one client operation. `work` says what that operation does, and its id `op` identifies the transaction.
  */
 export type TwoPhaseCommitMessage =
   | Call
@@ -23,9 +26,13 @@ export type TwoPhaseCommitMessage =
   /** A prepared participant asks the coordinator whether the transaction was committed or aborted. */
   | { readonly t: 'ask'; readonly op: RequestId }
 
-/** A transaction on which a participant has voted yes, and the coordinator that decides it. */
+/**
+ * A transaction on which a participant has voted yes. `work` is the operation to execute if it commits, and
+ * `coordinator` is the node that decides whether it does.
+ */
 export type PreparedTransaction = { readonly work: TwoPhaseCommitOperation; readonly coordinator: NodeId }
 
+/** Gives a message its label, its purpose, its size and a short text for the map, such as `ready?`. */
 export const describeTwoPhaseCommitMessage = (m: TwoPhaseCommitMessage): MessageInfo => {
   switch (m.t) {
     case 'prepare':

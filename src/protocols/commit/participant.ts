@@ -45,18 +45,19 @@ export const twoPhaseCommitParticipantOptions = defineOptions({
 type ParticipantConfig = ConfigOf<typeof twoPhaseCommitParticipantOptions>
 
 /**
- * A participant's data, and its record of transactions. `prepared` holds the transactions on which it has voted yes and
- * whose decision it has not yet learnt. Each of them locks its key. `committed` holds the transactions that it has
- * carried out, so that a duplicate `prepare` message cannot make it carry one out twice.
+ * A participant's data, and its record of transactions. A transaction is one client operation, and has its id, `op`.
  */
 export type TwoPhaseCommitParticipantDisk = UnreplicatedStore & {
+  /** The transactions on which it has voted yes, and whose decision it has not yet learnt. Each locks its key. */
   prepared: { [op: string]: PreparedTransaction }
+  /** The transactions that it has carried out, so that a duplicate `prepare` cannot make it repeat one. */
   committed: { [op: string]: true }
 }
 type PendingRead = { readonly from: NodeId; readonly call: Call }
 export type TwoPhaseCommitParticipantMemory = {
   readonly self: NodeId
   config: ParticipantConfig
+  /** The reads that wait because a prepared transaction has locked their key. */
   blockedReads: PendingRead[]
   readonly diskSync: TwoPhaseCommitDiskSyncState
 }

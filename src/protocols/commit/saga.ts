@@ -15,7 +15,7 @@
  */
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { describeCallOrReply } from '../shared/call-message.ts'
@@ -23,12 +23,12 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import { msToDelay, timerSubject } from '../shared/timer.ts'
 
 /**
- * The options of a saga's coordinator. Each client write starts a saga, which reserves ("books") the written key at
- * every server in `steps`, one after another.
+ * The options of a saga's coordinator. Each client write starts a saga, which reserves the written key at every server
+ * in `steps`, one after another.
  */
 export const sagaOptions = defineOptions({
   steps: nodeListOption({
-    doc: 'The servers on which each saga reserves the written key, in this order. They need `deduplicate`.',
+    doc: 'The servers on which each saga reserves the written key, in this order. Each must have its own option `deduplicate` on, because the coordinator may send a step twice.',
   }),
   repeatMs: numberOption({
     min: 0.001,
@@ -65,8 +65,11 @@ type Out = Outbox<Call | CallReply, Timer>
 const CANCEL_SUFFIX = '/cancel'
 
 /**
- * The operation id for the saga's current step. The suffix lets `describe` tell a compensation from a booking. Steps
- * can share an id, because the servers deduplicate by `session`.
+ * The operation id under which the coordinator sends the saga's current step: the id of the client's write, with a
+ * suffix if the step is a compensation. The suffix tells the reply to a compensation from a late reply to the booking.
+ *
+ * This id is the same at every step, so it is not the idempotency key. That key contains `Saga.seq`, which is new for
+ * each step.
  */
 const currentOp = ({ call, isCompensating }: Saga): RequestId =>
   (isCompensating ? call.op + CANCEL_SUFFIX : call.op) as RequestId
@@ -159,6 +162,12 @@ const describeProgress = (saga: Saga | undefined): string => {
   return saga.isCompensating ? 'cancelled' : 'done'
 }
 
+/** On the map, a step is shown with the word `book`, and a compensation with `cancel`. */
+const describe = (message: Call | CallReply): MessageInfo => {
+  const info = describeCallOrReply(message)
+  return message.t === 'call' ? { ...info, word: message.op.endsWith(CANCEL_SUFFIX) ? 'cancel' : 'book' } : info
+}
+
 /**
  * The coordinator of a saga. It makes a reservation at one server after another, and cancels the earlier reservations
  * if a server refuses.
@@ -176,10 +185,7 @@ export const sagaCoordinator: Protocol<Disk, Memory, Call | CallReply, Timer, Co
     values: {},
     facts: [{ label: 'saga', value: describeProgress(disk.sagas.at(-1)) }],
   }),
-  describe: message => {
-    const info = describeCallOrReply(message)
-    return message.t === 'call' ? { ...info, word: message.op.endsWith(CANCEL_SUFFIX) ? 'cancel' : 'book' } : info
-  },
+  describe,
   ignoresClock: () => true,
   noteSentences: {
     'step done': '{server} {has|have} booked {client}',

@@ -10,8 +10,8 @@
  * and is the only replication if `sendAtOnce` is off.
  *
  * There is no bound on how long convergence takes: a partitioned replica misses the others' changes and still serves
- * requests. With `boundMs`, it rejects reads once it has not synchronised with some peer for that long (bounded
- * staleness).
+ * requests. The option `boundMs` sets a bound on staleness: a replica then serves reads only if it has synchronised
+ * with every peer within that time.
  *
  * Merging preserves every change, but no invariants: if two clients each take the last item, the counter ends at -1.
  *
@@ -80,7 +80,7 @@ export const crdtOptions = defineOptions({
   boundMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'Bounded staleness: a replica refuses reads if it has not synchronised with every other replica within this time; 0 for never.',
+    doc: 'The bound on staleness: a replica refuses reads unless it has synchronised with every other replica within this time; 0 for no bound.',
   }),
 })
 
@@ -92,18 +92,18 @@ export type CrdtMessage = Call | CallReply | MergeMessage | DigestsMessage | Ant
 
 export type CrdtDisk = {
   /**
-   * The id under which this replica numbers its changes. Each restart picks a new id, so that no number is used twice
-   * under the same id.
+   * The id under which this replica numbers its changes: at first the node's name, and a new id after each restart. A
+   * crash can lose changes that peers have already received, and under the old id their numbers would be used again.
    */
   incarnationId: string
   /**
-   * The changes made to each key. They are stored like the concurrent versions (siblings) of a Dynamo-style item, so
-   * that merging two items yields the union of their changes.
+   * The state of each key, which is the set of all changes ever made to it. Each `CrdtChange` is stored as one version
+   * of a `VersionedItem`, so that the code for merging and anti-entropy can be shared with the quorum store.
    */
   items: { [key: string]: VersionedItem }
   /**
-   * The id of the operation that was applied last to each key. The next `applied` note for the key reports this id as
-   * `over` ("written over"), so that checkers can order the operations.
+   * The id of the operation that was applied last to each key. The trace names it as the predecessor of the next one,
+   * so that the detectors can order the operations.
    */
   lastAppliedOps: { [key: string]: RequestId }
 }
@@ -111,12 +111,12 @@ export type CrdtMemory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   config: CrdtConfig
-  /** Round-robin counter that selects the peer for the next anti-entropy round. */
+  /** Selects the peer for the next anti-entropy round. It goes up by one each round, and need not start at 0. */
   gossipRound: number
   /**
-   * For each peer, the local time at which anti-entropy last showed that this replica had all of the peer's changes. A
-   * restart clears these times. So with `boundMs`, reads fail after a restart until the
-   * replica has caught up.
+   * For each peer, the local time at which anti-entropy last showed that this replica had all of the peer's changes. If
+   * the config bounds staleness, the replica serves reads only while every peer has a recent time here. After a restart
+   * there are no times, so reads then fail until the replica has caught up.
    */
   caughtUpUs: { [peer: string]: number }
 }
@@ -126,7 +126,11 @@ type Out = Outbox<CrdtMessage, 'gossip'>
 const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null =>
   Object.hasOwn(items, key) ? (items[key] ?? null) : null
 
-/** Merges two replicas' states of one key. Each state is a set of changes, and the result is their union. */
+/**
+ * Merges two replicas' states of one key into the union of their changes. An item stores each change as a version of
+ * its own. The `siblings` rule drops only versions that another one has replaced, and no change replaces another, so
+ * here it keeps them all.
+ */
 export const mergeCrdtItems = (a: VersionedItem | null, b: VersionedItem | null): VersionedItem | null =>
   mergeVersionedItems('siblings', a, b)
 
@@ -139,15 +143,15 @@ const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: Ve
   const after = mergeCrdtItems(before, incoming)
   if (after === null || itemDigest(after) === itemDigest(before)) return
   const isRegister = memory.config.type === 'register'
-  const knownIds = new Set((before?.versions ?? []).map(({ value }) => (value as CrdtChange).name))
+  const knownNames = new Set((before?.versions ?? []).map(({ value }) => (value as CrdtChange).name))
   disk.items[key] = freezeJson(after)
   out.sync()
   for (const { op, dot, value } of isRegister ? after.versions.slice(-1) : after.versions) {
-    const { name: id } = value as CrdtChange
-    if (op === null || knownIds.has(id)) continue
-    knownIds.add(id)
-    const over = Object.hasOwn(disk.lastAppliedOps, key) ? (disk.lastAppliedOps[key] ?? null) : null
-    out.note(NOTE_TEXTS.applied, { key, op, over, index: formatDot(dot), keeps: !isRegister })
+    const { name } = value as CrdtChange
+    if (op === null || knownNames.has(name)) continue
+    knownNames.add(name)
+    const predecessor = lookup(disk.lastAppliedOps, key) ?? null
+    out.note(NOTE_TEXTS.applied, { key, op, over: predecessor, index: formatDot(dot), keeps: !isRegister })
     disk.lastAppliedOps[key] = op
   }
 }
@@ -187,11 +191,11 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
       ? undefined
       : local?.versions.find(({ value }) => (value as CrdtChange).name === idempotencyKey)
   if (duplicate !== undefined) return { outcome: 'ok', output: null, context: withDot(seen, duplicate.dot) }
-  // To overwrite a counter, set or text, this replica computes a difference from the value that the client has read.
-  // For that, it needs every change that the client has seen.
+  // A counter, set or text stores an overwrite as a difference: if the client read 5 and writes 7, the change is +2. To
+  // work out what the client read, this replica needs every change that the client has seen.
   //
-  // If some are missing, a redirect to `null` asks the client to retry. A `fail` would be unsafe, because a duplicate
-  // of the call could arrive after the missing changes and succeed.
+  // If some are missing, a redirect to no particular node makes the client retry. The replica cannot reply `fail`,
+  // which promises that the write never takes effect: a duplicate of the call could arrive later and succeed.
   if (isWholeValueWrite(call) && type !== 'register' && !containsAllSeen(local, seen))
     return { outcome: 'redirect', to: null }
   const effect = crdtDataTypes[type].effectOf(
@@ -331,8 +335,8 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', CrdtCon
       self,
       peers: [...peers],
       config,
-      // Anti-entropy contacts `peers[gossipRound % peers.length]`. Start with the peer whose name follows this node's,
-      // so that the replicas do not all contact the same peer.
+      // Each replica starts its anti-entropy rounds at a different place in `peers`, so that they do not all contact
+      // the same peer at once. Among n1, n2 and n3, for example, n2 starts with n3.
       gossipRound: peers.filter(peer => peer < self).length,
       caughtUpUs: {},
     },

@@ -8,33 +8,46 @@ import type { VersionedItem } from '../shared/versioned-item.ts'
 
 export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 
-/** One update operation on a CRDT. Its field names appear in messages and on disk, so they must not change. */
+/**
+ * One update to a CRDT, such as adding 2 to a counter. `name` identifies the change, and `does` says what it does to
+ * the value.
+ *
+ * A message's simulated size counts the JSON text of its changes, so renaming a field would alter recorded runs.
+ */
 export type CrdtChange = {
   /**
-   * The change's unique id. It is the request's idempotency key, so that a request accepted by two replicas counts
-   * once. Without such a key, it is the replica's id and a sequence number (a dot).
+   * The name by which all replicas know this change. It is the request's idempotency key, so a request that two
+   * replicas accept gets the same name at both, and counts once. If the request has no such key, the name is made of
+   * the replica's id and a sequence number.
    */
-  readonly name: ChangeId
+  readonly name: ChangeName
   readonly type: CrdtTypeName
-  /** The effect: a register's new value, the amount to add to a counter, a `SetChange` or a `TextChange`. */
+  /**
+   * What the change does: it gives a register's new value, the amount to add to a counter, or an edit to a set or text.
+   */
   readonly does: ChangeEffect
 }
-type ChangeId = string
+type ChangeName = string
 type ChangeEffect = Json
 
+/** What a change does, in the form that its data type uses. */
+const storedEffect = <Effect extends ChangeEffect>(change: CrdtChange): Effect => change.does as Effect
+
 /**
- * Returns the changes to a key that were made for `dataType`, in timestamp order. `item` holds each change as one of
- * its versions. A retried request appears only once. Changes for another data type exist only if the `type` option was
- * switched during the run.
+ * Returns the changes that a key's `item` stores, one in each of its versions. They come oldest first, because the
+ * versions are already sorted by timestamp.
+ *
+ * If two replicas accepted the same request, their changes have the same `name`, and only the first is returned.
+ * Changes for a type other than `dataType` are left out. They exist only if the `type` option was switched during the
+ * run.
  */
 export const crdtChangesOf = (item: VersionedItem | null, dataType: CrdtTypeName): readonly CrdtChange[] => {
-  const byId = new Map<ChangeId, CrdtChange>()
+  const byName = new Map<ChangeName, CrdtChange>()
   for (const { value } of item?.versions ?? []) {
     const change = value as CrdtChange
-    const { name: id } = change
-    if (change.type === dataType && !byId.has(id)) byId.set(id, change)
+    if (change.type === dataType && !byName.has(change.name)) byName.set(change.name, change)
   }
-  return [...byId.values()]
+  return [...byName.values()]
 }
 
 type UpdateRequest = Pick<Call, 'kind' | 'input'>
@@ -64,11 +77,11 @@ interface DataType {
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
 /**
- * A last-writer-wins register (Shapiro et al., section 3.2.1). A change's effect is the whole new value. The changes
- * are in timestamp order, so the last one wins.
+ * A last-writer-wins register (Shapiro et al., section 3.2.1). Each change stores a whole new value as its effect. The
+ * changes are in timestamp order, so the last one wins.
  */
 const register: DataType = {
-  valueOf: changes => changes.at(-1)?.does ?? null,
+  valueOf: changes => changes.map(storedEffect).at(-1) ?? null,
   effectOf: request => (isWholeValueWrite(request) ? request.input : undefined),
 }
 
@@ -77,8 +90,8 @@ const register: DataType = {
  * increment instead of two sums per replica.
  */
 const counter: DataType = {
-  valueOf: changes => changes.reduce((sum, { does }) => sum + (does as number), 0),
-  describe: changes => changes.map(({ does }) => `${(does as number) < 0 ? '' : '+'}${does}`),
+  valueOf: changes => changes.map(storedEffect<number>).reduce((sum, amount) => sum + amount, 0),
+  describe: changes => changes.map(storedEffect<number>).map(amount => `${amount < 0 ? '' : '+'}${amount}`),
   effectOf: ({ kind, input }, seenByClient) => {
     const number = kind === 'add' ? (input ?? 1) : input
     if (typeof number !== 'number') return undefined
@@ -88,7 +101,7 @@ const counter: DataType = {
 }
 
 /** The unique tag of the `index`th set element or character that a change adds. */
-const uniqueTag = ({ name: changeId }: CrdtChange, index: number): string => `${changeId}:${index}`
+const uniqueTag = (change: CrdtChange, index: number): string => `${change.name}:${index}`
 
 /**
  * The effect of a change to a set. `add` holds the values to add, and `remove` holds the unique ids (tags) of the
@@ -102,11 +115,11 @@ interface Element {
 }
 
 const elementsAddedBy = (change: CrdtChange): readonly Element[] =>
-  (change.does as SetChange).add.map((value, index) => ({ tag: uniqueTag(change, index), value }))
+  storedEffect<SetChange>(change).add.map((value, index) => ({ tag: uniqueTag(change, index), value }))
 
 /** The elements that have been added and not removed. A value added twice appears twice, with different tags. */
 const elementsOf = (changes: readonly CrdtChange[]): readonly Element[] => {
-  const removed = new Set(changes.flatMap(({ does }) => (does as SetChange).remove))
+  const removed = new Set(changes.flatMap(change => storedEffect<SetChange>(change).remove))
   return changes.flatMap(elementsAddedBy).filter(({ tag }) => !removed.has(tag))
 }
 
@@ -121,8 +134,8 @@ const set: DataType = {
   describe: changes => {
     const added = new Map(changes.flatMap(elementsAddedBy).map(({ tag, value }) => [tag, value]))
     const formatValue = (value: Json = '?'): string => (typeof value === 'string' ? value : canonicalJson(value))
-    return changes.flatMap(({ does }) => {
-      const { add, remove } = does as SetChange
+    return changes.flatMap(change => {
+      const { add, remove } = storedEffect<SetChange>(change)
       return [...remove.map(tag => `-${formatValue(added.get(tag))}`), ...add.map(value => `+${formatValue(value)}`)]
     })
   },
@@ -141,9 +154,9 @@ const set: DataType = {
 }
 
 /**
- * The effect of a change to a text. Every character has a unique id, its tag. The string `insert` goes after the
- * character whose tag is `after`, or at the start if `after` is empty. `remove` holds the tags of the characters to
- * delete.
+ * The effect of a change to a text. Every character has a unique id, its tag, which is derived from the change that
+ * inserted it and its position in `insert`. The string `insert` goes after the character whose tag is `after`, or at
+ * the start if `after` is empty. `remove` holds the tags of the characters to delete.
  */
 type TextChange = { readonly after: string; readonly insert: string; readonly remove: readonly string[] }
 
@@ -158,16 +171,16 @@ interface Character {
  * it was typed. Document order walks that tree depth first, taking the child with the latest timestamp first.
  */
 const charactersOf = (changes: readonly CrdtChange[]): readonly Character[] => {
-  const removed = new Set(changes.flatMap(({ does }) => (does as TextChange).remove))
+  const removed = new Set(changes.flatMap(change => storedEffect<TextChange>(change).remove))
   const insertedAfter = new Map<string, CrdtChange[]>()
   for (const change of changes) {
-    const { after } = change.does as TextChange
+    const { after } = storedEffect<TextChange>(change)
     insertedAfter.set(after, [change, ...(insertedAfter.get(after) ?? [])])
   }
   const characters: Character[] = []
   const appendInsertions = (after: string): void => {
     for (const change of insertedAfter.get(after) ?? [])
-      for (const [index, char] of [...(change.does as TextChange).insert].entries()) {
+      for (const [index, char] of [...storedEffect<TextChange>(change).insert].entries()) {
         const tag = uniqueTag(change, index)
         characters.push({ tag, char, removed: removed.has(tag) })
         appendInsertions(tag)

@@ -28,11 +28,16 @@ import {
 import { msToDelay, timerSubject } from '../shared/timer.ts'
 import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs } from './messages.ts'
 
+/**
+ * The options of a database's client. The client can be placed `at` the site of one of the databases, and `beside` then
+ * says what it sends to that database beside it. For example, with `at: n2` and `beside: reads`, it reads from n2 and
+ * writes to the first of `servers`.
+ */
 export const databaseClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The databases. The first one is the main one.' }),
-  at: nodeOption({ default: '', doc: 'The database nearest to the client; empty for none.' }),
+  at: nodeOption({ default: '', doc: 'The database at whose site the client is; empty for none.' }),
   beside: enumOption(['nothing', 'reads', 'everything'], {
-    doc: 'Which requests go to the nearest database, `at`. All others go to the main one.',
+    doc: 'Which requests go to the database beside the client, the one named in `at`. All others go to the main one.',
   }),
   locks: booleanOption({
     default: false,
@@ -45,8 +50,8 @@ export const databaseClientOptions = defineOptions({
 type Config = ConfigOf<typeof databaseClientOptions>
 
 /**
- * One step of a transaction. `f` says what the step does: `r` reads, `w` writes, and `add` reads a number and writes
- * back that number plus `value`.
+ * One step of a transaction. `f` is the step's function, as in Jepsen's histories: `r` reads, `w` writes, and `add`
+ * reads a number and writes back that number plus `value`.
  */
 type Step =
   | { readonly f: 'r'; readonly key: string }
@@ -71,7 +76,10 @@ type Memory = {
   readonly self: NodeId
   config: Config
   open: { [op: string]: OpenTransaction }
-  /** The total amount withdrawn so far, by key. A withdrawal is an `add` of a negative number. */
+  /**
+   * For the client's card: how much it has withdrawn from each key, such as money from an account. A withdrawal is an
+   * `add` of a negative number.
+   */
   withdrawn: { [key: string]: number }
   /**
    * Whether one of this client's withdrawals overdrew a key, and the database undid it. The client's next successful
@@ -104,16 +112,16 @@ const readSetOf = (steps: readonly Step[]): readonly string[] => [
 ]
 
 /**
- * Computes the transaction's writes and output from the values read. Returns null if a negative `add` exceeds the
- * available balance.
+ * Computes the transaction's writes and output from the values that it has read (`seen`). The values stand for account
+ * balances. Returns null if a withdrawal, which is a step that adds a negative number, is not covered.
  */
 const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>) => {
   const values = { ...seen }
   const writes: { [key: string]: number } = {}
   const output: Json[] = []
-  // The values stand for account balances, and a withdrawal may overdraw its account by the total of the accounts that
-  // the transaction reads (`r`). For example, savings of 100 cover an overdraft of 100 on a current account. This is
-  // the invariant that write skew can break.
+  // A transaction can cover a withdrawal by also reading other accounts. For example, one that reads savings of 100 may
+  // take a current account down to -100, because the two together stay at 0 or above. Write skew can break this rule.
+  // Every read step raises the limit, even one that reads the withdrawal's own account.
   const overdraftLimit = steps.reduce((sum, { f, key }) => sum + (f === 'r' ? (lookup(seen, key) ?? 0) : 0), 0)
   for (const step of steps) {
     const { f, key } = step

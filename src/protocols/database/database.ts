@@ -9,8 +9,8 @@
  * - Read committed: every read sees the latest committed value, and every commit succeeds. If two transactions read the
  *   same value and write it back changed, both succeed and one update is lost (P4 in the paper).
  * - Snapshot: all reads see the same snapshot, and of two concurrent transactions that write the same key, only the
- *   first commits (section 4.2). Two that write different keys can still break an invariant that spans both: write skew
- *   (A5B).
+ *   first commits (Berenson et al., section 4.2). Two that write different keys can still break an invariant that
+ *   spans both: write skew (A5B).
  * - Serializable: a transaction commits only if nothing that it read has changed since, so it takes effect atomically
  *   at its commit. This is optimistic concurrency control with validation (Kung and Robinson, "On Optimistic Methods
  *   for Concurrency Control", TODS 1981). Nobody waits for a lock, so there are no deadlocks, but a transaction may
@@ -55,15 +55,17 @@ export const databaseOptions = defineOptions({
   isolation: enumOption(['read-committed', 'snapshot', 'serializable'], {
     doc: 'The isolation level: what concurrent transactions may see and overwrite.',
   }),
-  start: textListOption({ doc: 'The initial data, such as `account=100`. All other keys start at 0.' }),
+  start: textListOption({
+    doc: 'The data with which the database starts, such as `account=100`. All other keys start at 0.',
+  }),
   shipMs: numberOption({
     min: 0.001,
     default: 100,
-    doc: 'The delay before a commit is sent to the other databases, and the interval between retries.',
+    doc: 'The delay before a commit is shipped to the other databases, and the interval between retries.',
   }),
   apologise: booleanOption({
     default: false,
-    doc: 'If changes at several databases make a value negative, the latest of them is undone.',
+    doc: 'If changes at several databases make a value negative, the latest withdrawal is undone, and its client gets an apology.',
   }),
 })
 
@@ -74,7 +76,7 @@ type Version = { readonly value: number; readonly op: RequestId | null; readonly
 
 type Disk = {
   originId: OriginReplicaId
-  // False on a blank disk. A node that restarts and finds it false knows that it has lost its disk.
+  // False on a blank disk. That is normal at the first start, but after a restart it means that the disk was lost.
   isInitialised: boolean
   lastCommitNumber: LocalCommitNumber
   // The recent versions of each key that has been written, oldest first.
@@ -83,8 +85,8 @@ type Disk = {
   transactionsByOrigin: { [origin: OriginReplicaId]: readonly ReplicatedTransaction[] }
   /**
    * The ids of the operations whose `unlock` message has arrived. A `lock` message that arrives after its `unlock` is
-   * ignored, because nobody would release that lock. No reply depends on this record, so it does not force a sync. If a
-   * crash loses an entry, a late `lock` is granted, and held until the next restart.
+   * ignored, because nobody would release that lock. No reply depends on this record, so it does not force a sync. The
+   * price is that a crash can lose an entry. A late `lock` then blocks its keys, as a lost `unlock` does.
    */
   unlocked: { [op: string]: true }
 }
@@ -133,8 +135,9 @@ const applyTransaction = (
 ): void => {
   const { disk } = state
   disk.lastCommitNumber += 1
-  // The detectors count a local commit as an overwrite, because its client chose the final values. A peer's transaction
-  // only adds to the values here, so its notes say that it `keeps` the previous write.
+  // The notes below tell the detector of lost writes whether a write `keeps` the previous one or overwrites it. A
+  // peer's transaction keeps it, because its deltas go on top of whatever is here. A local commit overwrites it,
+  // because its deltas were computed to give exactly the values that the client wrote.
   const keepsField = wasCommittedHere ? {} : { keeps: true }
   for (const [key, delta] of Object.entries(changes)) {
     const before = latestVersion(state, key)
@@ -189,8 +192,8 @@ const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'re
 
 /**
  * Whether a key that the transaction depends on has changed since its snapshot. Snapshot isolation checks the keys that
- * the transaction writes, and serializable isolation checks the keys that it has read. The first read takes the
- * snapshot, so a transaction without reads has none, and cannot conflict.
+ * the transaction writes, and serializable isolation checks the keys that it has read. A transaction that reads nothing
+ * counts as starting at its commit, so no other is concurrent with it, and it cannot conflict.
  */
 const hasConflict = (state: Node, { at: snapshotCommit, reads, writes }: MessageOf<'commit'>): boolean => {
   const { isolation } = state.memory.config
@@ -314,8 +317,8 @@ const onStart = (state: Node, restarted: boolean, now: number, out: Out): void =
   const { disk, memory } = state
   if (restarted && !disk.isInitialised) {
     // The disk was lost. Clients may still hold old commit numbers that identify their snapshots, so no number may be
-    // reused. Continue from the time in microseconds, which exceeds all earlier numbers provided that there was less
-    // than one commit per microsecond.
+    // reused. Continue from the clock's reading in microseconds. That exceeds all earlier numbers, assuming that the
+    // clock has not been set back and that there was less than one commit per microsecond.
     disk.originId = `${memory.self}~${now}`
     disk.lastCommitNumber = now
   }
@@ -377,7 +380,11 @@ const view = (state: Node): NodeView => {
   return { role: 'server', values: Object.fromEntries(values), facts }
 }
 
-/** A transactional database of numbers, with a choice of isolation levels and asynchronous replication. */
+/**
+ * A transactional database of numbers, with a choice of isolation levels. It grants locks to clients that ask for them,
+ * and ships its commits to the other replicas asynchronously. If withdrawals at several replicas overdraw a key, it can
+ * undo one and apologise to the client.
+ */
 export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Config> = {
   name: 'database',
   revision: 3,

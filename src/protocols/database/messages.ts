@@ -10,17 +10,20 @@ import { messageInfo } from '../shared/call-message.ts'
 export type OriginReplicaId = string
 
 /**
- * A transaction's position among all those that one replica has applied, its peers' included. The initial data has
- * number 0.
+ * A replica numbers the transactions in the order in which it applies them, whether they were committed there or at a
+ * peer. This is such a number. The initial data has number 0.
  */
 export type LocalCommitNumber = number
 
 /** For each replica, how many of the transactions committed there are known to the vector's owner. */
 export type VersionVector = { readonly [origin: OriginReplicaId]: number }
 
-/** A committed transaction, as sent to the other replicas. It carries deltas, which can be applied in any order. */
+/**
+ * A committed transaction, as sent to the other replicas. Every write travels as a delta: overwriting 100 with 70 is
+ * sent as -30. Replicas can therefore apply transactions in any order and reach the same values.
+ */
 export type ReplicatedTransaction = {
-  /** The origin: the replica that committed the transaction. */
+  /** The transaction's origin: which of the replicated databases committed it. */
   readonly database: OriginReplicaId
   /** The transaction's sequence number at its origin, from 1. */
   readonly n: number
@@ -30,7 +33,7 @@ export type ReplicatedTransaction = {
   readonly atUs: number
   /** The amount added to each key; negative for a withdrawal. */
   readonly changes: { readonly [key: string]: number }
-  /** In a compensation, the id of the transaction that it undoes, as `<database>/<n>`. */
+  /** If this transaction takes back (undoes) an earlier one, the id of that one, as `<database>/<n>`. */
   readonly takesBack?: string
 }
 
@@ -38,28 +41,33 @@ export type ReplicatedTransaction = {
 type TransactionRef = { readonly op: RequestId; readonly attempt: number }
 
 /**
- * Tells a client that its committed withdrawal has been undone, because concurrent withdrawals at other replicas left
- * the value negative.
+ * The database's apology to a client: it has undone the client's committed withdrawal, because concurrent withdrawals
+ * at other replicas left the value negative.
  */
 type CompensationNotice = { readonly t: 'sorry'; readonly op: RequestId }
 /** The transactions that the receiver lacks, as far as the sender knows. */
 type Replication = { readonly t: 'entries'; readonly entries: readonly ReplicatedTransaction[] }
-/** Sent in reply to `Replication`, and after a restart. */
+/**
+ * Tells a peer which transactions the sender has, so that the peer sends only the others. It acknowledges a
+ * `Replication`. A replica also sends it after a restart, because the crash may have lost transactions.
+ */
 type VersionVectorReport = { readonly t: 'known'; readonly known: VersionVector }
 
 /** The messages of the transactional database (`database.ts`) and its client (`database-client.ts`). */
 export type DatabaseMessage =
   /**
-   * `at` identifies the transaction's snapshot by the number of the last commit in it. The first `read` has `at: null`,
-   * and its reply supplies the number for all later messages. So `at` is null in a `commit` only if nothing was read.
+   * Reads `key` as it was at the commit number `at`, which identifies the transaction's snapshot. The first read has no
+   * snapshot yet, and sends null.
    */
   | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: LocalCommitNumber | null })
+  /** Answers a `read`. The client repeats the snapshot's commit number, `at`, in its later reads and its `commit`. */
   | (TransactionRef & {
       readonly t: 'value'
       readonly key: string
       readonly value: number
       readonly at: LocalCommitNumber
     })
+  /** Asks the database to commit. `at` is the snapshot's commit number, or null if the transaction read nothing. */
   | (TransactionRef & {
       readonly t: 'commit'
       readonly at: LocalCommitNumber | null
@@ -92,12 +100,16 @@ const formatDeltas = (changes: ReplicatedTransaction['changes']): string =>
     .map(([key, delta]) => `${key}${delta < 0 ? '' : '+'}${delta}`)
     .join(' ')
 
+/** A rough size for the reply to a read. */
+const VALUE_REPLY_BYTES = 16
+
+/** Gives a message its label, its purpose, its size and a short text for the map, such as `lock?` or `yours`. */
 export const describeDatabaseMessage = (m: DatabaseMessage): MessageInfo => {
   switch (m.t) {
     case 'read':
       return messageInfo(`read ${m.key}`, 'request', m.key.length, m.op, 'read')
     case 'value':
-      return messageInfo(`${m.key}=${m.value}`, 'reply', 16, m.op, String(m.value))
+      return messageInfo(`${m.key}=${m.value}`, 'reply', VALUE_REPLY_BYTES, m.op, String(m.value))
     case 'commit':
       return messageInfo(
         `commit ${formatValues(m.writes)}`,
@@ -117,12 +129,14 @@ export const describeDatabaseMessage = (m: DatabaseMessage): MessageInfo => {
     case 'unlock':
       return messageInfo('unlock', 'control', 0, m.op, 'unlock')
     case 'sorry':
+      // The database has undone the client's withdrawal, which overdrew a key.
       return messageInfo('taken back', 'reply', 0, m.op, 'sorry')
     case 'entries': {
       const text = m.entries.map(({ changes }) => formatDeltas(changes)).join(', ')
       return messageInfo(`changes ${text}`, 'replicate', text.length, m.entries.at(-1)?.op, text)
     }
     case 'known':
+      // A replica reports how many transactions it has from each origin.
       return messageInfo(`has ${formatValues(m.known)}`, 'acknowledge', formatValues(m.known).length)
     default:
       return assertNever(m)

@@ -1,9 +1,9 @@
 /**
  * A failure detector based on heartbeats (Chandra and Toueg, "Unreliable Failure Detectors for Reliable Distributed
- * Systems", JACM 1996). A machine sends a heartbeat every second. A monitor suspects the machine after a period of
- * silence, and trusts it again at the next heartbeat. So a dead machine is eventually suspected permanently
- * (completeness), but a live one can be suspected too. The three detectors differ only in how long a silence they
- * allow:
+ * Systems", JACM 1996). A machine sends heartbeats at a fixed interval of one second. A monitor suspects the machine
+ * after a period of silence, and trusts it again at the next heartbeat. So a dead machine is eventually suspected
+ * permanently (completeness), but a live one can be suspected too. The option `detector` chooses how long a silence the
+ * monitor allows:
  *
  * - fixed: always `timeoutMs`.
  * - adaptive: the smoothed time between heartbeats plus four times its deviation. This is Jacobson's estimator
@@ -13,10 +13,6 @@
  *
  * A heartbeat carries its sender's incarnation number, which goes up at every restart. If a suspected machine is heard
  * again with the same number, it never crashed, so the monitor counts the suspicion as false.
- *
- * `watches` names the node to monitor. The monitor's card can show whether that node `seems` alive or dead, how many
- * heartbeats were `heard`, the current timeout (`limit`), the `silence` so far, the false suspicions (`mistakes`) and
- * `phi`.
  */
 import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
@@ -33,7 +29,7 @@ export const failureDetectorOptions = defineOptions({
   to: nodeListOption({ doc: 'The monitors to which this node sends a heartbeat every second.' }),
   watches: nodeOption({
     default: '',
-    doc: 'The node that this node monitors; empty for none. A monitor has the facts seems, heard, limit, silence, mistakes and phi.',
+    doc: 'The node that this node monitors; empty for none. A monitor shows whether that node `seems` alive, the heartbeats `heard`, the current timeout (`limit`), the `silence` so far, its false suspicions (`mistakes`) and `phi`.',
   }),
   detector: enumOption(['fixed', 'adaptive', 'phi'], {
     doc: 'How long a silence the monitor tolerates: timeoutMs, the mean gap plus four times its deviation, or until phi reaches the threshold.',
@@ -129,6 +125,7 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
   if (isSameIncarnation) {
     const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)
     memory.interArrivalTimesUs = [...memory.interArrivalTimesUs, interArrivalUs].slice(-INTER_ARRIVAL_WINDOW_SIZE)
+    // The estimator was made for round-trip times, but smooths any series of durations.
     recordRoundTrip(memory.smoothed, interArrivalUs)
   }
   if (memory.suspects) {

@@ -32,7 +32,9 @@ const lnTailProbability = (z: number): number =>
  */
 export const phi = ({ meanUs, deviationUs }: InterArrivalDistribution, silenceUs: number): number => {
   const z = (silenceUs - meanUs) / deviationUs
-  return -(z >= 0 ? lnTailProbability(z) : Math.log(1 - Math.exp(lnTailProbability(-z)))) / Math.LN10
+  // `lnTailProbability` covers only z >= 0. Below the mean, symmetry gives P(Z > z) = 1 - P(Z > -z).
+  const lnProbability = z >= 0 ? lnTailProbability(z) : Math.log(1 - Math.exp(lnTailProbability(-z)))
+  return -lnProbability / Math.LN10
 }
 
 /**

@@ -24,7 +24,7 @@ import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
 
 export const fencedStoreOptions = defineOptions({
   fence: enumOption(['off', 'writes', 'all'], {
-    doc: 'Which requests the store refuses when it has seen a higher token: none, writes, or everything under a lease.',
+    doc: 'Which requests the store refuses when it has seen a higher fencing token: none, writes, or all that carry a token, including reads.',
   }),
 })
 
@@ -94,9 +94,9 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
     disk.values[key] = { value, op, version }
     disk.recentWrites = [...disk.recentWrites, op].slice(-DEDUP_WINDOW_WRITES)
     out.sync()
-    // The `applied` note names the write's predecessor in `over`. For a read-modify-write, that is the write whose
-    // value the client read, which may not be the write that is being replaced. This lets the checkers detect a lost
-    // update.
+    // The note tells the detectors which earlier write this one builds on. For a read-modify-write, that is the write
+    // whose value the client read. If another write came in between, nothing builds on that one and no store holds it,
+    // so the detectors can tell that it was lost.
     const predecessor = m.base === undefined ? (before?.op ?? null) : m.base
     out.note(NOTE_TEXTS.applied, { key, op, over: predecessor, index: version, by: from })
   }

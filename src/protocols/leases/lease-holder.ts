@@ -63,7 +63,7 @@ type LeaseHolderConfig = ConfigOf<typeof leaseHolderOptions>
 
 /** A call that this node has been asked to carry out on the store. `from` is the node to reply to. */
 type ClientJob = { readonly from: NodeId; readonly call: Call }
-/** The `add` or write that this node is carrying out under the lock, and how far it has got. */
+/** The client's update that this node is carrying out under the lock, and how far it has got. */
 type ActiveJob = {
   readonly job: ClientJob
   phase: 'acquiring' | 'reading' | 'working' | 'writing'
@@ -108,8 +108,9 @@ export type LeaseHolderMemory = {
   pendingReleases: { [token: string]: string }
 }
 /**
- * The timers of a lease holder:
- * - `again` resends the current job's unanswered request to the store, or asks for the lock afresh.
+ * The timers of a lease holder, which carries out one client's update at a time:
+ * - `again` retries the step that the update is waiting on. Until the holder has the lease, it asks for the lock again.
+ *   After that, it resends its read or write to the store.
  * - `work` fires when the simulated computation (`workMs`) is done, so that the holder can write to the store.
  * - `renew` renews the lease.
  * - `release:<token>` resends a release.
@@ -183,6 +184,7 @@ const leaseExpiryUs = (
   requestedUs: number,
   { termUs, untilUs }: Grant,
 ): number | null => {
+  // This option takes the lock service's expiry time as it is, and so relies on the two clocks agreeing.
   if (config.expiry === 'deadline') return untilUs
   return termUs === null ? null : requestedUs + termUs
 }
@@ -269,8 +271,9 @@ const onWorkDone = (state: LeaseHolderState, activeJob: ActiveJob, now: number, 
 }
 
 /**
- * Handles a job whose lease has expired or whose token the store has refused. With the `repeat` option the job starts
- * again under a new lease, and otherwise the client's call fails. Both are safe, because the job has written nothing.
+ * Handles a job whose lease expired before it sent its write, or whose token the store has refused. With the `repeat`
+ * option the job starts again under a new lease, and otherwise the client's call fails. Both are safe, because the job
+ * has written nothing.
  */
 const retryOrFail = (state: LeaseHolderState, activeJob: ActiveJob, reason: string, now: number, out: Out): void => {
   if (state.memory.config.repeat) acquire(state, activeJob.job, now, out)
@@ -413,7 +416,10 @@ const view = ({ memory }: LeaseHolderState): NodeView => {
   return { role: 'holder', values: {}, facts, ...authority }
 }
 
-/** A server that takes a lease from the lock service, and under it reads and writes the store for its clients. */
+/**
+ * A server that takes a lease from the lock service, and under it reads and writes the store for its clients. Its disk
+ * records which of their calls it has admitted, so that it does not carry out a duplicate.
+ */
 export const leaseHolder: Protocol<
   LeaseHolderDisk,
   LeaseHolderMemory,

@@ -14,8 +14,9 @@
  * because a grant does not wait for the sync. After a crash the service gives each lease its full duration again,
  * because the lease may only just have been granted (Gray and Cheriton, section 2).
  *
- * When a lock becomes free, the service notifies the waiters, and they request it afresh. A holder counts its lease
- * from the time of its request, so a lease granted for the old request would be partly or wholly over.
+ * When a lock becomes free, the service does not grant it to a waiter directly. A holder counts its lease from the time
+ * of its request, so after a long wait the lease would be partly or wholly over on arrival. Instead the service
+ * notifies the waiters, and they send new requests.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -57,7 +58,10 @@ export type LockServiceMemory = {
   // For each lock, the nodes to notify when it becomes free.
   waiting: { [key: string]: NodeId[] }
 }
-/** `term:<key>` fires when the lease on `key` expires, after `termMs`. */
+/**
+ * A lease is granted for a fixed period, its term. The timer `term:<key>` runs for that long, and ends the lease on
+ * `key`.
+ */
 export type LockServiceTimer = `term:${string}`
 type LockServiceState = ProtocolState<LockServiceDisk, LockServiceMemory>
 type Out = Outbox<LeaseMessage, LockServiceTimer>

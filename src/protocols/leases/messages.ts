@@ -16,9 +16,9 @@ export type LockServiceMessage =
   /** Requests the lock. If `token` is not null, it requests a renewal of the lease with that fencing token instead. */
   | { readonly t: 'acquire'; readonly key: string; readonly n: RequestNumber; readonly token: FencingToken | null }
   /**
-   * Grants a lease with the fencing token `token`. `termUs` is the lease's duration, and `untilUs` is its deadline on
-   * the lock service's clock. The holder's `expiry` option selects which of the two the holder uses. Both are null if
-   * the lease lasts until it is released.
+   * Grants a lease with the fencing token `token`, for a fixed period called the lease's term. `termUs` is the length
+   * of that period, and `untilUs` is its end on the lock service's clock. The holder's `expiry` option selects which of
+   * the two the holder uses. Both are null if the lease lasts until it is released.
    */
   | {
       readonly t: 'grant'
@@ -36,7 +36,10 @@ export type LockServiceMessage =
   | { readonly t: 'free'; readonly key: string }
   | { readonly t: 'release' | 'released'; readonly key: string; readonly token: FencingToken }
 
-/** Messages between a lease holder and the store. `token` is null for a read outside any lease. */
+/**
+ * Messages between a lease holder and the store. `op` is the client's operation, for which the holder may send several
+ * requests. `n` numbers each request, and the reply repeats it. `token` is null for a read outside any lease.
+ */
 export type FencedStoreMessage =
   | {
       readonly t: 'get'
@@ -52,7 +55,10 @@ export type FencedStoreMessage =
       readonly n: RequestNumber
       readonly token: FencingToken
       readonly value: Json
-      /** For a read-modify-write, the write that was read: `from` in the store's reply. Omitted for a blind write. */
+      /**
+       * In a read-modify-write, the id of the earlier write on whose value the new `value` is based. The store only
+       * copies it into the trace, so that lost updates can be detected. Omitted for a blind write.
+       */
       readonly base?: WriteId
     }
   | {
@@ -60,7 +66,7 @@ export type FencedStoreMessage =
       readonly op: RequestId
       readonly n: RequestNumber
       readonly value: Json
-      /** The id of the write that produced `value`, not the message's sender. A `put` echoes it as `base`. */
+      /** The write that `value` comes from. */
       readonly from: WriteId
     }
   | { readonly t: 'stored'; readonly op: RequestId; readonly n: RequestNumber }
@@ -90,6 +96,10 @@ const lockLabel = (m: LockServiceMessage): string => {
   }
 }
 
+/**
+ * Gives a message its label, purpose and size. The purposes `request` and `reply` are kept for a client's own messages,
+ * so a holder's requests to the store count as `replicate`, even a `get`.
+ */
 export const describeLeaseMessage = (m: LeaseMessage): MessageInfo => {
   switch (m.t) {
     case 'call':

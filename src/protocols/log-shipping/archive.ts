@@ -21,7 +21,10 @@ import {
   seqTextInBody,
 } from './records.ts'
 
-/** How long the archive waits before it requests a missing record. */
+/**
+ * How long the archive waits before it requests a missing record, and between requests. A record that was merely
+ * overtaken can still arrive in this time.
+ */
 const RESEND_REQUEST_DELAY_MS = 100
 /** How often an archive tells the monitor that it is alive. */
 export const ARCHIVE_HEARTBEAT_INTERVAL_MS = 100
@@ -31,16 +34,19 @@ const receivedFrom = ({ senders }: LogShippingDisk, sender: NodeId): ReceivedSeq
   return senders[sender]
 }
 
+/** Whether the archive's options tell it to ask senders for the records that are missing. */
+const asksForMissingRecords = ({ sequence }: LogShippingConfig): boolean => sequence === 'ask'
+
 /**
  * Schedules a request that `sender` resend the missing records, or cancels that request if none are missing. Does
- * nothing unless the `sequence` option is `ask`.
+ * nothing if the archive is not configured to ask for them.
  */
 export const updateResendRequestTimer = (
   { disk, memory }: LogShippingState,
   sender: NodeId,
   out: LogShippingOutbox,
 ): void => {
-  if (memory.config.sequence !== 'ask') return
+  if (!asksForMissingRecords(memory.config)) return
   if (missingSeqs(receivedFrom(disk, sender)).length === 0) {
     delete memory.resendRequestScheduled[sender]
     out.cancelTimer(`ask:${sender}`)
@@ -56,7 +62,7 @@ const MAX_SEQS_PER_RESEND_REQUEST = 8
 export const requestMissingRecords = (state: LogShippingState, sender: NodeId, out: LogShippingOutbox): void => {
   const seqs = missingSeqs(receivedFrom(state.disk, sender)).slice(0, MAX_SEQS_PER_RESEND_REQUEST)
   delete state.memory.resendRequestScheduled[sender]
-  if (seqs.length === 0 || state.memory.config.sequence !== 'ask') return
+  if (seqs.length === 0 || !asksForMissingRecords(state.memory.config)) return
   out.send(sender, { t: 'resend', seqs })
   updateResendRequestTimer(state, sender, out)
 }
@@ -97,6 +103,7 @@ export const receiveRecord = (
     out.note(NOTE_TEXTS.duplicateRecognised, { op })
   } else {
     disk.logs[key] = [...log, { op, body }]
+    // Tells the detectors that this record follows the previous one (`over`), which the log still `keeps`.
     out.note(NOTE_TEXTS.applied, { key, op, over: log.at(-1)?.op ?? null, index: log.length + 1, keeps: true })
   }
   const missingCountBefore = missingSeqs(received).length
@@ -108,8 +115,8 @@ export const receiveRecord = (
 }
 
 /**
- * Stores a sender's report that it has sent `count` records, which reveals whether the latest ones are missing. With
- * `sequence: ask`, also schedules a request to resend the missing records.
+ * Stores a sender's report that it has sent `count` records, which reveals whether the latest ones are missing. If the
+ * archive is configured to ask for missing records, this also schedules the request.
  */
 export const receiveRecordCountReport = (
   state: LogShippingState,
@@ -126,7 +133,10 @@ export const receiveRecordCountReport = (
   updateResendRequestTimer(state, from, out)
 }
 
-/** Answers a client's call of any kind with the number of records in the log that its `key` names. */
+/**
+ * Answers a client's call with the number of records in the log that its `key` names. The count is all that an archive
+ * offers to clients, so it does not look at the call's kind. New records come only from senders.
+ */
 export const replyWithRecordCount = (
   { logs }: LogShippingDisk,
   from: NodeId,
@@ -164,7 +174,7 @@ const anomalyFacts = (
 
 /**
  * Labelled values such as `record 2: missing`, from which a lab can draw a row of arrived and missing records. They
- * cover only one sender, and at most `MAX_LISTED_SEQS` of its records, starting at number 1.
+ * cover only the first sender that the archive heard from, and only its first `MAX_LISTED_SEQS` records.
  */
 const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShippingConfig): readonly Fact[] => {
   const [received] = Object.values(senders)
@@ -175,19 +185,18 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
   }))
 }
 
-/** The card of an archive node: how many records it keeps, and how many are missing, damaged or repeated. */
+/**
+ * The card of an archive node: how many records it keeps, how many are missing, damaged or repeated, and the sequence
+ * numbers with which its log `ends`. Each log's value is its length, which is what a client's read returns.
+ */
 export const archiveView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
-  const anomalies = anomalyFacts(disk, config)
-  // `ReplicaValue.version` is only a label. A log has no version, so the label shows the anomalies, such as `missing
-  // 2`.
-  const anomalyLabel = anomalies.map(({ label, value }) => `${label} ${value}`).join('  ')
   const values: { [key: string]: ReplicaValue } = {}
   for (const [key, log] of Object.entries(disk.logs))
-    values[key] = { value: log.length, version: anomalyLabel, op: log.at(-1)?.op ?? null }
+    values[key] = { value: log.length, version: `v${log.length}`, op: log.at(-1)?.op ?? null }
   const lastSeqTexts = Object.values(disk.logs).flat().slice(-MAX_LISTED_SEQS).map(seqTextInBody)
   const facts = [
     numberFact('kept', countRecords(disk)),
-    ...anomalies,
+    ...anomalyFacts(disk, config),
     textFact('ends', lastSeqTexts.join(' ') || 'empty'),
     ...arrivalStatusFacts(disk, config),
   ]
