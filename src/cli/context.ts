@@ -34,12 +34,12 @@ export interface CommandContext extends Io {
   /**
    * Opens the tutor on the screen `start`, and resolves when it closes.
    *
-   * By default the tutor shows the whole course, and reloads it when a file in the `--lessons` folder changes.
-   * `selection.course` replaces that course, and `selection.watcher` replaces the watcher that triggers the reloads.
+   * By default the tutor shows the whole course, and reloads it when a file in the `--lessons` folder changes. Pass
+   * `custom` to show another course, such as a single track. Its `watchCourse`, if given, triggers the reloads instead.
    */
   showTutor(
     start: AppStartOptions,
-    selection?: { readonly course: Course; readonly watcher?: SubscribeToCourseChanges },
+    custom?: { readonly course: Course; readonly watchCourse?: SubscribeToCourseChanges },
   ): Promise<void>
 }
 
@@ -60,23 +60,23 @@ export const createCommandContext = (
     courseFolder,
     course,
     warn: notice => io.stderr.write(`netsplit: ${sanitizeLine(notice)}\n`),
-    showTutor: async (start, selection) => {
+    showTutor: async (start, custom) => {
       const detected = capabilitiesOfOwnTerminal(ascii)
       const capabilities = { ...detected, colour: detected.colour && !options['no-color'] }
-      const activeCourse = selection?.course ?? (await course())
+      const activeCourse = custom?.course ?? (await course())
       await dependencies.openTutor(
         activeCourse,
         capabilities,
         start,
-        selection?.watcher ?? (await createCourseWatcher(courseFolder, activeCourse)),
+        custom?.watchCourse ?? (await createCourseWatcher(courseFolder, activeCourse)),
       )
     },
   }
 }
 
 /**
- * Throws UsageError if there is no terminal to draw on. Unless the only obstacle is that TERM is "dumb", the message
- * offers `alternative` as something that works without a terminal.
+ * Throws UsageError if the tutor cannot be shown. Without a terminal, the message suggests `alternative`, which should
+ * work without one. On a terminal whose TERM is "dumb", it says how to get the screen as plain text instead.
  */
 export const requireTerminal = (command: string, io: Io, alternative = 'try netsplit list or netsplit run'): void => {
   if (!io.interactive) throw new UsageError(`netsplit ${command} ${describeMissingTerminal(io, alternative)}`)
@@ -114,9 +114,11 @@ const createCourseWatcher = async (
   course: Course,
 ): Promise<SubscribeToCourseChanges | undefined> => {
   if (folder === null) return undefined
-  const [{ readUserCourse }, { createCourseChangeSubscriber: watchLessons }] = await Promise.all([
+  const [{ readUserCourse }, { createCourseChangeSubscriber }] = await Promise.all([
     import('../course/loading/read-lessons.ts'),
     import('../course/loading/course-watcher.ts'),
   ])
-  return watchLessons(folder, course, () => readUserCourse(folder, openCompiledCourse(compiledCourseFolder)))
+  return createCourseChangeSubscriber(folder, course, () =>
+    readUserCourse(folder, openCompiledCourse(compiledCourseFolder)),
+  )
 }

@@ -24,6 +24,9 @@ type Cell = string | number | null
 
 const formatCell = (cell: Cell): string => (typeof cell === 'string' ? textCell(cell) : `${cell ?? ''}`)
 
-/** Formats rows for a spreadsheet. Text that it would convert, such as a formula, gets a leading apostrophe. */
+/**
+ * Formats rows as CSV. Text that a spreadsheet would take for a formula, a number, a date or a boolean gets a leading
+ * apostrophe, which keeps it text.
+ */
 export const formatCsv = (rows: readonly (readonly Cell[])[], lineEnding: '\n' | '\r\n' = '\n'): string =>
   rows.map(row => row.map(formatCell).join(',') + lineEnding).join('')

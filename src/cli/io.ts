@@ -24,8 +24,8 @@ export interface Io {
   readonly onInterrupt: (stop: () => void) => () => void
   readonly env: { readonly [name: string]: string | undefined }
   /**
-   * Whether the tutor can be shown: stdin and stdout are both terminals, and TERM is not "dumb" unless a screen reader
-   * is in use.
+   * Whether the tutor can be shown. Both stdin and stdout must be terminals. A terminal whose TERM is "dumb" counts
+   * only if a screen reader is in use.
    */
   readonly interactive: boolean
   /** Whether non-ASCII characters can be shown. */

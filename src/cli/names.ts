@@ -15,28 +15,31 @@ export const looksLikeRunCode = (word: string): boolean =>
   word.includes(':') && !looksLikeLabFilePath(word) && !/^[a-z]:[\\/]/i.test(word)
 
 /**
- * `noun` is the kind of thing expected, such as "lab". The message suggests a similar name or, if there is none, the
- * command that lists all names (`listCommandLine`).
+ * The error for a `name` that is not in `known`. `noun` is the kind of thing expected, such as "lab". The message
+ * suggests a similar name or, if there is none, `listingCommand`, which prints all the names.
  */
 export const unknownNameError = (
   noun: string,
   name: string,
   known: readonly string[],
-  listCommandLine: string,
+  listingCommand: string,
 ): UsageError => {
   const fullName = known.find(candidate => candidate.split('/')[1] === name)
-  const advice = formatSuggestion(fullName ?? name, known, `"${listCommandLine}" lists the choices`)
+  const advice = formatSuggestion(fullName ?? name, known, `"${listingCommand}" lists the choices`)
   return new UsageError(`there is no ${noun} ${quoted(name)}; ${sanitizeLine(advice)}`)
 }
 
-/** Throws `unknownNameError` unless `name` is in `known`. */
+/**
+ * Throws UsageError unless `name` is in `known`. The message calls the missing thing a `noun`, such as "lab", and may
+ * suggest `listingCommand`, such as "netsplit lab --list".
+ */
 export const requireKnownName = (
   noun: string,
   name: string,
   known: readonly string[],
-  listCommandLine: string,
+  listingCommand: string,
 ): void => {
-  if (!known.includes(name)) throw unknownNameError(noun, name, known, listCommandLine)
+  if (!known.includes(name)) throw unknownNameError(noun, name, known, listingCommand)
 }
 
 /**
@@ -74,11 +77,13 @@ export const loadNamesOfAllLabs = async (course: Course): Promise<readonly strin
 }
 
 /**
- * Throws UsageError unless the argument names a known lab, or looks like a run code or a lab file (neither is read
- * here). The lab of the removed lesson `RETIRED_LESSON_ID` is accepted too, because users' scripts may still name it.
+ * Throws UsageError unless the argument names a known lab, or looks like a run code or a lab file. It does not read the
+ * code or the file.
  */
 export const requireLab = async (argument: string, course: Course): Promise<void> => {
   if (looksLikeRunCode(argument) || looksLikeLabFilePath(argument)) return
+  // The first release's introduction is no longer a lesson, so no list has its lab. But the lab still ships, because
+  // users' scripts may run it.
   if (argument !== RETIRED_LESSON_ID)
     requireKnownName('lab', argument, await loadNamesOfAllLabs(course), 'netsplit lab --list')
 }

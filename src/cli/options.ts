@@ -11,17 +11,26 @@ const allValues = (parsed: string | string[]): string[] =>
   [parsed].flat().map(argument => (argument === STDIN_PLACEHOLDER ? '-' : argument))
 const lastValue = (parsed: string | string[]): string => allValues(parsed).at(-1) ?? ''
 
-/** A yargs spec for a string. If it is repeated, the last one counts. In all specs, `describe` is the help text. */
+// The functions below make yargs specs. Their `describe` is the help text.
+
 const lastValueSpec = (describe: string) => ({ describe, type: 'string', coerce: lastValue }) as const
 const allValuesSpec = (describe: string) => ({ describe, type: 'string', coerce: allValues }) as const
 
-export const optionalPositional = lastValueSpec
+/** The yargs spec of a positional string that may be left out, like `[name]` in `lab [name]`. */
+export const optionalPositional = (describe: string) => lastValueSpec(describe)
+
+/** The yargs spec of a positional string that must be given, like `<lab>` in `run <lab>`. */
 export const requiredPositional = (describe: string) => ({ ...lastValueSpec(describe), demandOption: true }) as const
-export const variadicPositional = allValuesSpec
+
+/** The yargs spec of a positional that collects all remaining words, if any, in an array, like `[term..]`. */
+export const variadicPositional = (describe: string) => allValuesSpec(describe)
+
 export const flagOption = (describe: string) => ({ describe, type: 'boolean' }) as const
+
+/** An option that takes a string. If it is repeated, the last one counts. */
 export const stringOption = (describe: string) => ({ ...lastValueSpec(describe), requiresArg: true })
 
-/** An option whose values are collected in an array. */
+/** An option that may be given several times. Its values are collected in an array. */
 export const repeatableOption = (describe: string) => ({ ...allValuesSpec(describe), requiresArg: true })
 
 export const spaceJoinedRepeatableOption = (describe: string) => ({
@@ -39,7 +48,7 @@ export const choiceOption = <const Choice extends string>(describe: string, choi
 export const outputFormatOption = <const Format extends string>(formats: readonly Format[]) =>
   ({ ...choiceOption('Output format', formats), default: 'text' }) as const
 
-/** The flags that give a run's seed, knobs and commands. A command may replace the help texts. */
+/** The flags that define a run of a lab: its seed, its knob settings, and what is done during it. */
 export const runInputOptions = {
   seed: stringOption('The random seed'),
   set: spaceJoinedRepeatableOption('Switches to set, as in "policy=AP conflict=siblings"'),

@@ -7,9 +7,12 @@ import { wrapText } from '../tui/wrap-text.ts'
 
 const TEXT_WIDTH = 79
 
-/** Like `wrapText`, but returns strings instead of styled lines. */
-export const wrapPlainText = (text: string, columns: number): readonly string[] =>
-  wrapText(text, columns, columns).map(plainText)
+/** Wraps text at spaces into lines of at most `columns`. */
+export const wrapPlainText = (text: string, columns: number): readonly string[] => {
+  // By default `wrapText` would cap the width, to keep prose narrow on a wide screen.
+  const maxColumns = columns
+  return wrapText(text, columns, maxColumns).map(plainText)
+}
 
 /**
  * Wraps a paragraph for printing. The first line starts with `prefix`, and the others get a hanging indent of the same

@@ -20,8 +20,8 @@ const EXPORT_REMEDY = 'use a file written by "netsplit progress export"'
 export const PROGRESS_EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
 
 /**
- * The files in a folder that have one of `PROGRESS_EXPORT_EXTENSIONS`, or those that match a glob pattern. Null if
- * `path` is neither, and should be used as it is. Throws UsageError if a pattern matches nothing.
+ * Expands a folder to its .jsonl and .json files, or a glob pattern to its matches. Returns null for any other `path`,
+ * such as a plain file, because there is nothing to expand. Throws UsageError if a pattern matches nothing.
  */
 export const listProgressExportFiles = (path: string): readonly string[] | null =>
   expandFolderOrGlobArgument(path, PROGRESS_EXPORT_EXTENSIONS)
@@ -45,6 +45,7 @@ export const readProgressExports = async (
   for (const file of files) {
     try {
       const text = await readFileOrStdin(file, maxBytes, io)
+      // The count omits only lines that a learner's own journal marks as already reported. An export has no such marks.
       const { records, unreportedDamagedLineCount: damagedLineCount } = parseProgressFile(text)
       const events = effectiveProgressEvents(records)
       if (events.length > 0) found.push({ file, events, damagedLineCount })
@@ -52,8 +53,8 @@ export const readProgressExports = async (
         skipReasons.push(`${describeInputFile(file)} is empty; export it again after some progress has been made`)
       else throw new UsageError(`${describeInputFile(file)} contains no progress; ${EXPORT_REMEDY}`)
     } catch (error) {
-      // macOS's `._*` metadata files are skipped even if they are on the command line, because `find` and some shells
-      // add them.
+      // macOS's `._*` metadata files are skipped even if they are among `paths`. They get there by accident, when
+      // `find` or a shell's wildcard supplies the arguments.
       const wasNamed = paths.includes(file) && !basename(file).startsWith('._')
       if (wasNamed || !(error instanceof UsageError)) throw error
       skipReasons.push(error.message)

@@ -27,8 +27,10 @@ export const readSingleInput = async (
 }
 
 /**
- * Like `expandFolderOrGlob`, but returns null for `-` too, and throws UsageError if a glob pattern matches nothing. A
- * folder with no file that has one of `extensions` gives an empty list.
+ * Expands a command-line argument to the files that it stands for:
+ * - A folder gives its files that have one of `extensions`, which may be none.
+ * - A glob pattern gives its matches. Throws UsageError if there are none.
+ * - Anything else, such as a plain file or `-` (standard input), gives null, because there is nothing to expand.
  */
 export const expandFolderOrGlobArgument = (
   argument: string,

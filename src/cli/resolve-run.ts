@@ -15,14 +15,17 @@ import { UsageError } from './usage-error.ts'
  * commands with their times (`p@500` presses p at 500 ms).
  */
 export interface RunArguments {
-  /** A run code, a lab's name, or the path of a lab file. */
-  readonly what: string
+  /** A lab's name, the path of a lab file, or a run code. */
+  readonly labOrRunCode: string
   readonly seed?: string | undefined
   readonly set?: string | undefined
   readonly do?: string | undefined
 }
 
-/** A lab and how the command line asks to run it. `endUs` is null for the lab's default end. */
+/**
+ * A lab and how the command line asks to run it. `endUs` is the end time that a run code gives, which callers pass to
+ * the run as its `untilUs`. It is null for the lab's default end.
+ */
 export type LabWithRunInputs = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & { readonly lab: Lab }
 
 /**
@@ -32,15 +35,15 @@ export type LabWithRunInputs = Pick<ParsedRunCode, 'seed' | 'settings' | 'comman
 export const resolveRunArguments = async (args: RunArguments, context: CommandContext): Promise<LabWithRunInputs> => {
   const seed = parseSeed(args.seed)
   const course = await context.course()
-  if (looksLikeRunCode(args.what)) {
+  if (looksLikeRunCode(args.labOrRunCode)) {
     if ((seed ?? args.set ?? args.do) !== undefined)
       throw new UsageError('a run code has its own seed, switches and commands; leave out --seed, --set and --do')
-    const run = await resolveRunCode(course, args.what)
+    const run = await resolveRunCode(course, args.labOrRunCode)
     if (run.notice !== null) context.warn(run.notice)
     return run
   }
-  await requireLab(args.what, course)
-  const lab = await loadLabByNameOrPath(course, args.what)
+  await requireLab(args.labOrRunCode, course)
+  const lab = await loadLabByNameOrPath(course, args.labOrRunCode)
   for (const notice of formatMigrationNotices(lab)) context.warn(notice)
   const commands = parseScript(args.do ?? '', lab.names)
   return { lab, seed: seed ?? lab.seed, settings: parseKnobSettings(args.set ?? '', lab.names), commands, endUs: null }

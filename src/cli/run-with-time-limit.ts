@@ -7,12 +7,14 @@ import { createStatusLine } from './status-line.ts'
 const TIME_SLICE_MS = 20
 /** Once the work has run for this long, the status line shows the elapsed time. */
 const STATUS_DELAY_MS = 1000
+/** When time runs out, the message suggests a limit this many times as long. The factor is a rough choice. */
+const SUGGESTED_LIMIT_FACTOR = 6
 
 /**
  * Runs `work` until it finishes, `seconds` have passed or the user presses ctrl+c. In the last two cases, returns the
  * partial result. The status line shows `initialStatus` from the start, and later the elapsed time.
  *
- * The time until `work` first yields does not count, because `netsplit check` spends it parsing the history.
+ * The clock starts when `work` first yields, so that its preparation, such as parsing a large file, does not count.
  */
 export const runWithTimeLimit = async <Result>(
   work: InterruptibleWork<Result>,
@@ -28,6 +30,7 @@ export const runWithTimeLimit = async <Result>(
   try {
     show(initialStatus)
     let next = work.next()
+    // Let Node deliver a ctrl+c that was pressed during the preparation.
     await setImmediate()
     const startMs = io.now()
     for (let lastYieldMs = startMs; !next.done; next = work.next()) {
@@ -36,7 +39,7 @@ export const runWithTimeLimit = async <Result>(
       const elapsedMs = nowMs - startMs
       if (elapsedMs >= seconds * 1000) {
         return partialResultFor(
-          `${seconds} s were not enough to decide it; --seconds ${seconds * 6} gives it more time`,
+          `${seconds} s were not enough to decide it; --seconds ${seconds * SUGGESTED_LIMIT_FACTOR} gives it more time`,
         )
       }
       if (nowMs - lastYieldMs >= TIME_SLICE_MS) {

@@ -9,10 +9,10 @@ const NEEDS_NO_QUOTES = /^(?!~)[\p{L}\p{M}\p{N}_./:~+-]+$/u
  */
 const SPECIAL_IN_POWERSHELL = /["\u201c-\u201e$`]/
 /**
- * What sh interprets within double quotes, besides `SPECIAL_IN_POWERSHELL`: `!`, a double backslash, and a final
- * backslash.
+ * What sh interprets within double quotes, which includes a double backslash and a final backslash. Typographic
+ * quotation marks are matched too, although they would do no harm in sh.
  */
-const ALSO_SPECIAL_IN_SH = /!|\\(?:\\|$)/
+const SPECIAL_IN_SH = /["\u201c-\u201e$`!]|\\(?:\\|$)/
 
 /**
  * Quotes a path as one argument of a command for the user to paste.
@@ -24,11 +24,9 @@ const ALSO_SPECIAL_IN_SH = /!|\\(?:\\|$)/
 export const shellQuote = (path: string, platform: NodeJS.Platform = process.platform): string => {
   const safe = sanitizeLine(path)
   if (NEEDS_NO_QUOTES.test(safe)) return safe
-  if (platform !== 'win32')
-    return SPECIAL_IN_POWERSHELL.test(safe) || ALSO_SPECIAL_IN_SH.test(safe)
-      ? `'${safe.replaceAll("'", `'\\''`)}'`
-      : `"${safe}"`
-  // When Windows splits a command line, a final backslash would escape the closing quote.
+  if (platform !== 'win32') return SPECIAL_IN_SH.test(safe) ? `'${safe.replaceAll("'", `'\\''`)}'` : `"${safe}"`
+  // When Windows splits a command line, a final backslash would escape the closing quote. Use a slash instead, which
+  // Windows also accepts as a path separator.
   const word = safe.replace(/\\+$/, '/')
   return SPECIAL_IN_POWERSHELL.test(word) ? `'${word.replace(/['\u2018-\u201b]/g, '$&$&')}'` : `"${word}"`
 }

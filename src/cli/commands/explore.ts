@@ -65,7 +65,7 @@ export const exploreCommand = defineCommand({
     for (const name of ['seed', 'set', 'do'] as const)
       if (options.isRunCode && args[name] !== undefined)
         context.warn(`--${name} is ignored, because a run code has its own seed, switches and commands`)
-    const run = await resolveRunArguments(options.isRunCode ? { what: args.what } : args, context)
+    const run = await resolveRunArguments({ ...(options.isRunCode ? {} : args), labOrRunCode: args.what }, context)
     const report = await runWithTimeLimit(prepareExploration(run, options), seconds, context)
     context.stdout.write(
       args.format === 'json'

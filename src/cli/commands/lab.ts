@@ -7,6 +7,9 @@ import { loadNamesOfAllLabs, looksLikeRunCode, requireLab } from '../names.ts'
 import { flagOption, optionalPositional, parseSeed, stringOption } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
+/**
+ * `netsplit lab`. The name has a prefix because a "lab command" is something else: an action in a run, like a crash.
+ */
 export const netsplitLabCommand = defineCommand({
   command: 'lab [name]',
   describe: 'Open a cluster in the sandbox, and break it',
@@ -35,7 +38,7 @@ export const netsplitLabCommand = defineCommand({
       return context.showTutor({ kind: 'lab', opened: { type: 'lab-opened', lab, run, atUs, notice } })
     }
     const { resolveRunArguments } = await import('../resolve-run.ts')
-    const run = await resolveRunArguments({ what: target, seed }, context)
+    const run = await resolveRunArguments({ labOrRunCode: target, seed }, context)
     await context.showTutor({ kind: 'lab', opened: { type: 'lab-opened', lab: run.lab, run: { seed: run.seed } } })
   },
 })

@@ -22,6 +22,7 @@ export const learnCommand = defineCommand({
   },
   options: {
     from: stringOption('Start at this lesson (id or number) or exercise (id)'),
+    // A page's permanent number is the one that stays the same when the lesson's pages are reordered.
     page: stringOption('Start at this page (id or permanent number)'),
     fresh: flagOption('Ignore your saved progress, and save nothing'),
     workshop: flagOption('Vote twice on each prediction before its run starts'),
@@ -54,7 +55,7 @@ export const learnCommand = defineCommand({
 interface LearnRequest {
   /** The id of a lesson, a track or a route, or the path of a lesson, a folder or a workshop file. */
   readonly name: string
-  /** The lesson (id or number) or exercise (id) to start at. */
+  /** The value of `--from`: the lesson (id or number) or exercise (id) to start at. */
   readonly from?: string | undefined
   readonly pageIdOrNumber?: string | undefined
   /** True with `--workshop` or `--projector`. */
@@ -64,8 +65,9 @@ interface LearnRequest {
 /**
  * Resolves what `netsplit learn` opens: the course to show, and the screen to start on.
  *
- * Outside a workshop, a lesson or route opens within `course`. Anything else, such as a track or a folder on disk,
- * opens as a separate course, with a `watcher` that reloads it when its files change.
+ * A learner who works alone and names a lesson or a route sees it within the whole `course`. In a workshop, or if the
+ * name is a track or a path, the tutor shows a course with only the named material. If the name is a path,
+ * `watchCourse` reloads that course when its files change.
  */
 export const resolveLearnTarget = async (
   request: LearnRequest,
@@ -73,10 +75,12 @@ export const resolveLearnTarget = async (
 ): Promise<{
   readonly course: Course
   readonly start: AppStartOptions
-  readonly watcher?: SubscribeToCourseChanges
+  readonly watchCourse?: SubscribeToCourseChanges
 }> => {
-  const { name, from = name, pageIdOrNumber, isWorkshop } = request
-  if (!isWorkshop && from === name && allLessons(course.index).some(({ id }) => id === name))
+  const { name, from, pageIdOrNumber, isWorkshop } = request
+  const isLesson = allLessons(course.index).some(({ id }) => id === name)
+  const startsElsewhere = from !== undefined && from !== name
+  if (isLesson && !isWorkshop && !startsElsewhere)
     return {
       course,
       start:
@@ -93,7 +97,7 @@ export const resolveLearnTarget = async (
   return {
     course: chosen,
     start: startInCourse(chosen, request),
-    watcher: createCourseChangeSubscriber(pathOfCourseArgument(name), chosen, read),
+    watchCourse: createCourseChangeSubscriber(pathOfCourseArgument(name), chosen, read),
   }
 }
 

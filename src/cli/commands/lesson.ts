@@ -90,8 +90,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     const orderProblems = unknownPrecedingLessonErrors(path, openCompiledCourse(compiledCourseFolder)).map(
       ({ message }) => message,
     )
-    // The set removes duplicates, because `unknownPrecedingLessonErrors` and `findExerciseProblems` both report an
-    // unreadable exercise.yaml.
+    // Both checks read exercise.yaml, so both report it if it is unreadable. The set removes that duplicate.
     const problems = [...new Set([...orderProblems, ...(await findExerciseProblems(path))])]
     show('')
     for (const sentence of problems.length === 0 ? [`ok  ${name}`] : problems) print(sentence)

@@ -3,6 +3,7 @@ import { loadNamesOfAllLabs } from '../names.ts'
 import { outputFormatOption, requiredPositional, runInputOptions } from '../options.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from './run/format-run.ts'
 
+/** `netsplit run`. The name has a prefix because `runCommand` would read as a function that runs a command. */
 export const netsplitRunCommand = defineCommand({
   command: 'run <lab>',
   describe: 'Run a lab or replay a run code, and print the result',
@@ -26,7 +27,7 @@ export const netsplitRunCommand = defineCommand({
     const { stdout, unicode } = context
     const { resolveRunArguments } = await import('../resolve-run.ts')
     const { buildRunReport } = await import('./run/run-report.ts')
-    const run = await resolveRunArguments({ ...args, what: args.lab }, context)
+    const run = await resolveRunArguments({ ...args, labOrRunCode: args.lab }, context)
     const report = buildRunReport(run)
     if (format === 'text') return stdout.write(formatRunReport(report, unicode))
     if (format === 'json') return stdout.write(formatRunJson(report))

@@ -57,7 +57,7 @@ export const sweepCommand = defineCommand({
           trials,
           context,
         )
-      : await runLabSweep({ ...args, what: args.lab }, trials, context)
+      : await runLabSweep({ ...args, labOrRunCode: args.lab }, trials, context)
     if (output === undefined) context.exitCode = 3
     else context.stdout.write(output[args.format])
   },

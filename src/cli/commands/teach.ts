@@ -1,7 +1,7 @@
 import { findRoute } from '../../course/route/route.ts'
 import { defineCommand } from '../command.ts'
 import { idsOfTracksAndLessons, requireLearnTarget } from '../names.ts'
-import { choiceOption, parsePositiveInteger, requiredPositional, stringOption, variadicPositional } from '../options.ts'
+import { choiceOption, parsePositiveInteger, repeatableOption, requiredPositional, stringOption } from '../options.ts'
 import { sanitizeWithAsciiFallback } from '../plain-text.ts'
 import { UsageError } from '../usage-error.ts'
 import type { WorkshopContext } from './teach/workshop-context.ts'
@@ -13,9 +13,9 @@ export const teachCommand = defineCommand({
   options: {
     minutes: stringOption('The length of the workshop (default 90, or as long as a route needs)'),
     times: {
-      ...variadicPositional('Plan with the times recorded in these progress exports from an earlier group'),
+      ...repeatableOption('Plan with the times recorded in these progress exports from an earlier group'),
+      // Lets one --times take several files.
       array: true,
-      requiresArg: true,
     },
     only: choiceOption('Print only this part', ['plan', 'notes', 'handout']),
     launch: stringOption('The command that starts netsplit for the group (default netsplit)'),
@@ -25,7 +25,7 @@ export const teachCommand = defineCommand({
     ['$0 teach cap --launch "node netsplit"', 'Prepare it for a group that uses the offline folder'],
   ],
   complete: course => [...idsOfTracksAndLessons(course), ...course.index.routes.map(({ id }) => id)],
-  handler: async ({ track, times = [], only, ...args }, context) => {
+  handler: async ({ track, times: earlierExports = [], only, ...args }, context) => {
     const minutes = parsePositiveInteger(args.minutes, 'minutes', 600) ?? 90
     const launchCommand = parseLaunchCommand(args.launch)
     const fullCourse = await context.course()
@@ -39,7 +39,7 @@ export const teachCommand = defineCommand({
     const { renderInstructorNotes } = await import('./teach/instructor-notes.ts')
     const { renderHandout } = await import('./teach/handout.ts')
     const course = resolveChosenCourse(track, fullCourse)
-    const group = await readGroupProgress(times, context)
+    const group = await readGroupProgress(earlierExports, context)
     const earlierEvents = group.map(({ events }) => events)
     // A route is meant to be taken in full, so by default the workshop lasts as long as the route needs.
     const coversFullRoute = args.minutes === undefined && findRoute(fullCourse.index, track) !== undefined
@@ -59,10 +59,10 @@ export const teachCommand = defineCommand({
       )
     }
     const materialsRequest = {
-      name: track,
-      selection: plan.selection,
-      folder: context.courseFolder,
-      exercises: course.localExerciseIds,
+      teachArgument: track,
+      plannedSelection: plan.selection,
+      lessonsFolder: context.courseFolder,
+      exerciseIds: course.localExerciseIds,
     }
     const workshop: WorkshopContext = {
       title: titleOfCourse(course),
@@ -70,7 +70,7 @@ export const teachCommand = defineCommand({
       misconceptions: course.index.misconceptions,
       launchCommand,
       ...workshopMaterialsOf(materialsRequest, fullCourse, name => sanitizeWithAsciiFallback(name, context.unicode)),
-      pastProgressFileCount: group.length,
+      earlierGroupSize: group.length,
     }
     const parts = Object.entries({ plan: renderWorkshopPlan, notes: renderInstructorNotes, handout: renderHandout })
     const text = parts

@@ -31,7 +31,8 @@ export const scaffoldLesson = async (folder: string, name: string): Promise<stri
       const { text: contents } = readContentFile(TEMPLATE_FOLDER, file)
       await writeFileDurably(join(lessonFolder, file), contents.replace(/^id: .*$/m, `id: ${lessonId}`))
     }
-    await writeFileDurably(courseFile ?? join(folder, 'course.yaml'), courseYaml, hasCourse)
+    const mayReplace = hasCourse
+    await writeFileDurably(courseFile ?? join(folder, 'course.yaml'), courseYaml, mayReplace)
   } catch (error) {
     await rm(lessonFolder, { recursive: true, force: true })
     const code = systemErrorCode(error)

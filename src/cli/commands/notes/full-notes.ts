@@ -2,7 +2,7 @@ import { paragraphBlock } from '../../../course/lesson/prose.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import type { LessonPrintOptions } from './lesson-notes.ts'
-import { renderNotesInParallel } from './parallel-notes.ts'
+import { renderLessonsInParallel } from './parallel-notes.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 import { inlineCode } from './task-blocks.ts'
 
@@ -43,7 +43,7 @@ export async function* renderLessonsAsMarkdown(
   sections[0]?.lead.push(preface(options.unicode ? UNICODE_GLYPHS : ASCII_GLYPHS))
   const lessons = sections.map(({ lesson }) => lesson)
   let index = 0
-  for await (const text of renderNotesInParallel(lessons, options)) {
+  for await (const text of renderLessonsInParallel(lessons, options)) {
     yield `${index === 0 ? '' : '\n'}${[...(sections[index]?.lead ?? []), text].join('\n\n')}\n`
     index++
   }

@@ -26,12 +26,13 @@ export interface IllustrationRun {
   readonly actionPhrases: readonly string[]
 }
 
-const LET_RUN = 'let time run'
+const LET_TIME_RUN_PHRASE = 'let time run'
 
 const FRAME_MS = 200
 /**
- * The limit on a run's playback, as the wall-clock time that it would take in the tutor. Playback normally stops when
- * the lab goes idle, but a lab under load never does.
+ * To get a picture, `playUntil` plays a run frame by frame as the tutor would, but without waiting. This limits how
+ * long that playback would take in the tutor. Playback normally stops when the lab goes idle, but a lab under load
+ * never does.
  */
 const MAX_PLAYBACK_MS = 30_000
 
@@ -79,8 +80,8 @@ const describeActions = (
  */
 export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: StageRun): IllustrationRun => {
   const { settings, seed, commands, untilUs } = goal.solution
-  const opening = createStageRun(lab, { settings, seed, commands }, page.showsBackgroundTraffic)
-  const session = opening.session.advanceTo(untilUs, { isAt: (_, view) => isGoalReached(goal, view) })
+  const solutionRun = createStageRun(lab, { settings, seed, commands }, page.showsBackgroundTraffic)
+  const session = solutionRun.session.advanceTo(untilUs, { isAt: (_, view) => isGoalReached(goal, view) })
   const changedKnobLetters = lab.knobs.flatMap(({ key, name }) =>
     session.settings[name] === pageRun.session.settings[name] ? [] : (key ?? []),
   )
@@ -94,10 +95,10 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
     changedKnobLetters,
     presses.toSorted((a, b) => a.atUs - b.atUs),
   )
-  // A later page may continue this run and restart it. The restart must replay the page's own `script`, not the
-  // solution's commands that `opening` was created with.
-  const run = stageRunWithSession({ ...opening, script: pageRun.script }, session)
-  return { run, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_RUN] }
+  // The next page may inherit this run and press a key that restarts it. A restart replays the run's `script`. As in
+  // the tutor, that must be the page's script, or else the restart would solve the goal all over again.
+  const run = stageRunWithSession({ ...solutionRun, script: pageRun.script }, session)
+  return { run, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_TIME_RUN_PHRASE] }
 }
 
 /**
@@ -114,9 +115,9 @@ const keysNamedBy = ({ blocks, offeredKeys }: Page): readonly string[] =>
   )
 
 /**
- * Splits a page's key presses into one list for each run to draw. Some knobs restart the run when they change. Pressing
- * such a knob's key after space (which plays the run) starts a new list. For example, if m is such a key, "w space m w
- * space" becomes "w space" and "m w space".
+ * Splits a page's key presses into one list for each run to draw. Some knobs restart the run when they change. So if
+ * such a knob's key follows space (which plays the run), it begins the list of a new run. For example, if m is such a
+ * knob and w sends a write, "w space m w space" becomes "w space" and "m w space".
  */
 const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (readonly string[])[] => {
   const isRestartingKnob = (key: string): boolean =>
@@ -126,8 +127,8 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
   )
   const keyLists = starts.map((start, index) => keyPresses.slice(start, starts[index + 1]))
   const firstRunActions = keyLists[0]?.filter(key => !isRestartingKnob(key)) ?? []
-  // A later list that holds only knob keys means "try the same again with this setting". So append the first run's
-  // actions: "w space m" becomes "w space" and "m w space".
+  // If the prose plays a run and then only changes a knob, it means "try the same again with this setting". So repeat
+  // the first run's actions after the knob's key. With m as the knob, "w space m" becomes "w space" and "m w space".
   return keyLists.map((keys, index) =>
     index > 0 && keys.every(isRestartingKnob) ? [...keys, ...firstRunActions] : keys,
   )
@@ -136,30 +137,34 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
 const playKeys = (keys: readonly string[], from: StageRun): IllustrationRun => {
   const presses: KeyPress[] = []
   let run = from
-  for (const key of keys.slice(0, keys.findLastIndex(candidate => candidate !== 'space') + 1)) {
+  // Spaces at the end are dropped, because the run is played to its end after the loop anyway.
+  const withoutFinalSpaces = keys.slice(0, keys.findLastIndex(key => key !== 'space') + 1)
+  for (const key of withoutFinalSpaces) {
     const { lab, nowUs, settings } = run.session
     // Space plays only half of the remaining time, to leave some for the keys that follow.
     if (key === 'space') run = playUntil(run, (nowUs + lab.untilUs) / 2)
-    else run = key === 'u' ? restartStageRun(run, settings) : onLabKey(run, key).run
+    // In the prose, u (undo) is taken to mean undoing everything, which is a restart.
+    else if (key === 'u') run = restartStageRun(run, settings)
+    else run = onLabKey(run, key).run
     presses.push({ letter: key, atUs: nowUs })
   }
   run = playUntil(run, Number.POSITIVE_INFINITY)
   const undone = keys.includes('u') ? ['undo everything'] : []
   return {
     run,
-    actionPhrases: [...undone, ...describeActions(run.session, [...new Set(keys)], presses), LET_RUN],
+    actionPhrases: [...undone, ...describeActions(run.session, [...new Set(keys)], presses), LET_TIME_RUN_PHRASE],
   }
 }
 
 /**
- * Presses the keys that are set in bold in the page's prose. `opening` is the run with which the page opens.
+ * Presses the keys that are set in bold in the page's prose. `pageRun` is the run with which the page opens.
  *
- * Returns the runs to draw. There is normally one, but several if the prose plays a run and then changes a knob that
- * restarts it. If the prose names no keys, the only run is `opening`.
+ * Returns the runs to draw. There is normally one, but several if the prose says to press space and then to change a
+ * knob that restarts the run. If the prose names no keys, the only run is `pageRun`.
  */
-export const playKeysNamedOnPage = (page: Page, opening: StageRun): readonly IllustrationRun[] => {
+export const playKeysNamedOnPage = (page: Page, pageRun: StageRun): readonly IllustrationRun[] => {
   const runs: IllustrationRun[] = []
-  for (const keys of splitKeysByRun(keysNamedBy(page), opening.session.lab))
-    runs.push(playKeys(keys, runs.at(-1)?.run ?? opening))
-  return runs.length > 0 ? runs : [{ run: opening, actionPhrases: [] }]
+  for (const keys of splitKeysByRun(keysNamedBy(page), pageRun.session.lab))
+    runs.push(playKeys(keys, runs.at(-1)?.run ?? pageRun))
+  return runs.length > 0 ? runs : [{ run: pageRun, actionPhrases: [] }]
 }

@@ -77,8 +77,8 @@ const initialPictureBlocks = (context: PageContext, showList?: readonly ShowEntr
   pictureBlocks({ run: context.state.run, actionPhrases: [] }, context, showList)
 
 /**
- * A prediction's options, and a picture of the stage before the learner answers. If the run is still empty at that
- * point, the picture has only the static diagrams.
+ * A prediction's options, and a picture of the stage before the learner answers. If none of the prediction's commands
+ * has run by then, the picture has only the still panels, which do not depend on the run.
  */
 const predictionBlocks = (
   task: Extract<PageTaskState, { kind: 'predict' }>,
@@ -90,13 +90,13 @@ const predictionBlocks = (
   const hasFinishedRun = showList.includes('logs')
   const hasRunSomeCommands =
     predictionCommandsAfterSetup(context.state.lab, prediction).length < prediction.run.commands.length
-  const staticDiagrams = showList.filter(
+  const stillPanels = showList.filter(
     entry => entry.startsWith('panel=') && !hasLiveContent([entry], context.state.lab),
   )
   return [
     ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
     ...listBlockUnlessEmpty(task.order.flatMap(option => prediction.options[option]?.say ?? [])),
-    ...initialPictureBlocks(context, hasFinishedRun || hasRunSomeCommands ? showList : staticDiagrams),
+    ...initialPictureBlocks(context, hasFinishedRun || hasRunSomeCommands ? showList : stillPanels),
   ]
 }
 
@@ -154,9 +154,11 @@ const moreOf = ({ more, task }: Page): readonly string[] =>
   more.length === 0 || task.kind === 'puzzle' ? [] : [renderMarkdownHeading(4, 'More'), renderMarkdown(more)]
 
 /**
- * Drops the panels and goals that a page does not need, because updating them all at every event takes a third of the
- * simulation time. Later pages may continue this page's run, so their panels are kept. Their goals are not, because a
- * goal is played in a run of its own.
+ * A copy of `lab` with only the panels and goals that the page at `index` needs. Updating all of them at every event
+ * would take a third of the simulation time.
+ *
+ * The next pages may inherit this page's run, so their panels are kept too. Their goals are not, because
+ * `playGoalSolution` never uses an inherited run to draw a goal: it starts a new one.
  */
 const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
@@ -170,15 +172,13 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
 }
 
 const pageParts = (lesson: Lesson, options: LessonPrintOptions): readonly string[] => {
-  const [lab, progress, printedPanels] = [
-    resolveLabWithBuiltIns(lesson.lab),
-    foldProgress([]),
-    new Map<string, string>(),
-  ]
+  const lab = resolveLabWithBuiltIns(lesson.lab)
+  const noProgress = foldProgress([])
+  const printedPanels = new Map<string, string>()
   const theme = createTheme({ colour: false, unicode: options.unicode })
   let previousRun: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {
-    const state = initialLessonStateAt(lesson, trimLabForPage(lesson, index, lab), index, progress, previousRun)
+    const state = initialLessonStateAt(lesson, trimLabForPage(lesson, index, lab), index, noProgress, previousRun)
     const runs = runsToShow(state)
     previousRun = runs.at(-1)?.run ?? state.run
     return [

@@ -7,7 +7,8 @@ import { type LessonPrintOptions, renderLessonAsMarkdown } from './lesson-notes.
 
 /** Returns `renderLessonAsMarkdown` with a cache on disk, because a lesson's runs take a second or two. */
 const createCachedRenderer = (options: LessonPrintOptions): ((lesson: Lesson) => string) => {
-  const memoize = createDiskMemoizer(() => {})
+  const ignoreStatusMessage = (): void => {}
+  const memoize = createDiskMemoizer(ignoreStatusMessage)
   return lesson =>
     memoize(['notes', JSON.stringify([lesson, options])], 'Printing a lesson', () =>
       renderLessonAsMarkdown(lesson, options),
@@ -15,7 +16,7 @@ const createCachedRenderer = (options: LessonPrintOptions): ((lesson: Lesson) =>
 }
 
 /**
- * The entry point of a worker thread of `renderNotesInParallel`. Renders each lesson that it receives, until it is
+ * The entry point of a worker thread of `renderLessonsInParallel`. Renders each lesson that it receives, until it is
  * terminated.
  */
 export const runNotesWorker = (): void => {
@@ -24,10 +25,10 @@ export const runNotesWorker = (): void => {
 }
 
 /**
- * Yields each lesson as Markdown, in order. Every picture needs a simulated run, so the results are cached on disk. If
- * there are several lessons and several processor cores, the lessons are rendered in worker threads.
+ * Yields each lesson as Markdown, in order. If there are several lessons and several processor cores, the lessons are
+ * rendered in worker threads. With or without workers, `createCachedRenderer` caches the results on disk.
  */
-export async function* renderNotesInParallel(
+export async function* renderLessonsInParallel(
   lessons: readonly Lesson[],
   options: LessonPrintOptions,
 ): AsyncGenerator<string> {

@@ -9,15 +9,17 @@ import type { Theme } from '../../../tui/theme.ts'
 
 /**
  * The layout for drawing the stage in Markdown. The stage is as high as on an 80x24 terminal, for which the panels are
- * designed. It is wider, because no prose is printed beside it.
+ * designed. On that terminal the prose leaves it only 46 columns. In print nothing stands beside it, so it gets more.
  */
 const LAYOUT = { ...layoutOf({ columns: 80, rows: 24 }), stageColumns: 64 }
 
 /** Printed text cannot be scrolled, so the story gets more rows than on the screen. */
-const STORY_ROWS = 18
+const STORY_TEXT_ROWS = 19
+const STORY_HEADING_ROWS = 1
 
 const textOf = (lines: readonly Line[], theme: Theme): string =>
   lines
+    // The story's heading has a pause symbol after the time, which means nothing in print.
     .map(line => theme.text(plainText(line).replace(` s ${theme.glyph.paused}`, ' s')).trimEnd())
     // Collapse repeated padding rows, which are blank or hold a single character such as a vertical line.
     .filter((row, index, rows) => row !== rows[index - 1] || /\S.*\S/.test(row))
@@ -33,13 +35,16 @@ export const renderPanelsAsText = (run: StageRun, showList: readonly ShowEntry[]
   const width = LAYOUT.stageColumns
   const fullStory = storyForShowList(showList, storyViewOf(run), run.session, theme)
   const isLong =
-    storyRows(fullStory, width, STORY_ROWS + 1, theme).filter(({ storyLine }) => storyLine).length <
+    storyRows(fullStory, width, STORY_TEXT_ROWS, theme).filter(({ storyLine }) => storyLine).length <
     fullStory.lines.length
   const story = isLong ? { ...fullStory, title: `${fullStory.title} (excerpt)` } : fullStory
   return layOutStage(run, LAYOUT, { showList, story })
     .filter(({ panel }) => panel.section !== 'story' || story.lines.length > 0)
     .map(({ panel, height }) =>
-      textOf(panel.draw(width, panel.section === 'story' ? STORY_ROWS + 2 : height, theme), theme),
+      textOf(
+        panel.draw(width, panel.section === 'story' ? STORY_HEADING_ROWS + STORY_TEXT_ROWS : height, theme),
+        theme,
+      ),
     )
     .filter(text => text !== '')
 }

@@ -23,11 +23,9 @@ export interface LabSweepReport {
   readonly lab: string
   /** The seed of the first run. Later runs count up from it. */
   readonly seed: number
-  /**
-   * The number of runs, one per seed, which is less than requested after ctrl+c. Unlike the Monte Carlo trials of
-   * `sweep staleness`, each is a full run of the lab.
-   */
+  /** The total number of runs, one per seed. It is less than requested if the user pressed ctrl+c. */
   readonly trials: number
+  /** For each finding, in how many of the `trials` it occurred (`runs`). */
   readonly findings: readonly ProportionOfRunsWithFinding[]
   /** The latency of successful reads, or null if none succeeded. `writeMs` is the same for writes. */
   readonly readMs: LatencyPercentiles | null
@@ -36,7 +34,7 @@ export interface LabSweepReport {
    * The commands that could not be carried out in some runs. Each entry counts those runs, and gives an example reason.
    */
   readonly skipped: readonly { readonly command: string; readonly runs: number; readonly why: string }[]
-  /** The fraction of non-linearizable runs, with its confidence interval. Null if the lab does not check this. */
+  /** How many runs, and what fraction of all, were not linearizable. Null if the lab does not check this. */
   readonly notLinearizable: NonLinearizableProportion | null
 }
 
@@ -61,7 +59,7 @@ const formatEstimate = (fraction: number, digits: number): string => {
 const formatInterval = ({ lo, hi }: { readonly lo: number; readonly hi: number }, digits: number): string =>
   `${formatEstimate(lo, digits).replace(' %', '')} to ${formatEstimate(hi, digits)}`
 
-/** The status line during a sweep or while grading: a bar, the count, and a hint about Ctrl+c. */
+/** The status line during a sweep or while grading: a progress bar, `done` of `total`, and a hint about ctrl+c. */
 export const formatProgressStatusLine = (done: number, total: number, unicode: boolean): string => {
   const { shade } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const filled = bar(done / total, unicode)
@@ -173,8 +171,9 @@ export const formatStalenessReport = (
 }
 
 /**
- * Formats a sweep as CSV, with a row for each finding. The columns have the names of the JSON fields, which
- * `LabSweepReport` and `ProportionOfRuns` describe.
+ * Formats a sweep as CSV, with a row for each finding. `trials` is the total number of runs, and `runs` is how many of
+ * them showed the finding. `p` is that as a fraction, and `lo` to `hi` is its 95 % confidence interval. `seed` is that
+ * of the first run with the finding.
  */
 export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string =>
   formatCsv([

@@ -17,13 +17,13 @@ import {
   type LabSweepReport,
   type StalenessSweepOptions,
 } from './format-sweep.ts'
-import { rejectIdleSweep } from './reject-idle-sweep.ts'
+import { throwIfNothingToSweep } from './nothing-to-sweep.ts'
 
 /** A report in each format that `--format` can choose. */
 type FormattedReport = Record<'text' | 'json' | 'csv', string>
 
 /** Runs a sweep with a progress bar, and returns its final result, or the latest one if the user presses ctrl+c. */
-const runWithProgress = async <Result extends { readonly count: number }>(
+const runWithProgressBar = async <Result extends { readonly count: number }>(
   sweep: (signal: AbortSignal) => AsyncIterable<Result>,
   trials: number,
   io: Io,
@@ -32,14 +32,14 @@ const runWithProgress = async <Result extends { readonly count: number }>(
   const release = io.onInterrupt(() => controller.abort())
   const show = createStatusLine(io.stderr)
   try {
-    let last: Result | undefined
+    let latest: Result | undefined
     show(formatProgressStatusLine(0, trials, io.unicode))
     for await (const result of sweep(controller.signal)) {
-      last = result
+      latest = result
       show(formatProgressStatusLine(result.count, trials, io.unicode))
       if (controller.signal.aborted) break
     }
-    return last
+    return latest
   } finally {
     show('')
     release()
@@ -47,7 +47,8 @@ const runWithProgress = async <Result extends { readonly count: number }>(
 }
 
 /**
- * Runs `netsplit sweep staleness`, a Monte Carlo estimate of how soon reads see a write in a quorum store. Returns
+ * Runs `netsplit sweep staleness`, a Monte Carlo estimate of how soon reads see a write in a quorum store. It uses the
+ * WARS model (write, acknowledgement, read, response) of Bailis et al., "Probabilistically Bounded Staleness". Returns
  * undefined if ctrl+c came before any result.
  */
 export const runStalenessSweep = async (
@@ -56,14 +57,14 @@ export const runStalenessSweep = async (
   trials: number,
   io: Io,
 ): Promise<FormattedReport | undefined> => {
-  const store = warsModelOfProfile(options.latency, options.n, options.r, options.w)
-  const last = await runWithProgress(
-    signal => estimateStalenessInParallel(store, { seed, count: trials }, signal),
+  const quorumModel = warsModelOfProfile(options.latency, options.n, options.r, options.w)
+  const result = await runWithProgressBar(
+    signal => estimateStalenessInParallel(quorumModel, { seed, count: trials }, signal),
     trials,
     io,
   )
-  if (last === undefined) return undefined
-  const report = stalenessReport(last)
+  if (result === undefined) return undefined
+  const report = stalenessReport(result)
   return {
     text: formatStalenessReport(report, options, io.unicode),
     json: `${JSON.stringify(report)}\n`,
@@ -81,24 +82,24 @@ export const runLabSweep = async (
   if (!Number.isSafeInteger(seed + (trials - 1)))
     throw new UsageError('the last run would need too large a seed; give a smaller --seed')
   const inputs = { seed, settings, commands, untilUs: endUs }
-  if (!looksLikeRunCode(args.what)) rejectIdleSweep(lab, inputs)
-  const last = await runWithProgress(
+  if (!looksLikeRunCode(args.labOrRunCode)) throwIfNothingToSweep(lab, inputs)
+  const result = await runWithProgressBar(
     signal => sweepLabInParallel({ lab, inputs, count: trials }, signal),
     trials,
     context,
   )
-  if (last === undefined) return undefined
+  if (result === undefined) return undefined
   const report: LabSweepReport = {
     lab: lab.id,
     seed,
-    trials: last.count,
-    findings: proportionsOfFindings(last),
-    readMs: latencyPercentilesOf(last.readMs),
-    writeMs: latencyPercentilesOf(last.writeMs),
-    skipped: Object.entries(last.skippedCommands)
+    trials: result.count,
+    findings: proportionsOfFindings(result),
+    readMs: latencyPercentilesOf(result.readMs),
+    writeMs: latencyPercentilesOf(result.writeMs),
+    skipped: Object.entries(result.skippedCommands)
       .map(([command, { runs, why }]) => ({ command, runs, why }))
       .sort((a, b) => (a.command < b.command ? -1 : 1)),
-    notLinearizable: nonLinearizableProportion(last),
+    notLinearizable: nonLinearizableProportion(result),
   }
   return {
     text: formatLabSweep(report, context.unicode),

@@ -36,8 +36,9 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDef
 }
 
 /**
- * The wrong attempts that a learner can make on this page. A knob without a key here keeps the value with which the
- * page opens, which is taken to be the solution's.
+ * The goal's wrong attempts, without those that need a knob setting which a learner cannot choose on this page. If the
+ * page does not offer a knob's key, the knob must already have the solution's value, or the goal's solution would be
+ * out of reach too. So an attempt with another value for that knob is dropped.
  */
 const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Goal['wrongAttempts'] =>
   wrongAttempts.filter(({ settings }) =>
@@ -55,14 +56,15 @@ const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution
 export const describeWrongAttempts = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
   const inputsWithoutTiming = (run: ResolvedRunDefinition): string =>
     JSON.stringify([settingsForEveryKnob(lab, run.settings), pressesOf(page, run).map(keyOf)])
-  const otherCommands = ({ commands }: ResolvedRunDefinition): readonly string[] =>
+  // The commands that no key on this page gives, as JSON so that they can be compared.
+  const unofferedCommandsOf = ({ commands }: ResolvedRunDefinition): readonly string[] =>
     commands.flatMap(scheduled => (page.offeredKeys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
-  const setup = otherCommands(goal.solution)
+  const unofferedInSolution = unofferedCommandsOf(goal.solution)
   return wrongAttemptsPossibleOn(lab, page, goal).map(wrong => {
     // A learner cannot reproduce an attempt that needs another seed, or an extra command that no key on this page
     // gives. So say only why such an attempt fails.
-    if (wrong.seed !== goal.solution.seed || otherCommands(wrong).some(command => !setup.includes(command)))
-      return wrong.because
+    const needsExtraCommand = unofferedCommandsOf(wrong).some(command => !unofferedInSolution.includes(command))
+    if (wrong.seed !== goal.solution.seed || needsExtraCommand) return wrong.because
     if (inputsWithoutTiming(wrong) !== inputsWithoutTiming(goal.solution))
       return `${describeHowToReproduce(lab, page, wrong)}. ${wrong.because}`
     return pressesOf(page, wrong).length > 0 ? `The right keys at the wrong time. ${wrong.because}` : wrong.because

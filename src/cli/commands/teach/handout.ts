@@ -44,9 +44,14 @@ const checkbox = (text: string): string => wrapParagraph(text, '  [ ] ')
 
 const INCIDENT_TASK = 'Find the cause in the evidence, and get the shop working again.'
 
-/** The lesson's description. It is left out for an excerpt, because it would promise pages that are missing. */
-const aboutLesson = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string[] =>
-  pages.length < corePageCandidates(lesson.pages).length ? [] : [wrapParagraph(lesson.about)]
+/**
+ * The lesson's description. It is left out if the workshop skips some of the lesson's pages, because it would promise
+ * too much. Optional pages and the puzzle do not count as skipped.
+ */
+const aboutLesson = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string[] => {
+  const mainPathWithoutPuzzle = corePageCandidates(lesson.pages)
+  return pages.length < mainPathWithoutPuzzle.length ? [] : [wrapParagraph(lesson.about)]
+}
 
 const lessonTasks = ({ lesson, number, pages }: LessonOrPuzzleActivity): readonly string[] =>
   pages.flatMap(({ page: { task, title }, displayedNumber }) => {

@@ -10,7 +10,7 @@ import { initialLessonStateAt } from '../../../tui/lesson/lesson-state.ts'
 import { applyRunControlAction, onLabKey } from '../../../tui/stage/lab-keys.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
 
-/** The iteration limit for the loops that simulate key presses, in case a loop's exit condition is never met. */
+/** A loop that simulates key presses gives up after this many, so that it always ends. The number is a rough choice. */
 const MAX_STEPS = 40
 
 const stepUntil = (from: StageRun, storyText: string): StageRun => {
@@ -28,11 +28,12 @@ const stepUntil = (from: StageRun, storyText: string): StageRun => {
  */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
   const pageIndex = lesson.pages.indexOf(page)
+  const noProgress = foldProgress([])
   let { run } = initialLessonStateAt(
     lesson,
     lab,
     pageIndex,
-    foldProgress([]),
+    noProgress,
     inheritedRunWithGoalsSolved(lesson, lab, pageIndex),
   )
   const steps: string[] = []
@@ -40,16 +41,23 @@ export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: G
     const advice = adviceForGoal(goal, run.session, page.offeredKeys)
     if (advice === null || advice.do === 'restart') break
     if (advice.do === 'wait') return `Press ${[...steps, 'space'].join(', then ')}.`
-    const when = advice.do === 'press' ? advice.when : 'now'
+    if (advice.do === 'set-knob') {
+      // Each press moves the knob to its next value, and the advice counts down. Only the last press is described.
+      run = onLabKey(run, advice.key).run
+      const isLastPress = advice.times === 1
+      const value = labKeyHints(lab, [advice.key], run.session.settings)[0]?.current
+      if (isLastPress) steps.push(`${advice.key} until it says "${value}"`)
+      continue
+    }
+    // A key is due now, after a certain line of the story, or 'later', at a moment that nothing on the screen marks.
+    const { key, when } = advice
     if (when === 'later') break
     if (when !== 'now') {
       steps.push(`→ until you read "${when.afterLine}"`)
       run = stepUntil(run, when.afterLine)
     }
-    run = onLabKey(run, advice.key).run
-    const value = labKeyHints(lab, [advice.key], run.session.settings)[0]?.current
-    if (advice.do === 'press') steps.push(advice.key)
-    else if (advice.times === 1) steps.push(`${advice.key} until it says "${value}"`)
+    run = onLabKey(run, key).run
+    steps.push(key)
   }
   return null
 }

@@ -35,11 +35,15 @@ export interface WorkshopMaterials {
  * - those that sh, cmd.exe or PowerShell interprets even within double quotes;
  * - those that Windows forbids in a file name;
  * - a leading dash, which would begin an option;
- * - & and ^, because PowerShell drops the quotes before it calls npm's .cmd shim.
+ * - & and ^, which cmd.exe interprets outside quotes. npm installs netsplit on Windows as a .cmd script, and PowerShell
+ *   drops the quotes when it calls one.
  */
 const UNSAFE_IN_FILE_NAME = /^-|["\u201c-\u201e$`%!&^\\/<>|:*?\p{Cc}]/gu
 
-/** Quotes a word if necessary. Double quotes are the only kind that sh, cmd.exe and PowerShell all understand. */
+/**
+ * Quotes a word if necessary. Double quotes are the only kind that sh, cmd.exe and PowerShell all understand. Nothing
+ * is escaped, so the word must not contain characters such as `$` that are special even within them.
+ */
 const quotePortably = (word: string): string => (/^(\.\/|[a-z])[\w./:-]*$/i.test(word) ? word : `"${word}"`)
 
 interface MaterialsRequest {
@@ -47,51 +51,57 @@ interface MaterialsRequest {
    * The argument of `netsplit teach`: the id of a track, route or lesson, or the path of a lesson, folder or workshop
    * file.
    */
-  readonly name: string
+  readonly teachArgument: string
   /** The value of `--lessons`; null for the bundled course. */
-  readonly folder: string | null
+  readonly lessonsFolder: string | null
   /**
    * What the workshop covers, as a dot-separated list from `formatWorkshopSelection`. `1c.3-5` is the core pages of
    * lesson 1, and all of lessons 3 to 5. Undefined if nothing is left out.
    */
-  readonly selection: string | undefined
+  readonly plannedSelection: string | undefined
   /**
    * The ids of the instructor's own exercises, from the `exercises` folder next to the workshop file. Undefined if no
    * workshop file assigns exercises.
    */
-  readonly exercises: readonly string[] | undefined
+  readonly exerciseIds: readonly string[] | undefined
 }
 
 /**
- * Works out which files the instructor has to hand out, and under which names. `toPrintable` must convert text just as
- * the handout is converted for printing (for example to ASCII), so that the file names match the printed commands.
+ * Works out which files the instructor has to hand out, and under which names.
+ *
+ * Printing may change the handout's text, for example to ASCII. A file name in a printed command would then no longer
+ * match the file. So `toPrintable` makes the same change to the names under which the files are handed out.
  */
 export const workshopMaterialsOf = (
-  { name: target, folder, selection: plannedSelection, exercises = [] }: MaterialsRequest,
+  { teachArgument, lessonsFolder, plannedSelection, exerciseIds = [] }: MaterialsRequest,
   { index }: Course,
   toPrintable: (text: string) => string,
 ): WorkshopMaterials => {
-  const { base, selection = plannedSelection } = splitOffSelectionSuffix(target)
+  // A selection of lessons that the instructor typed, such as the 1-3 in `fallacies:1-3`, overrides the planned one.
+  const { base: idOrPath, selection = plannedSelection } = splitOffSelectionSuffix(teachArgument)
   const isId = (name: string): boolean =>
     [...index.tracks, ...index.routes, ...allLessons(index)].some(({ id }) => id === name)
   const toPortableName = (name: string): string => toPrintable(name).replace(UNSAFE_IN_FILE_NAME, '_')
   const filesByPath = new Map<string, HandedOutFile>()
 
+  // Adds a file or folder to those that are handed out, and returns its name there.
   const handOut = (path: string): string => {
     // The handout prints this name, and a home folder's name would reveal the instructor's user name.
     const preferredName = path === homedir() ? 'my-lessons' : toPortableName(basename(path)) || 'my-lessons'
     const isTaken = [...filesByPath].some(
       ([otherPath, { name }]) => otherPath !== path && name.toLowerCase() === preferredName.toLowerCase(),
     )
+    // One alternative name is enough, because only two paths come here: the `--lessons` folder and what is taught.
     const name = isTaken ? `other-${preferredName}` : preferredName
     filesByPath.set(path, { name, needsRenaming: name !== basename(path) })
     return name
   }
 
-  const argumentFor = (path: string): string => {
-    // A lesson at COURSE/TRACK/LESSON uses its course's glossary and misconceptions, so participants get all of COURSE
-    // and type `netsplit learn COURSE/TRACK/LESSON`. `handOut` picks a shell-safe name for COURSE, but not for the
-    // folders inside it. So if TRACK or LESSON is unsafe, the lesson is handed out alone.
+  // Hands out what `path` needs, and returns the argument with which `netsplit learn` opens the participants' copy.
+  const handOutForLearn = (path: string): string => {
+    // A lesson at COURSE/TRACK/LESSON may use its course's glossary and misconceptions, so participants get all of
+    // COURSE. Only that outer folder is renamed, so TRACK and LESSON must be portable names already. If they are not,
+    // participants get the lesson's folder alone, and do without the course's glossary and misconceptions.
     const courseFolder = join(path, '..', '..')
     const trackAndLesson = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')
@@ -102,12 +112,12 @@ export const workshopMaterialsOf = (
     return isId(name) ? `./${name}` : name
   }
 
-  const lessonsArgument = folder === null ? null : quotePortably(handOut(resolve(folder)))
-  const argument = isId(base) ? base : argumentFor(resolve(pathOfCourseArgument(base)))
+  const lessonsArgument = lessonsFolder === null ? null : quotePortably(handOut(resolve(lessonsFolder)))
+  const argument = isId(idOrPath) ? idOrPath : handOutForLearn(resolve(pathOfCourseArgument(idOrPath)))
   return {
     handedOutFiles: [
       ...filesByPath.values(),
-      ...exercises.map(id => ({ name: `exercises/${id}`, needsRenaming: false })),
+      ...exerciseIds.map(id => ({ name: `exercises/${id}`, needsRenaming: false })),
     ],
     lessonsArgument,
     learnArgument: quotePortably(selection === undefined ? argument : `${argument}:${selection}`),

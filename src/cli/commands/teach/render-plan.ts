@@ -24,11 +24,11 @@ const remarksOn = (activity: ScheduledActivity): readonly string[] => {
   ]
 }
 
-const describeTimeSources = ({ plan, pastProgressFileCount }: WorkshopContext): string => {
+const describeTimeSources = ({ plan, earlierGroupSize }: WorkshopContext): string => {
   if (plan.schedule.some(activity => 'pages' in activity && activity.pages.some(({ isMeasured }) => isMeasured)))
-    return `Measured times are the median of each page in ${formatCount(pastProgressFileCount, 'export')}, so half of that group needed longer. All other times are estimates.`
+    return `Measured times are the median of each page in ${formatCount(earlierGroupSize, 'export')}, so half of that group needed longer. All other times are estimates.`
   const remedy =
-    pastProgressFileCount > 0
+    earlierGroupSize > 0
       ? 'The exports have no times for these lessons.'
       : 'Next time, pass the exports from this group to --times.'
   return `These times are estimates, and a group may well need longer. ${remedy}`
@@ -61,10 +61,11 @@ const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
   if (leftOut.length === 0) return []
   // Once a lesson is left out, so are all later activities, because they build on it. Those later activities are only
   // counted, not named.
-  const end = leftOut.findIndex(({ kind }) => kind === 'lesson') + 1 || leftOut.length
-  const tooLong = leftOut.slice(0, end).map(activity => `${activityTitle(activity)} (${activity.minutes} min)`)
+  const firstLessonIndex = leftOut.findIndex(({ kind }) => kind === 'lesson')
+  const namedCount = firstLessonIndex < 0 ? leftOut.length : firstLessonIndex + 1
+  const tooLong = leftOut.slice(0, namedCount).map(activity => `${activityTitle(activity)} (${activity.minutes} min)`)
   const later = ['lesson', 'puzzle', 'exercise'].flatMap(kind => {
-    const { length } = leftOut.slice(end).filter(activity => activity.kind === kind)
+    const { length } = leftOut.slice(namedCount).filter(activity => activity.kind === kind)
     return length === 0 ? [] : formatCount(length, kind)
   })
   const rest = later.length > 0 ? ` What follows is left out too: ${later.join(', ')}.` : ''

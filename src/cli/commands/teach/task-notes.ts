@@ -8,12 +8,13 @@ import { type InstructorNote, instructorNotesForTips, instructorNotesUnderLabel 
  * the solution works.
  */
 export const instructorNotesForExercise = (exercise: Exercise): readonly InstructorNote[] => {
-  const broken = exercise.rules[exercise.starter.breaks]
+  const { reasons: whySolutionWorks } = exercise
+  const brokenRule = exercise.rules[exercise.starter.breaks]
   return [
     ['Say', exercise.about],
-    ...instructorNotesUnderLabel('Starter', broken ? [`It breaks the rule "${broken}".`] : []),
+    ...instructorNotesUnderLabel('Starter', brokenRule ? [`It breaks the rule "${brokenRule}".`] : []),
     ...instructorNotesForTips(exercise.tips),
-    ...instructorNotesUnderLabel('Solution', exercise.reasons.split('\n').filter(Boolean)),
+    ...instructorNotesUnderLabel('Solution', whySolutionWorks.split('\n').filter(Boolean)),
   ]
 }
 

@@ -12,15 +12,16 @@ export interface WorkshopContext extends WorkshopMaterials {
   /** The command that starts netsplit (`--launch`), such as "node netsplit". Null for plain "netsplit". */
   readonly launchCommand: string | null
   /**
-   * The number of progress files given with `--times`, counting each person once. They come from an earlier workshop,
-   * and show how long each page takes.
+   * How many people's progress was given with `--times`; 0 without that flag. Their progress comes from an earlier
+   * workshop, and shows how long each page takes.
    */
-  readonly pastProgressFileCount: number
+  readonly earlierGroupSize: number
 }
 
 /**
  * A command line for the participants or the instructor to paste, such as "node netsplit --lessons my-course review" if
- * `args` is "review". Print it on a line of its own, so that it is never wrapped.
+ * `args` is "review". It is indented to stand out from the text. Print it on a line of its own, so that it is never
+ * wrapped.
  */
 export const pasteableCommand = ({ launchCommand, lessonsArgument }: WorkshopContext, args: string): string =>
   `  ${launchCommand ?? 'netsplit'}${lessonsArgument === null ? '' : ` --lessons ${lessonsArgument}`} ${args}`
@@ -52,6 +53,7 @@ export const exampleGoToDestination = ({
     (activity): activity is LessonOrPuzzleActivity & ScheduledActivity => 'pages' in activity,
   )
   if (lesson === undefined) return { destination: 'e1', meaning: 'exercise 1' }
+  // Any page of the plan would do. This is the lesson's fifth, or its last if it has fewer.
   const page = lesson.pages.slice(0, 5).at(-1)?.displayedNumber
   return { destination: `${lesson.number}.${page}`, meaning: `lesson ${lesson.number}, page ${page}` }
 }

@@ -4,16 +4,17 @@ import { startRun } from '../../../lab/run/start-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 /**
- * Throws UsageError if the run has no commands, no script and no workload, because `netsplit sweep` would run for
- * minutes and find nothing. The error suggests keyboard keys to press with `--do`. If none of the lab's keys sends a
- * request, there is nothing to suggest, so nothing is thrown.
+ * Throws UsageError if the user seems to have forgotten `--do`, because `netsplit sweep` would then run for minutes and
+ * find nothing. That is assumed if both of these hold:
+ * - The run has no commands, no script and no workload.
+ * - The lab has keys that send requests, so it expects somebody to press them. The error suggests up to two of them.
  */
-export const rejectIdleSweep = (lab: Lab, inputs: RunInputs): void => {
-  const isIdle = [inputs.commands ?? [], lab.script, startRun(lab, inputs).workloadStates].every(
+export const throwIfNothingToSweep = (lab: Lab, inputs: RunInputs): void => {
+  const isEmptyRun = [inputs.commands ?? [], lab.script, startRun(lab, inputs).workloadStates].every(
     ({ length }) => length === 0,
   )
   const requestKeys = lab.keys.filter(({ commands }) => commands.some(({ do: command }) => command.verb === 'request'))
-  if (!isIdle || requestKeys.length === 0) return
+  if (!isEmptyRun || requestKeys.length === 0) return
   const example = requestKeys.slice(0, 2).map(({ letter }, index) => `${letter}@${(index + 1) * 1000}`)
   throw new UsageError(
     `no client sends a request in these runs of the lab ${lab.id}; say what the clients do, as in --do "${example.join(' ')}"`,
