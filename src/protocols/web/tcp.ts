@@ -16,8 +16,8 @@ import { msToDelay } from '../shared/timer.ts'
 import { type HttpMessage, type IpPacket, type IpPayload, PACKET_HEADER_BYTES } from './packet.ts'
 
 /**
- * The smallest value of the options `mtu` and `linkMtu`. This limit is the simulation's own, and not that of IPv4 or
- * IPv6.
+ * The smallest value of the options `mtu` and `linkMtu`. It is a rough choice that leaves room for data after a
+ * packet's 40 bytes of headers, and not the minimum of IPv4 or IPv6.
  */
 export const MIN_MTU_BYTES = 100
 
@@ -38,14 +38,14 @@ const INITIAL_RTO_MS = 300
 const MAX_RETRANSMISSIONS = 5
 
 type QueuedMessage = {
-  /** The message's size in bytes. */
+  /** The size of the whole message in bytes, as opposed to that of one segment. */
   readonly total: number
   readonly message: HttpMessage
 }
 
 /** An HTTP message that is being sent. */
 type OutgoingMessage = QueuedMessage & {
-  /** The message's number on its connection. */
+  /** `m` for message number: this is the m-th HTTP message that this end sends on the connection. */
   readonly m: number
   /** The number of bytes acknowledged so far. */
   acked: number
@@ -54,7 +54,7 @@ type OutgoingMessage = QueuedMessage & {
 }
 
 type ReceiveProgress = {
-  /** The number of the HTTP message that is being received, or 0 before the first. */
+  /** `m` for message number: the peer's m-th HTTP message is being received. It is 0 before the first. */
   m: number
   /** The offset of the message's first missing byte. */
   next: number
@@ -70,8 +70,8 @@ export type TcpConnection = {
   /** The middleboxes on the path, from the client to the server. */
   readonly via: readonly NodeId[]
   /**
-   * Null at the client's end. In the web labs a client addresses only the first middlebox in `via`, and the last one
-   * chooses the server.
+   * The server's id, at the server's end. At the client's end it is null, because a client never learns which server it
+   * talks to: the last middlebox on the path chooses one, as a load balancer does.
    */
   readonly server: NodeId | null
   readonly isClientSide: boolean
@@ -108,16 +108,18 @@ export const createTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpC
 })
 
 /**
- * Wraps a segment in a packet, and sends it to the next node on the way to the other end. A client knows no server,
- * only its middleboxes, so it sends nothing if a lab leaves `via` empty.
+ * The neighbour to which this end hands its packets. A client's is the first middlebox. Only middleboxes know the
+ * servers, so a client without any has no next hop.
  */
-export const sendSegment = (
-  { flow, client, via, server, isClientSide }: Endpoint,
-  segment: IpPayload,
-  out: Out,
-): void => {
-  const to = isClientSide ? via[0] : (via.at(-1) ?? client)
-  if (to !== undefined) out.send(to, { t: 'packet', flow, client, via: [...via], server, up: isClientSide, segment })
+const nextHopOf = ({ client, via, isClientSide }: Endpoint): NodeId | undefined =>
+  isClientSide ? via[0] : (via.at(-1) ?? client)
+
+/** Wraps a segment in a packet, and sends it on its way to the other end of the connection. */
+export const sendSegment = (endpoint: Endpoint, segment: IpPayload, out: Out): void => {
+  const { flow, client, via, server, isClientSide: isTowardsServer } = endpoint
+  const nextHop = nextHopOf(endpoint)
+  if (nextHop === undefined) return
+  out.send(nextHop, { t: 'packet', flow, client, via: [...via], server, up: isTowardsServer, segment })
 }
 
 /** The largest payload that this end sends in one packet, in bytes. */
@@ -129,10 +131,14 @@ export const sendSyn = (endpoint: Endpoint, { mtu }: TcpConfig, out: Out): void 
   out.setTimer(`rto:${endpoint.flow}`, msToDelay(INITIAL_RTO_MS))
 }
 
+/** Restarts the `rto:` timer. Its delay doubles with each consecutive timeout. */
 const armRetransmitTimer = ({ flow, sending }: TcpConnection, out: Out): void =>
   out.setTimer(`rto:${flow}`, msToDelay(INITIAL_RTO_MS * (1 << (sending?.timeouts ?? 0))))
 
-/** Sends the unacknowledged part of the current HTTP message: all of it, or only the first segment. */
+/**
+ * Sends the unacknowledged part of the current HTTP message: all of it, or only the first segment. It also restarts the
+ * retransmission timer.
+ */
 const sendUnacked = (connection: TcpConnection, segments: 'all' | 'first', out: Out): void => {
   const { sending } = connection
   if (sending === null) return
@@ -165,7 +171,8 @@ export const sendHttpMessage = (connection: TcpConnection, message: HttpMessage,
  * Handles a cumulative acknowledgement. If it is the first since a timeout, the rest of the HTTP message is resent
  * (go-back-N).
  */
-const receiveAck = (connection: TcpConnection, messageNumber: number, nextOffset: number, out: Out): void => {
+const receiveAck = (connection: TcpConnection, ack: Extract<IpPayload, { k: 'ack' }>, out: Out): void => {
+  const { m: messageNumber, next: nextOffset } = ack
   const { sending, flow } = connection
   if (sending === null || messageNumber !== sending.m || nextOffset <= sending.acked) return
   const hadTimedOut = sending.timeouts > 0
@@ -216,21 +223,23 @@ const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void =
  * complete, if any. Other payloads, such as the handshake's, are left to the client and the server.
  */
 export const receiveIpPayload = (connection: TcpConnection, payload: IpPayload, out: Out): HttpMessage | null => {
-  if (payload.k === 'data') return receiveData(connection, payload, out)
-  if (payload.k === 'ack') receiveAck(connection, payload.m, payload.next, out)
-  else if (payload.k === 'too-big') receiveTooBig(connection, payload.mtu, out)
+  const { k: kind } = payload
+  if (kind === 'data') return receiveData(connection, payload, out)
+  if (kind === 'ack') receiveAck(connection, payload, out)
+  else if (kind === 'too-big') receiveTooBig(connection, payload.mtu, out)
   return null
 }
 
 /**
- * Handles the expiry of the `rto:` timer: resends the first unacknowledged segment, if any, and restarts the timer with
- * twice the delay. The result tells the caller what to do with the connection.
+ * Handles a retransmission timeout (the `rto:` timer) by resending the first unacknowledged segment, if any. The result
+ * tells the caller what to do with the connection.
  */
 export const handleRetransmitTimeout = (connection: TcpConnection, out: Out): 'keep' | 'abandon' => {
   const { sending } = connection
   if (sending === null) return 'keep'
   if (sending.timeouts >= MAX_RETRANSMISSIONS) return 'abandon'
   sending.timeouts += 1
+  // This also restarts the timer, whose delay doubles with each of the `timeouts`.
   sendUnacked(connection, 'first', out)
   return 'keep'
 }

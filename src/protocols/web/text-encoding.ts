@@ -3,6 +3,9 @@ export type TextEncoding = 'utf-8' | 'latin-1'
 
 export const TEXT_ENCODINGS: readonly TextEncoding[] = ['utf-8', 'latin-1']
 
+const QUESTION_MARK = 0x3f
+const REPLACEMENT_CHARACTER = 0xfffd
+
 const utf8Bytes = (code: number): readonly number[] => {
   if (code < 0x80) return [code]
   if (code < 0x800) return [0xc0 | (code >> 6), 0x80 | (code & 63)]
@@ -12,23 +15,45 @@ const utf8Bytes = (code: number): readonly number[] => {
 
 const codePoints = (text: string): readonly number[] => Array.from(text, char => char.codePointAt(0) ?? 0)
 
+const isInLatin1 = (code: number): boolean => code < 256
+
 /** Whether the encoding can represent every character of the text. */
 export const canEncode = (text: string, encoding: TextEncoding): boolean =>
-  encoding === 'utf-8' || codePoints(text).every(code => code < 256)
+  encoding === 'utf-8' || codePoints(text).every(isInLatin1)
 
 /** Encodes a text as bytes. A character that the encoding lacks becomes a question mark. */
 export const encodeText = (text: string, encoding: TextEncoding): number[] =>
-  codePoints(text).flatMap(code => (encoding === 'utf-8' ? utf8Bytes(code) : [code < 256 ? code : 63]))
+  codePoints(text).flatMap(code => (encoding === 'utf-8' ? utf8Bytes(code) : [isInLatin1(code) ? code : QUESTION_MARK]))
 
 /**
  * Parses a UTF-8 lead byte. Returns the number of continuation bytes that follow it, and the bits that it contributes
  * to the code point. Returns null if the byte cannot start a character.
  */
-const parseLeadByte = (byte: number): readonly [more: number, bits: number] | null => {
-  if (byte < 0x80) return [0, byte]
-  if (byte >= 0xc2 && byte < 0xe0) return [1, byte & 31]
-  if (byte >= 0xe0 && byte < 0xf0) return [2, byte & 15]
-  return byte >= 0xf0 && byte < 0xf5 ? [3, byte & 7] : null
+const parseLeadByte = (byte: number): { readonly continuationCount: number; readonly bits: number } | null => {
+  if (byte < 0x80) return { continuationCount: 0, bits: byte }
+  if (byte >= 0xc2 && byte < 0xe0) return { continuationCount: 1, bits: byte & 31 }
+  if (byte >= 0xe0 && byte < 0xf0) return { continuationCount: 2, bits: byte & 15 }
+  return byte >= 0xf0 && byte < 0xf5 ? { continuationCount: 3, bits: byte & 7 } : null
+}
+
+/** A UTF-8 continuation byte has the form `10xxxxxx`, and contributes its lower six bits to the code point. */
+const isContinuationByte = (byte: number): boolean => byte >> 6 === 0b10
+
+const isSurrogate = (code: number): boolean => code >= 0xd800 && code < 0xe000
+
+/** Decodes the UTF-8 character that starts at `offset`. */
+const readUtf8Character = (
+  bytes: readonly number[],
+  offset: number,
+): { readonly code: number; readonly byteCount: number } => {
+  const invalidByte = { code: REPLACEMENT_CHARACTER, byteCount: 1 }
+  const lead = parseLeadByte(bytes[offset] as number)
+  if (lead === null) return invalidByte
+  const continuation = bytes.slice(offset + 1, offset + 1 + lead.continuationCount)
+  if (continuation.length < lead.continuationCount || !continuation.every(isContinuationByte)) return invalidByte
+  const code = continuation.reduce((bits, byte) => (bits << 6) | (byte & 63), lead.bits)
+  const isValid = code <= 0x10ffff && !isSurrogate(code)
+  return { code: isValid ? code : REPLACEMENT_CHARACTER, byteCount: 1 + continuation.length }
 }
 
 /** Decodes bytes as text. In UTF-8, an invalid byte, a surrogate or a code point beyond Unicode becomes U+FFFD. */
@@ -36,13 +61,9 @@ export const decodeBytes = (bytes: readonly number[], encoding: TextEncoding): s
   if (encoding === 'latin-1') return bytes.map(byte => String.fromCodePoint(byte)).join('')
   let text = ''
   for (let offset = 0; offset < bytes.length; ) {
-    const lead = parseLeadByte(bytes[offset] as number)
-    const continuation = lead === null ? [] : bytes.slice(offset + 1, offset + 1 + lead[0])
-    const isComplete = lead !== null && continuation.length === lead[0] && continuation.every(byte => byte >> 6 === 2)
-    const code = isComplete ? continuation.reduce((bits, byte) => (bits << 6) | (byte & 63), lead[1]) : 0xfffd
-    const valid = code <= 0x10ffff && !(code >= 0xd800 && code < 0xe000)
-    text += String.fromCodePoint(valid ? code : 0xfffd)
-    offset += isComplete ? 1 + continuation.length : 1
+    const { code, byteCount } = readUtf8Character(bytes, offset)
+    text += String.fromCodePoint(code)
+    offset += byteCount
   }
   return text
 }

@@ -1,7 +1,7 @@
 /**
  * A web client, such as an app, a browser or an HTTP library in a service. It opens a connection, sends a request, and
- * keeps the connection alive for the next request (RFC 9112, section 9.3). Meanwhile a middlebox may forget the idle
- * connection.
+ * keeps the connection alive for the next request (RFC 9112, section 9.3). While the connection is idle, a middlebox
+ * may forget it.
  *
  * A request that gets no response ends with an unknown outcome, because the server may have executed it. But a reset on
  * a reused connection usually means that the connection was forgotten while idle, so this client, like most, retries
@@ -35,6 +35,7 @@ import {
 } from './tcp.ts'
 import { canEncode, decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding } from './text-encoding.ts'
 
+/** Declares a web client's options. Lab files use these keys, so they cannot be renamed. */
 export const webClientOptions = defineOptions({
   via: nodeListOption({
     doc: "The middleboxes on the client's path, nearest first; the last one is in front of the servers.",
@@ -47,11 +48,14 @@ export const webClientOptions = defineOptions({
     doc: 'The client reuses a connection that has been idle for less than this; 0 for a new connection each time.',
   }),
   charset: enumOption(TEXT_ENCODINGS, { doc: 'The encoding that the client writes and reads.' }),
+  /** Short for "declares its charset", as with HTTP's `Content-Type` and `Accept-Charset` headers. */
   declares: booleanOption({ default: false, doc: 'The client declares which encoding it uses.' }),
+  /** Short for "negotiates the charset". */
   negotiates: booleanOption({
     default: false,
     doc: 'The client changes to an encoding that the server supports, when the server names one.',
   }),
+  /** A PUT stands for an order in a shop, and the new field asks for gift wrapping. */
   newField: booleanOption({ default: false, doc: 'The client sends the field that version 2 of the API has added.' }),
   ...tcpOptions.declared,
 })
@@ -75,11 +79,13 @@ type PooledConnection = TcpConnection & {
  */
 type PendingRequest = { readonly request: ClientRequest; charset: TextEncoding; retried: boolean }
 
-/**
- * `flows` counts the connections that the client has opened, and supplies their ids. It is kept on disk so that no id
- * is reused after a crash.
- */
-type WebClientDisk = { flows: number }
+type WebClientDisk = {
+  /**
+   * How many TCP connections (flows, to a middlebox) the client has opened. The count gives each connection its id. It
+   * is kept on disk so that no id is reused after a crash.
+   */
+  flows: number
+}
 type WebClientMemory = {
   readonly self: NodeId
   config: WebClientConfig
@@ -175,7 +181,10 @@ const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRe
   else startRequest(state, newRequest, now, out)
 }
 
-/** Handles a 415 response. With the option `negotiates`, retries once in an encoding that the server supports. */
+/**
+ * Handles a 415 response, which rejects the request's encoding and lists the encodings that the server `reads`. With
+ * the option `negotiates`, the client retries once in one of those.
+ */
 const handleUnsupportedEncoding = (
   state: WebClientState,
   connection: PooledConnection,
@@ -218,8 +227,8 @@ const handleResponse = (
 }
 
 /**
- * Handles a lost connection. A reused connection may simply have expired while idle, so its request is retried, but
- * only once. Otherwise the request ends with an unknown outcome.
+ * Handles a lost connection. A reused connection may simply have expired while idle, so its request is retried once,
+ * which is safe because GET and PUT are idempotent. Otherwise the request ends with an unknown outcome.
  */
 const handleReset = (state: WebClientState, connection: PooledConnection, now: number, out: Out): void => {
   const { memory } = state

@@ -8,7 +8,7 @@
  *
  * **Text encodings.** If a client does not declare its encoding, the server assumes its own, which garbles text without
  * any error. The server rejects an encoding that it cannot read with 415, and lists the encodings that it can read (RFC
- * 9110, sections 15.5.16 and 12.5.1).
+ * 9110, section 15.5.16).
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -35,6 +35,9 @@ import { decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding } from './te
 
 /** Declares a web server's options. Lab files use these keys, so they cannot be renamed. */
 export const webServerOptions = defineOptions({
+  /**
+   * The version of the server's API. A PUT stands for an order in a shop, and version 2 adds a field for gift wrapping.
+   */
   version: numberOption({
     integer: true,
     min: 1,
@@ -48,11 +51,14 @@ export const webServerOptions = defineOptions({
   charset: enumOption(TEXT_ENCODINGS, {
     doc: 'The encoding that the server answers in, and that it assumes when a client does not say which it uses.',
   }),
+  /** Short for "reads these charsets". */
   reads: textListOption<TextEncoding>({
     default: ['utf-8'],
     doc: 'The encodings that the server supports: it reads requests in them, and answers in one of them if a client does not accept `charset`.',
   }),
+  /** Short for "declares its charset", as with HTTP's `Content-Type` header. */
   declares: booleanOption({ default: false, doc: 'The server declares the encoding of each response.' }),
+  /** Labs that need large packets, to exceed an MTU, fetch a made-up large document: the key `report`. */
   largeBytes: numberOption({
     integer: true,
     min: 1,
@@ -72,9 +78,12 @@ type StoredText = { readonly text: string; readonly op: RequestId; readonly n: n
 
 type WebServerDisk = {
   texts: { [key: string]: StoredText }
-  /** The number of PUTs stored. */
+  /** How many PUTs the server has stored. The count gives each stored text its version number. */
   puts: number
-  /** The number of stored PUTs (shop orders) whose wish for gift wrapping, `HttpRequest.newField`, was understood. */
+  /**
+   * How many orders will be gift-wrapped. In the lessons a PUT is an order in a shop, and may ask for gift wrapping.
+   * Only a server with API version 2 knows that field, so on version 1 the count does not grow.
+   */
   gifts: number
 }
 type WebServerMemory = {
@@ -90,6 +99,9 @@ type WebServerState = ProtocolState<WebServerDisk, WebServerMemory>
 type Out = Outbox<IpPacket, WebServerTimer>
 
 const RESPONSE_HEADER_BYTES = 200
+
+/** A lab fetches this key to cause large packets. The response has a size, the option `largeBytes`, but no content. */
+const LARGE_DOCUMENT_KEY = 'report'
 
 const okResponse = (op: RequestId): HttpResponse => ({
   is: 'response',
@@ -129,13 +141,11 @@ const put = ({ disk, memory }: WebServerState, request: HttpRequest, out: Out): 
 /**
  * Handles a GET. The response uses the server's own encoding if the client accepts it or states no preference.
  * Otherwise it uses an encoding that both sides support. If there is none, the status is 406.
- *
- * The key `report` lets a lab send large packets: its response has `largeBytes` bytes and no content.
  */
 const get = ({ disk, memory }: WebServerState, { op, key, accepts }: HttpRequest): HttpResponse => {
   const { config } = memory
   const { reads: supportedEncodings } = config
-  if (key === 'report') return { ...okResponse(op), size: config.largeBytes }
+  if (key === LARGE_DOCUMENT_KEY) return { ...okResponse(op), size: config.largeBytes }
   const stored = Object.hasOwn(disk.texts, key) ? disk.texts[key] : undefined
   if (stored === undefined) return okResponse(op)
   const acceptsServerCharset = accepts === null || accepts.includes(config.charset)
@@ -257,8 +267,11 @@ const view = ({ disk, memory }: WebServerState): NodeView => {
 }
 
 /**
- * An HTTP server that stores texts by key, such as the orders of a shop. A client may use an API version or a text
- * encoding that the server does not support. `webServerOptions` has the details.
+ * The HTTP server of a shop, which stores each order as a text under a key. It shows what happens when a client and a
+ * server are incompatible:
+ * - An order can ask for gift wrapping, which is new in version 2 of the API. A version 2 server counts such orders in
+ *   `gifts`. A version 1 server refuses them, or ignores the wish.
+ * - If the two use different text encodings, the server refuses the request or garbles the text.
  */
 export const webServer: Protocol<WebServerDisk, WebServerMemory, IpPacket, WebServerTimer, WebServerConfig> = {
   name: 'web-server',
