@@ -121,7 +121,7 @@ const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCau
     clock.monotonicUs = monotonicClockUs(clock, step.world.nowUs)
     clock.simulationUs = step.world.nowUs
     clock.ratePpm = ratePpm
-    for (const timer of node.timers) timer.firesUs = monotonicToSimulationUs(clock, timer.dueUs)
+    for (const timer of node.timers) timer.firesUs = monotonicToSimulationUs(clock, timer.dueMonotonicUs)
     if (node.status === 'up') {
       suspendTimers(step, action.node)
       resumeTimers(step, action.node)
@@ -158,7 +158,10 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
   return causeOf(action, `${action.path.join('.')} of ${action.node} is corrupted`)
 }
 
-/** The highest bit that `flip` accepts, counting from 0. Flipping it leaves a safe integer. */
+/**
+ * The highest bit that a bit-flip fault may invert in an integer of a node's state, where bit 0 is the lowest. The
+ * result must be a safe integer. That would allow bit 52 too, so the exact limit is arbitrary.
+ */
 export const MAX_FLIPPABLE_BIT = 51
 
 /** Flips one bit of a non-negative integer in the node's state. The trace records the flip as a corruption. */
@@ -213,7 +216,7 @@ const configure = (step: StepContext, action: ActionOfKind<'configure'>): TraceC
   if (node.status !== 'down') {
     if (mustWaitInInbox(step.world, node))
       addToInbox(step, action.node, node, { type: 'configured', config: copyJson(action.config) })
-    else handleNodeEvent(step, action.node, { type: 'configured', config: copyJson(action.config) }, 0)
+    else handleNodeEvent(step, action.node, { type: 'configured', config: copyJson(action.config) })
   }
   return causeOf(action, `${action.node} is configured anew`)
 }
@@ -225,7 +228,7 @@ const invokeRequest = (step: StepContext, action: ActionOfKind<'request'>): Trac
   if (node.status === 'down') return refuse(`${id} is down and cannot ask for anything.`)
   const request = recordInvocation(step, id, action.request)
   if (mustWaitInInbox(step.world, node)) addToInbox(step, id, node, { type: 'request', request })
-  else handleNodeEvent(step, id, { type: 'request', request }, 0)
+  else handleNodeEvent(step, id, { type: 'request', request })
   return { type: 'invoke', node: id, request: copyJson(request) }
 }
 

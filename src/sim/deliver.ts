@@ -13,7 +13,7 @@ import type { Envelope, InboxItem, NodeState, ScheduledEvent } from './world.ts'
 export const dispatchEvent = (step: StepContext, due: ScheduledEvent): TraceCause => {
   switch (due.type) {
     case 'start':
-      startNode(step, due.node, due.restarted, due.diskKept)
+      startNode(step, due.node, due)
       return due
     case 'deliver':
       return receiveMessage(step, due.node, due.envelope)
@@ -22,6 +22,7 @@ export const dispatchEvent = (step: StepContext, due: ScheduledEvent): TraceCaus
     case 'synced':
       return finishSync(step, due.node, due.disk)
     case 'resume':
+      // A timed pause has ended. The trace shows this just like a `resume` action that ends a pause by hand.
       resumeNode(step, due.node)
       return { type: 'act', kind: 'resume', label: `${due.node} resumes`, nodes: [due.node], links: [], messages: [] }
     case 'wake':
@@ -38,7 +39,7 @@ const fireTimer = (step: StepContext, id: NodeId, timer: string): TraceCause => 
   const { timers } = nodeStateOf(step, id)
   const at = timers.findIndex(pending => pending.name === timer)
   timers.splice(at, 1)
-  handleNodeEvent(step, id, { type: 'timer', timer }, 0)
+  handleNodeEvent(step, id, { type: 'timer', timer })
   return { type: 'timer', node: id, timer }
 }
 
@@ -71,7 +72,7 @@ const lossAtReceiver = (step: StepContext, node: NodeState, { record }: Envelope
 }
 
 const deliver = (step: StepContext, id: NodeId, { record, content }: Envelope): TraceCause => {
-  // The protocol may mutate and keep `content`, because nothing else refers to it.
+  // The protocol may mutate and keep `content`, because it was copied when the message was sent.
   handleNodeEvent(step, id, { type: 'message', from: record.from, message: content }, record.info.costUs)
   return { type: 'deliver', node: id, message: record }
 }
@@ -90,7 +91,7 @@ const finishSync = (step: StepContext, id: NodeId, disk: Json): TraceCause => {
   const node = nodeStateOf(step, id)
   if (!compiledNodeOf(step, id).instantDisk) node.durable = disk
   if (mustWaitInInbox(step.world, node)) addToInbox(step, id, node, { type: 'synced' })
-  else handleNodeEvent(step, id, { type: 'synced' }, 0)
+  else handleNodeEvent(step, id, { type: 'synced' })
   return { type: 'synced', node: id }
 }
 
@@ -108,10 +109,10 @@ const handleInboxItem = (step: StepContext, id: NodeId, item: InboxItem): TraceC
     case 'message':
       return deliver(step, id, item.envelope)
     case 'request':
-      handleNodeEvent(step, id, { type: 'request', request: copyJson(item.request) }, 0)
+      handleNodeEvent(step, id, { type: 'request', request: copyJson(item.request) })
       return { type: 'invoke', node: id, request: item.request, waited: true }
     case 'configured':
-      handleNodeEvent(step, id, { type: 'configured', config: copyJson(item.config) }, 0)
+      handleNodeEvent(step, id, { type: 'configured', config: copyJson(item.config) })
       return {
         type: 'act',
         kind: 'configure',
@@ -121,7 +122,7 @@ const handleInboxItem = (step: StepContext, id: NodeId, item: InboxItem): TraceC
         messages: [],
       }
     case 'synced':
-      handleNodeEvent(step, id, { type: 'synced' }, 0)
+      handleNodeEvent(step, id, { type: 'synced' })
       return { type: 'synced', node: id, waited: true }
     default:
       return assertNever(item)

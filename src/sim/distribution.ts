@@ -3,10 +3,9 @@ import { normalQuantile } from './normal.ts'
 import type { DurationDistributionMs } from './spec.ts'
 
 /**
- * Turns a uniform random number `u` (0 < u < 1) into one sample of a distribution, in milliseconds. A larger `u` need
- * not give a larger sample, so use `distributionQuantileMs` if you need a quantile.
- *
- * Powers are computed as `exp(a * log(b))`, because the last bit of `**` differs between versions of V8.
+ * Turns a uniform random number `u` (0 < u < 1) into one sample of a distribution, in milliseconds, by inverse
+ * transform sampling. The sample need not be the quantile at `u`: an exponential sample, `-mean * log(u)`, shrinks as
+ * `u` grows. For a quantile, use `distributionQuantileMs`.
  */
 export const sampleDistributionMs = (distribution: DurationDistributionMs, u: number): number => {
   if (typeof distribution === 'number') return distribution
@@ -19,6 +18,7 @@ export const sampleDistributionMs = (distribution: DurationDistributionMs, u: nu
   if ('exponential' in distribution) return -distribution.exponential.mean * Math.log(u)
   if ('pareto' in distribution) {
     const { scale, shape } = distribution.pareto
+    // This is `scale * u ** (-1 / shape)`. It avoids `**`, whose last bit differs between versions of V8.
     return scale * Math.exp(-Math.log(u) / shape)
   }
   if ('empirical' in distribution) {
@@ -36,6 +36,8 @@ const MIXTURE_QUANTILE_SAMPLES = 1000
  */
 export const distributionQuantileMs = (distribution: DurationDistributionMs, p: number): number => {
   if (typeof distribution === 'number') return distribution
+  // `sampleDistributionMs` is an inverse CDF: given `p` instead of a random number, it returns the quantile at `p`.
+  // Only its exponential and Pareto formulas run backwards, so that they need `1 - p`.
   if ('exponential' in distribution || 'pareto' in distribution) return sampleDistributionMs(distribution, 1 - p)
   if ('empirical' in distribution)
     return sampleDistributionMs({ empirical: distribution.empirical.toSorted((a, b) => a - b) }, p)
@@ -67,10 +69,14 @@ const sampleMixtureMs = (
 }
 
 /**
- * Samples a duration in integer microseconds. A sample below `minMs` is raised to `minMs`. `drawUniform` is not called
- * if the distribution is a plain number.
+ * Samples a duration in integer microseconds. A sample below `minMs` is raised to `minMs`. `drawUniform` supplies the
+ * random number. It is a function so that a fixed duration does not pay for generating one.
  */
-export const sampleUs = (distribution: DurationDistributionMs, minMs: number, drawUniform: () => number): number =>
+export const sampleDurationUs = (
+  distribution: DurationDistributionMs,
+  minMs: number,
+  drawUniform: () => number,
+): number =>
   msToUs(
     Math.max(
       minMs,

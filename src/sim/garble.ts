@@ -17,8 +17,8 @@ const flipLowestBit = (value: Json): Json | undefined => {
 
 /**
  * Simulates a single bit error by returning a copy of the message with one bit flipped in its payload. The payload is
- * anything under one of the `PAYLOAD_FIELDS` (`body`, `value` and so on). Returns undefined if no payload holds a
- * boolean, an integer or a non-empty string. Only recursive calls pass `isPayload`.
+ * anything under a field such as `body` or `value`. Returns undefined if no payload holds a boolean, an integer or a
+ * non-empty string. Only recursive calls pass `isPayload`.
  */
 export const garble = (message: Json, isPayload = false): Json | undefined => {
   if (message === null || typeof message !== 'object') return isPayload ? flipLowestBit(message) : undefined

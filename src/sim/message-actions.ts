@@ -48,9 +48,9 @@ export const applyMessageAction = (step: StepContext, action: MessageAction): Tr
       step.effects.push({ type: 'lost', message: envelope.record, reason: 'dropped' })
       break
     case 'duplicate': {
-      const copies = envelope.copies + 1
-      found.replace({ ...envelope, copies })
-      sendDuplicate(step, envelope.record, copyJson(envelope.content), copies, world.nowUs)
+      const duplicateCount = envelope.duplicateCount + 1
+      found.replace({ ...envelope, duplicateCount })
+      sendDuplicate(step, envelope.record, copyJson(envelope.content), duplicateCount, world.nowUs)
       break
     }
     case 'garble': {

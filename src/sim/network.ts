@@ -4,7 +4,7 @@ import { lookup } from '../kernel/lookup.ts'
 import type { MessageInfo } from '../kernel/protocol.ts'
 import { msToUs } from '../kernel/time.ts'
 import type { LossReason, MessageRecord } from '../kernel/trace.ts'
-import { sampleUs } from './distribution.ts'
+import { sampleDurationUs } from './distribution.ts'
 import type { Word64 } from './fnv.ts'
 import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from './random.ts'
 import type { LinkSpec } from './spec.ts'
@@ -33,13 +33,19 @@ const resolveAddress = (step: StepContext, address: NodeId): NodeId | null => {
 }
 
 /**
- * Hands a message to the network. `address` is a node's id or an alias in `World.addresses`. The message leaves
- * `afterUs` from now, once the sender's CPU has finished.
+ * Hands a message to the network. `address` is a node's id or an alias in `World.addresses`. The message counts as sent
+ * now, but enters its link only after `departureDelayUs`, which is normally the CPU time of the sender's event.
  *
  * The message is lost if its link is cut now, but cutting the link later does not stop it. `content` is not copied for
  * the receiver, so the caller must not keep a reference to it.
  */
-export const transmit = (step: StepContext, from: NodeId, address: NodeId, content: Json, afterUs: number): void => {
+export const transmit = (
+  step: StepContext,
+  from: NodeId,
+  address: NodeId,
+  content: Json,
+  departureDelayUs: number,
+): void => {
   const { world } = step
   const to = resolveAddress(step, address)
   const link = getOrCreateLinkState(world, from, to ?? address)
@@ -49,9 +55,11 @@ export const transmit = (step: StepContext, from: NodeId, address: NodeId, conte
     to: to ?? address,
     info: compiledNodeOf(step, from).protocol.describe(content),
     sentUs: world.nowUs,
+    // Not a time, but the current event's index in the trace.
     sentAt: world.nextIndex,
   }
-  const reason = to === null ? 'no-such-address' : enterLink(step, link, message, content, world.nowUs + afterUs)
+  const departsUs = world.nowUs + departureDelayUs
+  const reason = to === null ? 'no-such-address' : enterLink(step, link, message, content, departsUs)
   if (reason !== undefined) step.effects.push({ type: 'lost', message, reason })
 }
 
@@ -69,7 +77,7 @@ const enterLink = (
   const { from, to } = record
   if (from === to) {
     step.effects.push({ type: 'sent', message: record })
-    scheduleEvent(step, departsUs, { type: 'deliver', node: to, envelope: { record, content, copies: 0 } })
+    scheduleEvent(step, departsUs, { type: 'deliver', node: to, envelope: { record, content, duplicateCount: 0 } })
     return undefined
   }
   const properties = propertiesOf(step, link, from, to)
@@ -84,7 +92,7 @@ const enterLink = (
     step,
     link,
     properties,
-    { record, content, copies: isDuplicated ? 1 : 0 },
+    { record, content, duplicateCount: isDuplicated ? 1 : 0 },
     substream,
     link.sent,
     transmittedUs,
@@ -164,7 +172,7 @@ const scheduleArrival = (
   const { seed } = step.spec
   let arrivesUs =
     transmittedUs +
-    sampleUs(properties.latencyMs, properties.minMs, () =>
+    sampleDurationUs(properties.latencyMs, properties.minMs, () =>
       sampleUniform(seed, RANDOM_STREAMS.latency, substream, ordinal),
     )
   if (sampleBernoulli(step, RANDOM_STREAMS.reorder, substream, ordinal, properties.reorder)) {
@@ -179,27 +187,23 @@ const scheduleArrival = (
 }
 
 /**
- * Sends duplicate number `copy` of a message, counting from 1, with an id like `n1>n2#5+1`. The duplicate sets off at
- * `transmittedUs`, with a random latency of its own. Cuts, random loss and the bandwidth limit do not apply to it,
- * because the original has already got past them.
+ * Sends a duplicate of a message. The first one has `duplicateNumber` 1, and an id like `n1>n2#5+1`. The duplicate sets
+ * off at `transmittedUs`, with a random latency of its own. Cuts, random loss and the bandwidth limit do not apply to
+ * it, because the original has already got past them.
  */
 export const sendDuplicate = (
   step: StepContext,
   original: MessageRecord,
   content: Json,
-  copy: number,
+  duplicateNumber: number,
   transmittedUs: number,
 ): void => {
-  const record = { ...original, id: `${original.id}+${copy}` as MessageId }
+  const record = { ...original, id: `${original.id}+${duplicateNumber}` as MessageId }
   const link = getOrCreateLinkState(step.world, record.from, record.to)
   const properties = propertiesOf(step, link, record.from, record.to)
-  scheduleArrival(
-    step,
-    link,
-    properties,
-    { record, content, copies: 0 },
-    randomSubstreamIdOf(record.id),
-    0,
-    transmittedUs,
-  )
+  const envelope: Envelope = { record, content, duplicateCount: 0 }
+  // The duplicate has its own sequence of random numbers, and uses the first of them.
+  const substream = randomSubstreamIdOf(record.id)
+  const ordinal = 0
+  scheduleArrival(step, link, properties, envelope, substream, ordinal, transmittedUs)
 }

@@ -3,7 +3,7 @@ import { copyJson, type Json } from '../kernel/json.ts'
 import type { NodeEvent } from '../kernel/protocol.ts'
 import type { NodeStatus } from '../kernel/trace.ts'
 import { wallClockUs } from './clock.ts'
-import { sampleUs } from './distribution.ts'
+import { sampleDurationUs } from './distribution.ts'
 import { NodeOutbox } from './outbox.ts'
 import { heapRemoveAll } from './queue.ts'
 import { RANDOM_STREAMS, sampleUniform } from './random.ts'
@@ -13,12 +13,11 @@ import { resumeTimers, suspendTimers } from './timers.ts'
 import type { NodeState, World } from './world.ts'
 
 type Event = NodeEvent<Json, string, Json>
+/** Applies `Omit` to each member of a union. A plain `Omit` would keep only the fields that all members share. */
+type OmitFromEach<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never
+
 /** A node's event without `now`, which is read from the node's clock when the event is handled. */
-export type NodeEventWithoutTime = Event extends infer E
-  ? E extends { readonly now: number }
-    ? Omit<E, 'now'>
-    : never
-  : never
+export type NodeEventWithoutTime = OmitFromEach<Event, 'now'>
 
 /**
  * Passes an event to the node's protocol or, if the node is Byzantine, to its Byzantine strategy. `costUs` is the CPU
@@ -29,7 +28,7 @@ export const handleNodeEvent = (
   step: StepContext,
   id: NodeId,
   eventWithoutTime: NodeEventWithoutTime,
-  costUs: number,
+  costUs = 0,
 ): void => {
   const { world } = step
   const compiledNode = compiledNodeOf(step, id)
@@ -92,7 +91,7 @@ const startSync = (step: StepContext, id: NodeId): void => {
   const { spec, instantDisk, randomSubstream } = compiledNodeOf(step, id)
   const node = nodeStateOf(step, id)
   const ordinal = ++node.syncCount
-  const durationUs = sampleUs(spec.syncMs, 0, () =>
+  const durationUs = sampleDurationUs(spec.syncMs, 0, () =>
     sampleUniform(step.spec.seed, RANDOM_STREAMS.sync, randomSubstream, ordinal),
   )
   node.syncDoneUs = Math.max(node.syncDoneUs, world.nowUs + durationUs)
@@ -104,7 +103,11 @@ const startSync = (step: StepContext, id: NodeId): void => {
  * Boots a node that is down, and passes a `started` event to its protocol. The node gets its durable disk back if
  * `diskKept`. `restarted` is false only for the node's first boot.
  */
-export const startNode = (step: StepContext, id: NodeId, restarted: boolean, diskKept: boolean): void => {
+export const startNode = (
+  step: StepContext,
+  id: NodeId,
+  { restarted, diskKept }: { readonly restarted: boolean; readonly diskKept: boolean },
+): void => {
   const { protocol, spec } = compiledNodeOf(step, id)
   const node = nodeStateOf(step, id)
   if (!diskKept) delete node.durable
@@ -112,7 +115,7 @@ export const startNode = (step: StepContext, id: NodeId, restarted: boolean, dis
   const config = copyJson(node.config ?? spec.config)
   node.state = protocol.boot(id, spec.peers, disk, config)
   setStatus(step, id, 'up')
-  handleNodeEvent(step, id, { type: 'started', restarted }, 0)
+  handleNodeEvent(step, id, { type: 'started', restarted })
 }
 
 const setStatus = (step: StepContext, id: NodeId, status: NodeStatus): void => {
@@ -146,6 +149,7 @@ export const crashNode = (step: StepContext, id: NodeId): void => {
  */
 export const pauseNode = (step: StepContext, id: NodeId, forUs: number | undefined): void => {
   suspendTimers(step, id)
+  // A `wake` event would make the node handle the next item in its inbox.
   heapRemoveAll(step.world.queue, due => due.type === 'wake' && due.node === id)
   if (forUs !== undefined) scheduleEvent(step, step.world.nowUs + forUs, { type: 'resume', node: id })
   setStatus(step, id, 'paused')

@@ -43,7 +43,7 @@ export const heapPop = (heap: QueueEntry[]): QueueEntry | undefined => {
   return first
 }
 
-/** Replaces the earliest entry with a later one. */
+/** Removes the earliest entry and adds `entry`, in a single pass through the heap. */
 export const heapReplaceFirst = (heap: QueueEntry[], entry: QueueEntry): void => siftDown(heap, 0, entry)
 
 export const heapRemoveAt = (heap: QueueEntry[], at: number): void => {

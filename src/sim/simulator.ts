@@ -9,7 +9,7 @@ import { garble } from './garble.ts'
 import { heapPop, heapPush } from './queue.ts'
 import type { ActionRefusal, LinkSpec, NodeSpec, SimAction, SimSpec } from './spec.ts'
 import { createStepContext, endStep } from './step.ts'
-import { TIMER_DRAW_COUNTERS_PER_NODE } from './timers.ts'
+import { TIMER_SAMPLE_COUNTERS_PER_NODE } from './timers.ts'
 import type { Envelope, InFlightMessage, LinkState, NodeState, World } from './world.ts'
 
 /** Creates the initial world of a run, in which every node is scheduled to start at time 0. */
@@ -40,7 +40,7 @@ const initialNodeState = ({ clock }: NodeSpec): NodeState => ({
   state: null,
   clock: { simulationUs: 0, monotonicUs: 0, ratePpm: clock.ratePpm, offsetUs: clock.offsetUs },
   timers: [],
-  timerSampleCounts: new Array(TIMER_DRAW_COUNTERS_PER_NODE).fill(0),
+  timerSampleCounts: new Array(TIMER_SAMPLE_COUNTERS_PER_NODE).fill(0),
   inbox: [],
   busyUntilUs: 0,
   slowUs: 0,
@@ -121,8 +121,8 @@ export const canGarble = (world: World, id: MessageId): boolean =>
   envelopesInFlight(world).some(({ envelope }) => envelope.record.id === id && garble(envelope.content) !== undefined)
 
 /**
- * Counts the matching messages that are in flight or held. Detectors may ask after every event, so this function avoids
- * the sorted copy that `envelopesInFlight` makes.
+ * Counts the matching messages that are in flight, including those that a `hold` action has stopped on their way.
+ * Detectors may ask after every event, so this function avoids the sorted copy that `envelopesInFlight` makes.
  */
 export const countUndeliveredMessages = (world: World, matches: (message: MessageRecord) => boolean): number => {
   let count = 0
@@ -149,14 +149,17 @@ const isAnyLinkFaulty = (spec: SimSpec, links: World['links']): boolean => {
     const row = links[from]
     for (const to in row) {
       const link = row[to]
-      if (link !== undefined && (link.cut || isChanged(spec, from as NodeId, to as NodeId, link))) return true
+      if (link !== undefined && (link.cut || hasChangedProperties(spec, from as NodeId, to as NodeId, link)))
+        return true
     }
   }
   return false
 }
 
-/** Whether a link differs from its specification. A link that was changed and then changed back does not. */
-const isChanged = (spec: SimSpec, from: NodeId, to: NodeId, { overrides }: LinkState): boolean => {
+/**
+ * Whether any of a link's properties, such as its latency, differs from the start of the run. A cut is not a property.
+ */
+const hasChangedProperties = (spec: SimSpec, from: NodeId, to: NodeId, { overrides }: LinkState): boolean => {
   if (overrides === undefined) return false
   const original = compileSpec(spec).link(from, to).spec
   return (Object.keys(overrides) as (keyof LinkSpec)[]).some(

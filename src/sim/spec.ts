@@ -91,8 +91,8 @@ export interface SimSpec {
    */
   readonly addresses: { readonly [address: string]: NodeId }
   /**
-   * The time limit of each client operation, in microseconds. If no reply has come by then, the client gives up and the
-   * outcome is `unknown`.
+   * How long after its invocation each client operation reaches its deadline, in microseconds. If no reply has come by
+   * then, the client gives up and the outcome is `unknown`.
    */
   readonly deadlineUs: number
   /** Strategies that a `byzantine` action can name, in addition to the generic ones in `strategies.ts`. */
@@ -147,7 +147,7 @@ export type SimAction =
   | { readonly act: 'byzantine'; readonly node: NodeId; readonly strategy: string | null }
   /** Changes the node's config, as a knob does. Unless the node is down, its protocol gets a `configured` event. */
   | { readonly act: 'configure'; readonly node: NodeId; readonly config: Json }
-  /** Has the node invoke a client operation. */
+  /** Makes the node invoke a client operation. */
   | { readonly act: 'request'; readonly node: NodeId; readonly request: Omit<ClientRequest, 'id'> }
   /** Interferes with a message in flight. `deliver` makes it arrive now, and `garble` flips a bit in it. */
   | {

@@ -24,7 +24,8 @@ export const createStepContext = (spec: SimSpec, world: World): StepContext => (
 })
 
 /**
- * Finishes a simulation step and returns its trace event. Afterwards, the head of the queue is the next event to run.
+ * Finishes a simulation step and returns its trace event. The step may have reset a timer or kept a node busy, so the
+ * head of the queue is postponed if it can no longer run at its queued time.
  */
 export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   const { world } = step

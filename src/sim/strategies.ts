@@ -67,14 +67,16 @@ const equivocate: ByzantineStrategy = {
 }
 
 /**
- * The audience that `node` belongs to, `group-a` or `group-b`. Byzantine nodes tell the two audiences different things.
- * Nodes are assigned alternately, in the order in which this function is first called for them. Colluding nodes share
- * the assignment, so they never contradict each other.
+ * Byzantine nodes split the others into two audiences, `group-a` and `group-b`, and tell them different things. This
+ * returns the audience of `node`. A node that has none yet joins the smaller one, or `group-a` in a tie. Colluding
+ * nodes share the assignment, so they never contradict each other.
  */
 const audienceOf = (context: ByzantineContext, node: NodeId): Json => {
   const entryName = `side of ${node}`
   if (context.sharedState[entryName] === undefined) {
-    context.sharedState[entryName] = Object.keys(context.sharedState).length % 2 === 0 ? 'group-a' : 'group-b'
+    // The strategies that use audiences keep nothing else in `sharedState`.
+    const assignedCount = Object.keys(context.sharedState).length
+    context.sharedState[entryName] = assignedCount % 2 === 0 ? 'group-a' : 'group-b'
   }
   return context.sharedState[entryName]
 }
@@ -89,7 +91,7 @@ const corruptValues: ByzantineStrategy = {
   },
 }
 
-/** Only this many of a node's latest messages are kept to be repeated. */
+/** A Byzantine node with the `delay-replay` strategy resends old messages. It remembers only its latest, this many. */
 const MAX_REPLAYABLE_MESSAGES = 16
 
 const delayAndReplay: ByzantineStrategy = {
@@ -130,7 +132,8 @@ const twins: ByzantineStrategy = {
 }
 
 /**
- * The audience that `node` belongs to (see `audienceOf`). Undefined for a colluding node, which talks to both twins.
+ * A Byzantine node with the `twins` strategy runs two copies of itself, and each copy talks to one half of the nodes,
+ * its audience. This returns the half that `node` is in. Undefined for a colluding node, which talks to both copies.
  */
 const audienceUnlessColluder = (context: ByzantineContext, node: NodeId): Json | undefined =>
   context.colluders.includes(node) ? undefined : audienceOf(context, node)

@@ -7,11 +7,14 @@ import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { NodeState, TimerState } from './world.ts'
 
 /**
- * How many counters of random draws a node keeps for its timers. A timer's random delay depends on the seed, the
- * timer's name and a count of earlier draws. A protocol may use any number of timer names, so one counter per name
- * would make the node's state grow. Instead, the names are hashed into this many buckets, with one counter each.
+ * How many counters a node keeps for picking its timers' random delays. A delay is a hash of the seed, the node, the
+ * timer's name and a counter. The counter goes up each time, so that the next delay differs.
+ *
+ * A protocol may use any number of timer names, so one counter per name would make the node's state grow. Instead, the
+ * names share this many counters, a rough choice. Timers that share one still get independent delays, because their
+ * names differ.
  */
-export const TIMER_DRAW_COUNTERS_PER_NODE = 32
+export const TIMER_SAMPLE_COUNTERS_PER_NODE = 32
 
 /** Rounds a range to integer microseconds. An inverted or negative range is clamped rather than rejected. */
 const normalizeRange = (range: TimerRange): TimerRange => {
@@ -27,8 +30,8 @@ export const toSimulationTimeRange = (range: TimerRange, ratePpm: number): Timer
 }
 
 /**
- * Sets or resets a node's timer, with a delay drawn uniformly from `range`. Each node and timer name has random numbers
- * of its own.
+ * Sets or resets a node's timer. The delay is chosen uniformly at random from `range`, and is measured on the node's
+ * own monotonic clock, which may drift from the simulation time.
  */
 export const setTimer = (step: StepContext, id: NodeId, name: string, range: TimerRange): void => {
   const { world } = step
@@ -36,18 +39,19 @@ export const setTimer = (step: StepContext, id: NodeId, name: string, range: Tim
   const { minUs, maxUs } = normalizeRange(range)
   const span = maxUs - minUs
   const delayUs = span === 0 ? minUs : minUs + Math.floor(sampleForTimer(step, id, node, name) * (span + 1))
-  const dueUs = monotonicClockUs(node.clock, world.nowUs) + delayUs
-  const firesUs = monotonicToSimulationUs(node.clock, dueUs)
+  const dueMonotonicUs = monotonicClockUs(node.clock, world.nowUs) + delayUs
+  const firesUs = monotonicToSimulationUs(node.clock, dueMonotonicUs)
   const seq = world.nextSeq++
   const existing = node.timers.find(timer => timer.name === name)
   if (existing === undefined) {
-    node.timers.push({ name, dueUs, firesUs, seq })
+    node.timers.push({ name, dueMonotonicUs, firesUs, seq })
     heapPush(step.world.queue, { us: firesUs, seq, event: { type: 'timer', node: id, timer: name } })
   } else {
     const isSooner = firesUs < existing.firesUs
-    existing.dueUs = dueUs
+    existing.dueMonotonicUs = dueMonotonicUs
     existing.firesUs = firesUs
     existing.seq = seq
+    // If the timer is now later, its queue entry can stay: `refreshQueueHead` postpones it before it could fire.
     if (isSooner) moveEntryEarlier(step, id, existing)
   }
   step.effects.push({ type: 'timer-set', node: id, timer: name, firesUs })
@@ -69,13 +73,13 @@ const queueIndexOf = (step: StepContext, id: NodeId, name: string): number =>
   step.world.queue.findIndex(({ event }) => event.type === 'timer' && event.timer === name && event.node === id)
 
 /**
- * Draws the next number from a timer's own random sequence. Timers share counters to keep the state small (see
- * `TIMER_DRAW_COUNTERS_PER_NODE`). This is harmless: a timer may skip some of its numbers, but never gets the same one
- * twice.
+ * A uniform random number for a timer's delay. It is a hash of the seed, the node, the timer's name and a counter. The
+ * counter goes up with each call, so that a timer gets a fresh number every time. Several names may share a counter,
+ * which keeps the node's state small.
  */
 const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: string): number => {
   const substream = compiledNodeOf(step, id).timerRandomSubstream(name)
-  const bucket = substream.lo % TIMER_DRAW_COUNTERS_PER_NODE
+  const bucket = substream.lo % TIMER_SAMPLE_COUNTERS_PER_NODE
   const counter = (node.timerSampleCounts[bucket] ?? 0) + 1
   node.timerSampleCounts[bucket] = counter
   return sampleUniform(step.spec.seed, RANDOM_STREAMS.timer, substream, counter)

@@ -9,8 +9,8 @@ import type { LinkSpec } from './spec.ts'
 export interface Envelope {
   readonly record: MessageRecord
   readonly content: Json
-  /** How many duplicates of this message have been made so far, not counting the message itself. */
-  readonly copies: number
+  /** How many duplicates of this message have been made so far. */
+  readonly duplicateCount: number
 }
 
 /** An event that waits in the simulator's queue. */
@@ -40,15 +40,14 @@ export interface QueueEntry {
   readonly event: ScheduledEvent
 }
 
-/**
- * A pending timer. `dueUs` is a reading of the node's monotonic clock. `firesUs` is the simulation time at which the
- * clock will show that reading, at its current rate.
- */
+/** A pending timer. */
 export interface TimerState {
   readonly name: string
-  dueUs: number
+  /** What the node's own monotonic clock will read when the timer is due. */
+  dueMonotonicUs: number
+  /** The simulation time at which the timer fires. It is recomputed if the rate of the node's clock changes. */
   firesUs: number
-  // Orders events that are due at the same time, like `QueueEntry.seq`.
+  /** Of two events at the same simulation time, the one with the lower `seq` runs first. */
   seq: number
 }
 
@@ -85,25 +84,28 @@ export interface NodeState {
   clock: ClockState
   timers: TimerState[]
   /**
-   * Counters of the random delays that the node's timers have drawn. To keep the state small, timers whose names hash
-   * to the same bucket share a counter (see `TIMER_DRAW_COUNTERS_PER_NODE`).
+   * How many random delays the node's timers have been given, counted by a hash of the timer's name. The count is an
+   * input of the random generator, so that each delay is a fresh one. The name is an input too, so timers that share a
+   * count still get independent delays.
    */
   timerSampleCounts: number[]
+  /** The events that wait because the node is paused or busy, oldest first. */
   inbox: InboxItem[]
+  /** The simulation time at which the node's CPU is free again. */
   busyUntilUs: number
-  // The CPU time that a `slow` fault adds to each event.
+  /** The CPU time that a `slow` fault adds to each event. */
   slowUs: number
-  // The probability of losing a message that the node sends.
+  /** The probability of losing a message that the node sends. */
   sendOmission: number
-  // The probability of losing a message that the node receives.
+  /** The probability of losing a message that the node receives. */
   receiveOmission: number
   /** How many operations this node has invoked as a client. The count gives each operation its id. */
   invocationCount: number
-  // How many fsyncs the node has requested. The count selects each one's duration from the node's own random stream.
+  /** How many fsyncs the node has requested. The n-th fsync gets the n-th of the node's random sync durations. */
   syncCount: number
   /** When the most recently requested sync finishes. Syncs finish in the order in which they were requested. */
   syncDoneUs: number
-  // How many payloads the node has encrypted with `Outbox.seal`. The count makes each nonce unique.
+  /** How many payloads the node has encrypted with `Outbox.seal`. The count makes each nonce unique. */
   sealCount: number
   /** For a Byzantine node: the name of its strategy, the strategy's state, and how many random numbers it has used. */
   byzantine?: { readonly strategy: string; strategyState: Json; samples: number }
@@ -132,20 +134,21 @@ export interface HeldMessage {
 }
 
 /**
- * The entire state of a run, as plain JSON without functions and without the specification. Events mutate it in place,
- * and `copyWorld` takes a snapshot.
+ * Everything that changes during a run, as plain JSON without functions. What stays fixed, such as the seed and the
+ * nodes' protocols, is in `SimSpec`. Events mutate the world in place, and `copyWorld` takes a snapshot.
  */
 export interface World {
   /** The simulation time, in integer microseconds. Each node's own clock may differ from it. */
   nowUs: number
   /** The `TraceEvent.index` of the next event. */
   nextIndex: number
-  // The next `seq` for an entry of the queue. It breaks ties between entries that are due at the same time.
+  /** The next `seq` for an entry of the queue. It breaks ties between entries that are due at the same time. */
   nextSeq: number
   queue: QueueEntry[]
   nodes: { [node: string]: NodeState }
   /** The state of each link that has been used or changed, keyed by sender and then by receiver. */
   links: { [from: string]: { [to: string]: LinkState } }
+  /** The messages that a `hold` action has stopped in mid-flight. They are not in `queue`. */
   held: HeldMessage[]
   /**
    * Every operation so far, in order of invocation. A completed operation replaces the pending one rather than mutating
@@ -155,7 +158,8 @@ export interface World {
   /** Movable addresses, like virtual IPs, each with the node that it now points to, or null if it points nowhere. */
   addresses: { [address: string]: NodeId | null }
   /**
-   * When each bottleneck that links share (`LinkSpec.line`) will have transmitted its queue. Absent until one is used.
+   * Several links can share one physical line, such as an office's uplink. For each such line, this is the time at
+   * which it will have sent all its queued messages. Absent until a shared line is used.
    */
   lineBusyUntilUs?: { [line: string]: number }
   /** The state that colluding Byzantine nodes share, by the name of the strategy that they follow. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { distributionQuantileMs, sampleDistributionMs, sampleUs } from '../../src/sim/distribution.ts'
+import { distributionQuantileMs, sampleDistributionMs, sampleDurationUs } from '../../src/sim/distribution.ts'
 import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from '../../src/sim/random.ts'
 import type { DurationDistributionMs } from '../../src/sim/spec.ts'
 
@@ -65,16 +65,16 @@ describe('the draws of', () => {
 
 describe('a sample', () => {
   it('is whole microseconds, at least the minimum and never negative', () => {
-    expect(sampleUs({ normal: { mean: 10, sd: 1 } }, 12, () => 0.5)).toBe(12_000)
-    expect(sampleUs({ normal: { mean: 0, sd: 1 } }, -5, () => 0.1)).toBe(0)
-    expect(Number.isInteger(sampleUs({ exponential: { mean: 1.2345 } }, 0, () => 0.123))).toBe(true)
+    expect(sampleDurationUs({ normal: { mean: 10, sd: 1 } }, 12, () => 0.5)).toBe(12_000)
+    expect(sampleDurationUs({ normal: { mean: 0, sd: 1 } }, -5, () => 0.1)).toBe(0)
+    expect(Number.isInteger(sampleDurationUs({ exponential: { mean: 1.2345 } }, 0, () => 0.123))).toBe(true)
   })
 
   it('of a constant asks for no draw', () => {
     const never = (): number => {
       throw new Error('asked')
     }
-    expect(sampleUs(2.5, 0, never)).toBe(2500)
+    expect(sampleDurationUs(2.5, 0, never)).toBe(2500)
   })
 })
 
