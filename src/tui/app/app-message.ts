@@ -35,8 +35,8 @@ export type AppMessage =
   | { readonly type: 'tick'; readonly elapsedMs: number }
   | MenuMessage
   /**
-   * An attempt to save `events` has finished. If the write failed, `notice` says why, and `progress` includes the
-   * events anyway.
+   * A `record` effect has added `events` to the learner's `progress`. If it could not also save them to disk, `notice`
+   * says why.
    */
   | {
       readonly type: 'recorded'
@@ -86,7 +86,10 @@ export type AppMessage =
     }
   /** The results so far of a seed sweep, which repeats the sandbox's run with many seeds. */
   | { readonly type: 'sweep-progress'; readonly runs: LabSweepResults }
-  /** Reports how far the sandbox has got in its search for a run with a given finding, such as a stale read. */
+  /**
+   * A report from the sandbox's search for a run with a given finding, such as a stale read. The last report holds the
+   * outcome.
+   */
   | { readonly type: 'finding-search-progress'; readonly soFar: FindingSearchProgress }
   | { readonly type: 'gallery-run-opened'; readonly demo: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
   | {

@@ -37,8 +37,8 @@ const updateScreen = <Kind extends keyof StateByScreen>(
 }
 
 /**
- * Updates the model after progress events have been saved. An open lesson or quiz is told too, because it may be
- * waiting for the save before it reveals an answer.
+ * Handles the result of a `record` effect, which saves progress events. An open lesson or quiz is told too, because a
+ * question shows its feedback only once the learner's answer has been saved.
  */
 export const onProgressSaved = (model: AppModel, { events, progress, notice }: AppMessageOf<'recorded'>): AppModel => {
   const next = updateScreen(model, 'lesson', state => onLessonProgressSaved(state, events))
@@ -68,19 +68,19 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
  */
 export const onFindingSearchProgress = (
   model: AppModel,
-  { soFar }: AppMessageOf<'finding-search-progress'>,
+  { soFar: report }: AppMessageOf<'finding-search-progress'>,
 ): AppModel => {
   const notice =
-    soFar.kind === 'found'
+    report.kind === 'found'
       ? 'Found. Press space to watch it, or u to go back to your run.'
-      : soFar.kind === 'not-found'
-        ? soFar.reason
+      : report.kind === 'not-found'
+        ? report.reason
         : model.notice
   return updateScreen({ ...model, notice }, 'sandbox', state => {
     if (state.mode.kind !== 'searching') return state
-    if (soFar.kind === 'found') return replaceRunWithSearchResult(state, soFar.run)
+    if (report.kind === 'found') return replaceRunWithSearchResult(state, report.run)
     return editState(state, draft => {
-      if (soFar.kind === 'searching' && draft.mode.kind === 'searching') draft.mode.status = soFar.status
+      if (report.kind === 'searching' && draft.mode.kind === 'searching') draft.mode.status = report.status
       else draft.mode = NORMAL_SANDBOX_MODE
     })
   })
@@ -106,29 +106,49 @@ export const onCourseChanged = (
   }
 }
 
-/** Opens an exercise, or shows a result from its judge. A verdict may also be saved as progress. */
+/** Opens an exercise's screen. The next exercise of a project replaces the screen of the previous one. */
+const onExerciseOpened = (model: AppModel, message: AppMessageOf<'exercise-opened'>): AppModel => {
+  const { judgingSetup, hasExplicitPath } = message
+  const { id, continues: previousExercise } = judgingSetup.exercise
+  // A project's next exercise starts from the learner's file for the previous one. That no longer holds if they have
+  // named a file themselves, or have worked on this exercise before.
+  const wasAttempted = model.progress.exercises.has(id)
+  const inheritsPreviousFile = previousExercise !== undefined && !hasExplicitPath && !wasAttempted
+  const state = initialExerciseState(judgingSetup, inheritsPreviousFile)
+  const show = currentScreen(model).kind === 'exercise' ? replaceCurrentScreen : pushScreen
+  return show({ ...model, notice: message.notice || model.notice }, { kind: 'exercise', state })
+}
+
+/** Plays an exercise's run, which the judge has recorded again with a fault that the learner added. */
+const onExerciseReplayed = (
+  model: AppModel,
+  { text: sourceCode, replay }: AppMessageOf<'exercise-replayed'>,
+): AppModel => updateScreen(model, 'exercise', state => playReplayWithAddedFault(state, sourceCode, replay))
+
+/** Shows the judge's latest verdict on the learner's file. A final verdict may also be saved as progress. */
+const onJudgingProgress = (
+  model: AppModel,
+  { judgingSetup, attempt }: AppMessageOf<'judging-progress'>,
+): AppUpdateResult => {
+  const events = progressEventsOfAttempt(judgingSetup, attempt, model.progress)
+  const next = updateScreen(model, 'exercise', state => onExerciseAttemptUpdated(state, attempt))
+  return [next, events.length === 0 ? [] : [{ type: 'record', events }]]
+}
+
+/** Handles the messages that concern an exercise: those that open it, and the judge's results. */
 export const onExerciseAppMessage = (
   model: AppModel,
   message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'judging-progress' | 'exercise-replayed'>,
 ): AppUpdateResult => {
-  if (message.type === 'existing-solution-found')
-    return [pushScreen(model, { kind: 'existing-solution', state: message.state }), []]
-  if (message.type === 'exercise-opened') {
-    const notice = message.notice || model.notice
-    const { id, continues } = message.judgingSetup.exercise
-    const inheritsPreviousFile =
-      continues !== undefined && !message.hasExplicitPath && !model.progress.exercises.has(id)
-    const screen = {
-      kind: 'exercise',
-      state: initialExerciseState(message.judgingSetup, inheritsPreviousFile),
-    } as const
-    // The next exercise of a project replaces the screen of the previous one.
-    const show = currentScreen(model).kind === 'exercise' ? replaceCurrentScreen : pushScreen
-    return [show({ ...model, notice }, screen), []]
+  switch (message.type) {
+    case 'existing-solution-found':
+      // The learner began the exercise in another folder, so a screen asks whether to use that file.
+      return [pushScreen(model, { kind: 'existing-solution', state: message.state }), []]
+    case 'exercise-opened':
+      return [onExerciseOpened(model, message), []]
+    case 'judging-progress':
+      return onJudgingProgress(model, message)
+    case 'exercise-replayed':
+      return [onExerciseReplayed(model, message), []]
   }
-  if (message.type === 'exercise-replayed')
-    return [updateScreen(model, 'exercise', state => playReplayWithAddedFault(state, message.text, message.replay)), []]
-  const events = progressEventsOfAttempt(message.judgingSetup, message.attempt, model.progress)
-  const next = updateScreen(model, 'exercise', state => onExerciseAttemptUpdated(state, message.attempt))
-  return [next, events.length === 0 ? [] : [{ type: 'record', events }]]
 }

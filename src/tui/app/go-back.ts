@@ -4,8 +4,12 @@ import { pauseStageRunKeepingAutoPause } from '../stage/stage-run.ts'
 import { type AppModel, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /**
- * Goes back one level: collapses the home screen's expanded track, returns from further reading to the help menu, or
- * else leaves the current screen. An incident, a sandbox or a lesson with pages left to read is kept for resuming.
+ * Goes back one level:
+ * - On the home screen, it collapses the expanded track.
+ * - In the help menu, it closes the text that is open, such as the lesson's sources.
+ * - Otherwise it closes the current screen.
+ *
+ * The learner can later resume a closed incident or sandbox. They can resume a lesson too, if it has pages left.
  */
 export const goBack = (model: AppModel): AppModel => {
   const screen = currentScreen(model)

@@ -18,8 +18,11 @@ import { type AppModel, HOME_SCREEN, popScreen, pushScreen, withWorkshopChanges 
 import { openIncident } from './open.ts'
 import { leaveRouteStop } from './route-transitions.ts'
 
-/** Restores the learner's saved quiz answers, and their workshop votes on predictions. */
-const withSavedInput = (state: LessonState, model: AppModel): LessonState =>
+/**
+ * Restores what the learner answered on an earlier visit to the current page: their answers to its quiz, or their
+ * workshop vote on its prediction.
+ */
+const withSavedAnswers = (state: LessonState, model: AppModel): LessonState =>
   resumeLessonQuiz(withSavedVotes(state, model), model)
 
 /**
@@ -27,8 +30,10 @@ const withSavedInput = (state: LessonState, model: AppModel): LessonState =>
  * the workshop's state, or move past the lesson's first or last page.
  */
 export const applyLessonTransition = (model: AppModel, transition: LessonScreenTransition): AppUpdateResult => {
+  // The key that opens an incident leaves the lesson as it is, so there is nothing else to apply.
   if (transition.incident !== undefined) return [openIncident(model, transition.incident), []]
-  const state = withSavedInput(transition.state, model)
+  // Any transition may have turned to a page that the learner has answered before.
+  const state = withSavedAnswers(transition.state, model)
   const [next, effects] = applyScreenTransition(withWorkshopChanges(model, transition.workshop ?? {}), 'lesson', {
     ...transition,
     state,
@@ -67,10 +72,11 @@ const afterLastPage = (model: AppModel, state: LessonState): AppUpdateResult => 
  */
 export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): AppUpdateResult => {
   const { id } = transition.state.judgingSetup.exercise
+  // A plan lists each exercise under the lesson that it follows, so the next activity is looked up from that lesson.
+  // Without a plan there is no such lesson.
   const lesson = transition.advancesInPlan ? lessonBeforeExercise(model, id) : undefined
-  return lesson === undefined
-    ? applyScreenTransition(model, 'exercise', transition)
-    : advanceAfterLesson(popScreen(model), lesson, id)
+  if (lesson === undefined) return applyScreenTransition(model, 'exercise', transition)
+  return advanceAfterLesson(popScreen(model), lesson, id)
 }
 
 /**
@@ -81,14 +87,23 @@ export const applyExerciseTransition = (model: AppModel, transition: ExerciseTra
 export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExercise?: string): AppUpdateResult => {
   const exercise = nextPlannedExercise(model, lesson, finishedExercise)
   if (exercise !== undefined) return [model, [{ type: 'open-exercise', id: exercise.id }]]
-  const [, ...others] = model.screens
   const next = lessonToOpenAfter(model, lesson)
-  const finished: AppModel = { ...model, lastLesson: null, screens: [HOME_SCREEN, ...others] }
+  const nextModel = withResetHomeScreen(model)
   const track = findTrackToRecap(model, lesson)
   if (track !== undefined)
-    return [finished, [{ type: 'load-track-recap', track, progress: model.progress, next: next ?? null }]]
-  return next === undefined ? [popScreen(finished), []] : [finished, [{ type: 'open-lesson', id: next.id }]]
+    return [nextModel, [{ type: 'load-track-recap', track, progress: model.progress, next: next ?? null }]]
+  return next === undefined ? [popScreen(nextModel), []] : [nextModel, [{ type: 'open-lesson', id: next.id }]]
 }
+
+/**
+ * Prepares the home screen, at the bottom of the stack, for the learner's return after a finished lesson. Its cursor
+ * goes back to "Continue", which no longer resumes that lesson.
+ */
+const withResetHomeScreen = (model: AppModel): AppModel => ({
+  ...model,
+  lastLesson: null,
+  screens: [HOME_SCREEN, ...model.screens.slice(1)],
+})
 
 /**
  * The index of the page at this 1-based position. If a workshop or a route skips that page, the result is the next page
@@ -100,6 +115,23 @@ const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
 }
 
 /**
+ * Whether to play the author's solutions to earlier goals before a lesson opens at this page. A page may continue the
+ * run of the pages before it, but that run is not saved, and solving their goals takes a second or two. The wait is
+ * accepted in three cases:
+ * - The learner has asked for a page by its number, and so may never have seen those goals.
+ * - The previous page is left out of this excerpt of the lesson.
+ * - The learner is in a workshop, where all screens must match.
+ *
+ * A learner who simply resumes gets a quick start instead, with the run as it was before those goals.
+ */
+const shouldSolveEarlierGoals = (
+  model: AppModel,
+  { page: requestedPage }: AppMessageOf<'lesson-loaded'>,
+  { pages }: Lesson,
+  pageIndex: number,
+): boolean => requestedPage !== undefined || pages[pageIndex - 1]?.skipped === true || model.workshop.role !== 'alone'
+
+/**
  * Opens a lesson that has been loaded, at the requested page or else where the learner left off. If `shouldShow` is
  * false, no screen opens. The lesson is then only stored in `lastLesson`, from which the home screen draws its preview.
  */
@@ -108,23 +140,10 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
-  // A page may continue the run of earlier goals. Rebuilding that run from the author's solutions takes a second or
-  // two, so do it only if the learner may have bypassed those goals, or in a workshop, where all screens must match.
-  // Otherwise the page starts with those goals unplayed.
-  const jumpsToPage = message.page !== undefined
-  const isInWorkshop = model.workshop.role !== 'alone'
-  const followsSkippedPage = lesson.pages[pageIndex - 1]?.skipped
-  const shouldSolveEarlierGoals = jumpsToPage || isInWorkshop || followsSkippedPage
-  const state = withSavedInput(
-    initialLessonStateAt(
-      lesson,
-      lab,
-      pageIndex,
-      model.progress,
-      shouldSolveEarlierGoals ? inheritedRunWithGoalsSolved(lesson, lab, pageIndex) : null,
-    ),
-    model,
-  )
+  const previousRun = shouldSolveEarlierGoals(model, message, lesson, pageIndex)
+    ? inheritedRunWithGoalsSolved(lesson, lab, pageIndex)
+    : null
+  const state = withSavedAnswers(initialLessonStateAt(lesson, lab, pageIndex, model.progress, previousRun), model)
   if (!shouldShow) return [{ ...model, lastLesson: state }, []]
   const alreadyOpen = model.screens.find(
     screen => screen.kind === 'lesson' && screen.state.lesson.id === lesson.id && !screen.state.lesson.route,
