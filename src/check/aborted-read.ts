@@ -18,6 +18,8 @@ const readsAndWritesOf = (op: Operation): readonly TransactionAccess[] => {
   return isCasMismatch(op) ? [write] : [{ f: 'r', key, value: from }, write]
 }
 
+const isReadAccess = ({ f }: TransactionAccess): boolean => f === 'r'
+
 const reflectsWrite = (seen: Json, written: Json, { kind }: Operation): boolean => {
   if (kind === 'add' && Array.isArray(seen)) return seen.some(element => isSameJson(element, written))
   if (kind === 'append' && typeof seen === 'string' && typeof written === 'string') return seen.includes(written)
@@ -27,16 +29,17 @@ const reflectsWrite = (seen: Json, written: Json, { kind }: Operation): boolean 
 const hasFailed = (op: Operation): boolean => op.outcome === 'fail' || isCasMismatch(op)
 
 /**
- * If `reader` saw a value that only failed operations had tried to write, returns a sentence that names one of them.
- * Nil does not count, because it may be the initial value. Nor does a mutex, whose values only encode acquire and
- * release.
+ * Explains an aborted read (Adya's G1a): `reader` saw a value that only failed operations had tried to write. Returns a
+ * sentence that names the last of those failed writes, or undefined if `reader` saw no such value.
  */
 export const explainAbortedRead = (reader: Operation, history: History): string | undefined => {
+  // A mutex's values only encode acquire and release.
   if (mutexOperationOf(reader) !== undefined) return undefined
-  const seen = readsAndWritesOf(reader).filter(({ f, value }) => f === 'r' && value !== null)
+  // A read of nil proves nothing, because nil may be the initial value.
+  const seen = readsAndWritesOf(reader).filter(access => isReadAccess(access) && access.value !== null)
   const writes = history
     .filter(op => op.invokedUs <= (reader.returnedUs ?? Number.POSITIVE_INFINITY))
-    .flatMap(op => readsAndWritesOf(op).flatMap(({ f, key, value }) => (f === 'w' ? [{ op, key, value }] : [])))
+    .flatMap(op => readsAndWritesOf(op).flatMap(access => (isReadAccess(access) ? [] : [{ ...access, op }])))
   const possiblyWritten = new Set(
     writes.filter(({ op }) => !hasFailed(op)).map(({ key, value }) => JSON.stringify([key, value])),
   )

@@ -23,7 +23,7 @@ export type CausalVariant = 'CC' | 'CCv' | 'CM'
 export interface CausalConsistencyOptions {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
-  /** Defaults to `CC`. */
+  /** Defaults to `CC`, plain causal consistency. */
   readonly variant?: CausalVariant
 }
 
@@ -41,6 +41,13 @@ const MAX_ACCESSES_FOR_CM = 2_000
 interface UnknownCausality {
   readonly why: string
   readonly thinAirRead?: Access | undefined
+}
+
+const resolveKvReadsFrom = (accesses: readonly Access[], initial: Json | undefined) => {
+  // A key-value store treats nil as the empty string.
+  const withoutNil = accesses.map(access => (access.value === 'null' ? { ...access, value: '""' } : access))
+  // The kv model's state is a bare string, whereas the accesses hold their values as JSON text.
+  return resolveReadsFrom(withoutNil, JSON.stringify(objectModels.kv.init(initial)))
 }
 
 /**
@@ -64,22 +71,19 @@ export const deriveCausality = (
     return {
       why: `there are ${accesses.length} reads and writes, but at most ${MAX_ACCESSES} can be checked; use a shorter history`,
     }
-  const initialValue = model.name === 'kv' ? JSON.stringify(objectModels.kv.init(initial)) : model.init(initial)
-  const sources = resolveReadsFrom(
-    accesses.map(access => (model.name === 'kv' && access.value === 'null' ? { ...access, value: '""' } : access)),
-    initialValue,
-  )
-  if ('ambiguous' in sources) {
-    const { key, value } = sources.ambiguous
+  const sources =
+    model.name === 'kv' ? resolveKvReadsFrom(accesses, initial) : resolveReadsFrom(accesses, model.init(initial))
+  if ('ambiguousRead' in sources) {
+    const { key, value } = sources.ambiguousRead
     const where = key === '' ? 'the register' : sanitizeAndElideMiddle(key)
     const why = `reads can only be matched to writes if every written value is unique, but ${sanitizeAndElideMiddle(value)} was written to ${where} more than once`
     return { why, thinAirRead: sources.thinAirRead }
   }
-  const preds = accesses.map(({ programPredecessors }, at) => {
+  const predecessors = accesses.map(({ programPredecessors }, at) => {
     const source = sources[at]
     return typeof source === 'number' ? [...programPredecessors, source] : programPredecessors
   })
-  return { accesses, sources, preds, causalOrder: transitiveClosureOf(preds) }
+  return { accesses, sources, predecessors, causalOrder: transitiveClosureOf(predecessors) }
 }
 
 const describeAccess = ({ type, key, value, op }: Access): string =>
@@ -105,20 +109,23 @@ const explainPattern = ({ name, accesses }: BadPattern): string => {
   }
 }
 
-/** Turns the accesses that violate causal consistency into a counterexample. */
+/**
+ * Turns a bad pattern (reads and writes that together violate causal consistency) into a counterexample for the report.
+ */
 export const badPatternEvidence = (
   pattern: BadPattern,
   explanation: string = explainPattern(pattern),
 ): ViolationEvidence => {
   const ops: readonly Operation[] = [...new Set(pattern.accesses.map(access => access.op))]
+  // `clash` says which of `ops` conflict. Here all of them do, because none is shown merely for context.
   return { ops, key: pattern.accesses[0]?.key ?? '', clash: ops.map(op => op.id), explanation }
 }
 
 /**
- * Like `badPatternEvidence`, but if a read returned a value that only a failed write tried to store, the explanation
- * also names that write.
+ * The counterexample for a bad pattern. If a read returned a value that only a failed write tried to store, the
+ * explanation names that write.
  */
-const evidenceInHistory = (history: History, pattern: BadPattern): ViolationEvidence => {
+const evidenceNamingFailedWrite = (history: History, pattern: BadPattern): ViolationEvidence => {
   const [read] = pattern.accesses
   const abortedRead =
     pattern.name === 'ThinAirRead' && read !== undefined ? explainAbortedRead(read.op, history) : undefined
@@ -135,9 +142,13 @@ function* findBadPattern(variant: CausalVariant, causality: Causality): BadPatte
 }
 
 /**
- * Checks causal consistency by searching for bad patterns, which is exact for histories with unique values (Bouajjani
- * et al., POPL 2017, theorems 3 to 5). The default variant is CC, the weakest: a history that violates it violates the
- * others too.
+ * Checks one variant of causal consistency:
+ * - CC, plain causal consistency, is the default. A history that violates CC also violates the next two.
+ * - CCv, causal convergence, adds that all clients agree on one order of conflicting writes.
+ * - CM, causal memory, adds that each client's reads fit one order of the writes.
+ *
+ * The check searches for the "bad patterns" of Bouajjani et al. (POPL 2017, theorems 3 to 5), which is exact if no
+ * value is written twice.
  */
 export function* checkCausalInterruptibly(
   history: History,
@@ -146,11 +157,14 @@ export function* checkCausalInterruptibly(
 ): InterruptibleWork<ConsistencyVerdict> {
   const consistency: ConsistencyModelName = 'causal'
   const causality = deriveCausality(history, model, options.initial)
-  if ('why' in causality) {
+  const isOrderUnknown = 'why' in causality
+  if (isOrderUnknown) {
+    // Even without a causal order, a read of a value that nobody wrote is a violation.
     if (causality.thinAirRead === undefined) return { answer: 'unknown', consistency, steps: 0, why: causality.why }
-    const evidence = evidenceInHistory(history, { name: 'ThinAirRead', accesses: [causality.thinAirRead] })
+    const evidence = evidenceNamingFailedWrite(history, { name: 'ThinAirRead', accesses: [causality.thinAirRead] })
     return { answer: 'violated', consistency, steps: 0, evidence }
   }
+  // This check does not count its steps, so the verdict gives the number of reads and writes as the work done.
   const steps = causality.accesses.length
   const variant = options.variant ?? 'CC'
   if (variant === 'CM' && steps > MAX_ACCESSES_FOR_CM) {
@@ -161,10 +175,11 @@ export function* checkCausalInterruptibly(
       why: `there are ${steps} reads and writes, but at most ${MAX_ACCESSES_FOR_CM} can be checked for causal memory; use a shorter history`,
     }
   }
-  const partialVerdict = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
-  const pattern = yield* runNestedWork(findBadPattern(variant, causality), partialVerdict)
+  const verdictIfStopped = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
+  // Whenever the search pauses, the caller gets `verdictIfStopped`, and may call it instead of resuming.
+  const pattern = yield* runNestedWork(findBadPattern(variant, causality), verdictIfStopped)
   if (pattern === undefined) return { answer: 'holds', consistency, steps }
-  return { answer: 'violated', consistency, steps, evidence: evidenceInHistory(history, pattern) }
+  return { answer: 'violated', consistency, steps, evidence: evidenceNamingFailedWrite(history, pattern) }
 }
 
 /** Runs `checkCausalInterruptibly` to its end. */

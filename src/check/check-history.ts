@@ -117,7 +117,11 @@ interface Subcheck {
   readonly work: InterruptibleWork<ConsistencyVerdict>
 }
 
-/** The checks to run, in order. There is one for each causal variant or session guarantee, and otherwise just one. */
+/**
+ * The checks that `input.consistency` asks for, in the order in which they run. `linearizable` and `sequential` are one
+ * check each. `causal` is three: causal consistency (CC), causal convergence (CCv) and causal memory (CM). `sessions`
+ * is one check for each session guarantee.
+ */
 const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, input: HistoryCheckInput): readonly Subcheck[] => {
   const { history, timeUnit } = parsed
   const start = parsed.initial ?? input.initial
@@ -177,7 +181,13 @@ const createReport = (
   }
 }
 
-/** Parses a history file in one go, then checks it. @throws HistoryFileError if the file is not a valid history. */
+/**
+ * Parses a history file and checks it. The check pauses now and then, but parsing does not.
+ *
+ * At each pause, this yields a function that builds the report so far. A caller that wants to stop calls that function
+ * with its reason, such as `time is up`. The unfinished checks are then reported as `unknown`.
+ * @throws HistoryFileError if the file is not a valid history.
+ */
 export function* checkHistoryTextInterruptibly(input: HistoryCheckInput): InterruptibleWork<CheckReport> {
   const parsed = parseHistory(input.text, input.file, input)
   const model = chooseObjectModel(parsed, input.model, input.file)
@@ -187,12 +197,12 @@ export function* checkHistoryTextInterruptibly(input: HistoryCheckInput): Interr
   for (const [at, { work }] of subchecks.entries()) {
     let next = work.next()
     for (; !next.done; next = work.next()) {
-      const partialVerdict = next.value
-      yield why => {
-        const later = subchecks
+      const verdictIfStopped = next.value
+      yield stopReason => {
+        const notStarted = subchecks
           .slice(at + 1)
-          .map(({ consistency }) => ({ answer: 'unknown', consistency, steps: 0, why }) as const)
-        return createReport(parsed, model, input, [...verdicts, partialVerdict(why), ...later])
+          .map(({ consistency }) => ({ answer: 'unknown', consistency, steps: 0, why: stopReason }) as const)
+        return createReport(parsed, model, input, [...verdicts, verdictIfStopped(stopReason), ...notStarted])
       }
     }
     verdicts.push(next.value)
@@ -200,6 +210,6 @@ export function* checkHistoryTextInterruptibly(input: HistoryCheckInput): Interr
   return createReport(parsed, model, input, verdicts)
 }
 
-/** Parses and checks `input.text` without pausing. */
+/** Runs `checkHistoryTextInterruptibly` to its end. */
 export const checkHistoryText = (input: HistoryCheckInput): CheckReport =>
   runToCompletion(checkHistoryTextInterruptibly(input))

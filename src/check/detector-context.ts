@@ -16,7 +16,10 @@ export interface DetectorContext {
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
   view(node: NodeId): NodeView
-  /** A cheaper way to get `view(node).authority`. A simulated run (`RunView`) provides it. */
+  /**
+   * The key and term for which `node` believes that it is the leader or lock holder, if it does. This equals
+   * `view(node).authority`, but saves building the whole view. Only a simulated run provides it.
+   */
   authority?(node: NodeId): NodeView['authority']
   status(node: NodeId): NodeStatus
   /** All operations so far, in the order of invocation. */
@@ -38,9 +41,7 @@ export interface DetectorContext {
   readonly ended: boolean
   /** True if the run ended with messages or timers pending, so a request or a repair may have been under way. */
   readonly endedWithEventsPending: boolean
-  /**
-   * The lab's settling time. Detectors assume that the replicas finish their repairs within this long without faults.
-   */
+  /** How long the replicas are given to repair themselves once no fault is active. The lab sets it. */
   readonly settlingUs: number
   /** The single value with which all keys start. */
   readonly initial: Json

@@ -50,36 +50,46 @@ const partsOf = (op: Operation): readonly Pick<Access, 'type' | 'key' | 'value'>
 }
 
 /**
- * The reads and writes of a history. Each access lists its predecessors in program order. A write without a response
- * may take effect at any later time, so nothing follows it in program order.
+ * The reads and writes of a history, each with its predecessors in its client's program order.
+ *
+ * A client may invoke an operation before its previous one has returned, and then neither precedes the other.
+ * Operations that are linked by such overlaps form an overlap group. Most groups have just one operation.
  */
 export const accessesOf = (history: History): readonly Access[] => {
   const accesses: Access[] = []
-  const add = (op: Operation, client: number, predecessors: readonly number[]): readonly number[] => {
-    let last = predecessors
+
+  /** Adds the accesses of `op` as a chain. Returns the index of the last one, or undefined if `op` has none. */
+  const addOperation = (op: Operation, client: number, predecessors: readonly number[]): number | undefined => {
+    let lastAccess: number | undefined
     for (const part of partsOf(op)) {
-      accesses.push({ op, client, ...part, programPredecessors: last })
-      last = [accesses.length - 1]
+      const programPredecessors = lastAccess === undefined ? predecessors : [lastAccess]
+      lastAccess = accesses.length
+      accesses.push({ op, client, ...part, programPredecessors })
     }
-    return last === predecessors ? [] : last
+    return lastAccess
   }
+
+  /** Adds one overlap group. Returns the predecessors of whatever the client does after the group. */
+  const addGroup = (group: readonly Operation[], client: number, predecessors: readonly number[]) => {
+    const added: { readonly returnedUs: number; readonly lastAccess: number }[] = []
+    for (const op of group) {
+      const finishedInGroup = added.filter(other => other.returnedUs <= op.invokedUs).map(other => other.lastAccess)
+      const lastAccess = addOperation(op, client, [...predecessors, ...finishedInGroup])
+      if (lastAccess !== undefined) added.push({ returnedUs: op.returnedUs ?? Infinity, lastAccess })
+    }
+    return added.length === 0 ? predecessors : added.map(({ lastAccess }) => lastAccess)
+  }
+
   const { programs, indeterminate } = programOrderOf(history)
-  const ends = programs.map((program, client) => {
-    let before: readonly number[] = []
-    return program.map(overlapGroup => {
-      const groupEnds: (readonly [Operation, readonly number[]])[] = []
-      for (const op of overlapGroup) {
-        const earlier = groupEnds
-          .filter(([other]) => (other.returnedUs ?? Infinity) <= op.invokedUs)
-          .flatMap(([, last]) => last)
-        groupEnds.push([op, add(op, client, [...before, ...earlier])])
-      }
-      const all = groupEnds.flatMap(([, last]) => last)
-      if (all.length > 0) before = all
-      return before
+  const predecessorsAfterGroup = programs.map((groups, client) => {
+    let predecessors: readonly number[] = []
+    return groups.map(group => {
+      predecessors = addGroup(group, client, predecessors)
+      return predecessors
     })
   })
+  // A write without a response may take effect at any later time, so nothing follows it in program order.
   for (const { op, client, precedingOverlapGroups } of indeterminate)
-    add(op, client, ends[client]?.[precedingOverlapGroups - 1] ?? [])
+    addOperation(op, client, predecessorsAfterGroup[client]?.[precedingOverlapGroups - 1] ?? [])
   return accesses
 }

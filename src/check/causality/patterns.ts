@@ -20,19 +20,21 @@ export interface BadPattern {
   readonly accesses: readonly Access[]
 }
 
-/**
- * The causal structure of a history. All fields refer to reads and writes by their index in `accesses`. `sources` has
- * the write that each read saw. `causalOrder` is the transitive closure of program order and reads-from, and `preds`
- * lists each access's direct causal predecessors.
- */
+/** The causal structure of a history. All fields refer to reads and writes by their index in `accesses`. */
 export interface Causality {
   readonly accesses: readonly Access[]
+  /** The source of each read's value: usually the write that the read saw. */
   readonly sources: ReadsFrom
-  readonly preds: readonly (readonly number[])[]
+  /** For each access, those that directly precede it in program order. A read also has the write that it saw. */
+  readonly predecessors: readonly (readonly number[])[]
+  /** The transitive closure of `predecessors`. */
   readonly causalOrder: TransitiveClosure
 }
 
-/** A search for reads and writes that violate causal consistency. It yields now and then to let the caller stop. */
+/**
+ * A search for reads and writes that violate causal consistency, which Bouajjani et al. call a bad pattern. The search
+ * is a generator so that it can pause: at each bare `yield`, the caller may give up.
+ */
 export type BadPatternSearch = Generator<void, BadPattern | undefined, void>
 
 const selectAccesses = (accesses: readonly Access[], ...indexes: readonly number[]): readonly Access[] =>
@@ -44,7 +46,16 @@ const writesByKey = (accesses: readonly Access[]): ReadonlyMap<string, readonly 
     at => accesses[at]!.key,
   )
 
-/** Finds a violation of causal consistency (CC). */
+/**
+ * Finds a violation of causal consistency. The names are from Bouajjani et al., POPL 2017, where CO is the causal
+ * order:
+ * - `ThinAirRead`: a read returned a value that nobody wrote.
+ * - `CyclicCO`: the causal order has a cycle.
+ * - `WriteCOInitRead`: a read returned the initial value, although a write of its key causally precedes it.
+ * - `WriteCORead`: a read returned a value that was overwritten in its causal past.
+ *
+ * The search yields once for each read, so that the caller can stop it.
+ */
 export function* findCausalViolation({ accesses, sources, causalOrder }: Causality): BadPatternSearch {
   const thinAirRead = sources.indexOf('nowhere')
   if (thinAirRead >= 0) return { name: 'ThinAirRead', accesses: selectAccesses(accesses, thinAirRead) }
@@ -65,42 +76,47 @@ export function* findCausalViolation({ accesses, sources, causalOrder }: Causali
 }
 
 /**
- * Finds a violation of causal convergence (CCv), in which the replicas could not agree on one order of conflicting
- * writes. It assumes that `findCausalViolation` has found nothing.
+ * Finds a violation of causal convergence, which requires one order of conflicting writes that suits all reads. Each
+ * read puts the write that it saw after the other writes of that key in its causal past. Bouajjani et al. (POPL 2017)
+ * call this the conflict order, CF. If CF and the causal order together have a cycle, the result is `CyclicCF`.
+ *
+ * The search assumes that `findCausalViolation` has found nothing. It yields once for each read of a written value, so
+ * that the caller can stop it.
  */
 export function* findCausalConvergenceViolation({
   accesses,
   sources,
-  preds,
+  predecessors,
   causalOrder,
 }: Causality): BadPatternSearch {
   const writes = writesByKey(accesses)
-  const edges = preds.map(before => [...before])
+  const mustComeAfter = predecessors.map(before => [...before])
   for (const [read, source] of sources.entries()) {
-    if (typeof source !== 'number') continue
+    const isReadOfWrite = typeof source === 'number'
+    if (!isReadOfWrite) continue
     yield
-    // Each write of the key in the read's causal past must be ordered before the write that the read saw. Only the
-    // causally latest of those writes get an edge, because transitivity covers the rest. An edge for every pair of a
-    // read and a write could mean a hundred million edges.
+    // `source` must come after every other write of the key in the read's causal past. Listing only the causally latest
+    // of them is enough, and saves memory: 10,000 reads of 10,000 writes could need 100 million entries.
     const latest: number[] = []
     for (const write of (writes.get((accesses[read] as Access).key) ?? []).toReversed()) {
       if (write === source || !causalOrder.hasPath(write, read)) continue
       if (!latest.some(other => causalOrder.hasPath(write, other))) latest.push(write)
     }
-    edges[source]?.push(...latest)
+    mustComeAfter[source]?.push(...latest)
   }
-  const { vertexOnCycle } = transitiveClosureOf(edges)
+  const { vertexOnCycle } = transitiveClosureOf(mustComeAfter)
   return vertexOnCycle === undefined
     ? undefined
     : { name: 'CyclicCF', accesses: selectAccesses(accesses, vertexOnCycle) }
 }
 
 /**
- * Checks causal memory for one client, by looking for a violation in the relation HB of Bouajjani et al. HB is the
- * client's causal past plus the order of writes that its own reads force.
+ * Checks causal memory for one client. It builds the client's happened-before relation `hb` (Bouajjani et al., POPL
+ * 2017): the causal order of the client's past, plus the order of writes that the client's own reads force. A cycle in
+ * `hb` is a violation. So is a read of the initial value that `hb` puts after a write of the same key.
  */
 function* findCausalMemoryViolationFor(
-  { accesses, sources, preds, causalOrder }: Causality,
+  { accesses, sources, predecessors, causalOrder }: Causality,
   client: number,
 ): BadPatternSearch {
   const clientAccesses = accesses.flatMap((access, at) =>
@@ -110,7 +126,7 @@ function* findCausalMemoryViolationFor(
     (_, at) =>
       clientAccesses.includes(at) || clientAccesses.some(clientAccess => causalOrder.hasPath(at, clientAccess)),
   )
-  const hb = preds.map((before, at) => (past[at] ? before.filter(pred => past[pred]) : []))
+  const hb = predecessors.map((before, at) => (past[at] ? before.filter(pred => past[pred]) : []))
   const writes = writesByKey(accesses)
   for (;;) {
     yield

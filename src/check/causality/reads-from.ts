@@ -9,15 +9,21 @@ export type ReadsFrom = readonly (number | 'initial' | 'nowhere' | undefined)[]
 
 /**
  * The result when a read cannot be matched to a single source. Its value was either written more than once, or is both
- * a written value and the initial value. `ambiguous` is the first such read.
+ * a written value and the initial value.
  */
 export interface AmbiguousReadsFrom {
-  readonly ambiguous: Access
-  /** A read of a value that nobody wrote, if any. It proves a violation whichever write `ambiguous` saw. */
+  /** The first read with several possible sources. */
+  readonly ambiguousRead: Access
+  /** Another read, of a value that nobody wrote, if there is one. It proves a violation despite the ambiguity. */
   readonly thinAirRead: Access | undefined
 }
 
-/** Determines which write each read saw, by matching their values. `initial` is the initial value as canonical JSON. */
+/**
+ * Determines which write each read saw, by matching their values. `initial` is the initial value as canonical JSON.
+ *
+ * A read of a value that nobody wrote gets the source `nowhere`. If some read is ambiguous, no sources are returned, so
+ * such a read is passed on as `thinAirRead`.
+ */
 export const resolveReadsFrom = (accesses: readonly Access[], initial: string): ReadsFrom | AmbiguousReadsFrom => {
   const writers = new Map<string, number[]>()
   for (const [at, { type, key, value }] of accesses.entries()) {
@@ -27,14 +33,14 @@ export const resolveReadsFrom = (accesses: readonly Access[], initial: string): 
     if (known) known.push(at)
     else writers.set(name, [at])
   }
-  let ambiguous: Access | undefined
+  let ambiguousRead: Access | undefined
   const sources = accesses.map(access => {
     if (access.type === 'write') return undefined
     const found = writers.get(JSON.stringify([access.key, access.value])) ?? []
     const possible = found.length + (access.value === initial ? 1 : 0)
-    if (possible > 1) ambiguous ??= access
+    if (possible > 1) ambiguousRead ??= access
     return possible === 0 ? 'nowhere' : (found[0] ?? 'initial')
   })
-  if (ambiguous === undefined) return sources
-  return { ambiguous, thinAirRead: accesses[sources.indexOf('nowhere')] }
+  if (ambiguousRead === undefined) return sources
+  return { ambiguousRead, thinAirRead: accesses[sources.indexOf('nowhere')] }
 }

@@ -1,12 +1,18 @@
-/** The transitive closure of the acyclic part of a directed graph whose vertices are numbered from 0. */
+/**
+ * Says which vertices of a directed graph can reach which. Vertices are numbered from 0. Only an acyclic graph gets a
+ * complete closure, so check `vertexOnCycle` before using `hasPath`.
+ */
 export interface TransitiveClosure {
-  /** Undefined if the whole graph is acyclic. Only then does `hasPath` know every path. */
+  /** Any one vertex that lies on a cycle, or undefined if the graph is acyclic. */
   readonly vertexOnCycle: number | undefined
-  /** Always false if `to` is on a cycle or downstream of one. */
+  /** Whether a path of one or more edges leads from `from` to `to`. In a graph with a cycle, it misses some paths. */
   hasPath(from: number, to: number): boolean
 }
 
-/** Sorts the vertices so that each follows its predecessors, leaving out those on or downstream of a cycle. */
+/**
+ * Sorts the vertices so that each follows its predecessors. If the graph has a cycle, `vertexOnCycle` is one of the
+ * cycle's vertices, and `order` leaves out every vertex that can be reached from a cycle.
+ */
 const sortTopologically = (
   preds: readonly (readonly number[])[],
 ): { readonly order: readonly number[]; readonly vertexOnCycle: number | undefined } => {
@@ -34,7 +40,12 @@ const sortTopologically = (
   return { order, vertexOnCycle: at }
 }
 
-/** Computes each vertex's ancestors as a bit set. `preds[v]` lists the direct predecessors of vertex `v`. */
+/**
+ * Computes each vertex's ancestors as a bit set. `preds[v]` lists the direct predecessors of vertex `v`.
+ *
+ * The sets are filled in topological order, which does not exist if the graph has a cycle. The result then has a
+ * `vertexOnCycle`, and its `hasPath` must not be relied on.
+ */
 export const transitiveClosureOf = (preds: readonly (readonly number[])[]): TransitiveClosure => {
   const words = Math.ceil(preds.length / 32)
   const bits = new Uint32Array(words * preds.length)

@@ -1,15 +1,15 @@
 import { describeOperation, formatNodeId, sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
-import { createWriteFateDetector, trackedWritesOf } from './write-fate.ts'
+import { createWriteSurvivalDetector, trackedWritesOf } from './write-survival-detector.ts'
 
 /** Detects an acknowledged write that is lost: in the end, no server that is up holds it or a value derived from it. */
-export const ackedWriteLostDetector = createWriteFateDetector({
+export const ackedWriteLostDetector = createWriteSurvivalDetector({
   name: 'acked-write-lost',
   definition:
     'A write was acknowledged, but after all faults had ended and the system had settled, no live replica held it or a value derived from it.',
-  fateToReport: 'lost',
+  reportIf: 'lost',
   writesToTrack: op => (op.outcome === 'ok' ? trackedWritesOf(op) : []),
-  describe: ({ writeId, key, client, reportedOpEndedUs }, context) => {
+  describe: ({ writeId, key, affectedOp }, context) => {
     const op = context.history.findLast(candidate => candidate.id === writeId)
-    return `${formatNodeId(client)} ${op === undefined ? 'wrote' : describeOperation(op)} (${sanitizeAndElideMiddle(key)}) and got an OK ${secondsFormat.at(reportedOpEndedUs)}. A${secondsFormat.at(context.nowUs).slice(1)} no live replica holds it or a value derived from it.`
+    return `${formatNodeId(affectedOp.client)} ${op === undefined ? 'wrote' : describeOperation(op)} (${sanitizeAndElideMiddle(key)}) and got an OK ${secondsFormat.at(affectedOp.endedUs)}. ${secondsFormat.at(context.nowUs).replace('at', 'At')} no live replica holds it or a value derived from it.`
   },
 })

@@ -1,10 +1,10 @@
-import type { FindingName } from '../finding.ts'
+import type { Detector, FindingName } from '../finding.ts'
 import { ackedWriteLostDetector } from './acked-write-lost.ts'
 import { dirtyReadDetector } from './dirty-read.ts'
 import { disagreementDetector } from './disagreement.ts'
 import { convergedDetector, divergedDetector } from './diverged.ts'
 import { duplicateAppliedDetector } from './duplicate-applied.ts'
-import { type EventSkippingDetector, withEventSkipping } from './event-skipping.ts'
+import { withSkippingAllowed } from './event-skipping.ts'
 import { falseSuspicionDetector } from './false-suspicion.ts'
 import { invariantBrokenDetector } from './invariant-broken.ts'
 import { lostUpdateDetector } from './lost-update.ts'
@@ -16,27 +16,27 @@ import { staleReadDetector } from './stale-read.ts'
 import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
-const detectorsByName: { readonly [name in FindingName]: EventSkippingDetector } = {
-  'stale-read': withEventSkipping(staleReadDetector),
-  'new-then-old': withEventSkipping(newThenOldDetector),
+const detectorsByName: { readonly [name in FindingName]: Detector } = {
+  'stale-read': withSkippingAllowed(staleReadDetector),
+  'new-then-old': withSkippingAllowed(newThenOldDetector),
   'acked-write-lost': ackedWriteLostDetector,
   'unacked-but-kept': unackedButKeptDetector,
   'dirty-read': dirtyReadDetector,
-  'lost-update': withEventSkipping(lostUpdateDetector),
-  'invariant-broken': withEventSkipping(invariantBrokenDetector),
+  'lost-update': withSkippingAllowed(lostUpdateDetector),
+  'invariant-broken': withSkippingAllowed(invariantBrokenDetector),
   'split-brain': splitBrainDetector,
   'two-leaders': twoLeadersDetector,
   diverged: divergedDetector,
   converged: convergedDetector,
   'refused-at-live-node': refusedAtLiveNodeDetector,
-  'duplicate-applied': withEventSkipping(duplicateAppliedDetector),
-  'out-of-order': withEventSkipping(outOfOrderDetector),
-  'false-suspicion': withEventSkipping(falseSuspicionDetector),
-  disagreement: withEventSkipping(disagreementDetector),
+  'duplicate-applied': withSkippingAllowed(duplicateAppliedDetector),
+  'out-of-order': withSkippingAllowed(outOfOrderDetector),
+  'false-suspicion': withSkippingAllowed(falseSuspicionDetector),
+  disagreement: withSkippingAllowed(disagreementDetector),
 }
 
 /**
- * All detectors, in the order in which findings and their definitions are listed to the user. Their state types are
- * erased, so the caller must take care to give each detector only its own state.
+ * All detectors, in the order in which findings and their definitions are listed to the user. Each has its own type of
+ * state, which is `unknown` here, so the caller must take care to give each detector only its own state.
  */
-export const allDetectors: readonly EventSkippingDetector[] = Object.values(detectorsByName)
+export const allDetectors: readonly Detector[] = Object.values(detectorsByName)

@@ -1,5 +1,5 @@
 import { canonicalJson } from '../../kernel/json.ts'
-import { isRead } from '../../kernel/operation.ts'
+import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import {
   describeOperation,
   formatHistoryValue,
@@ -7,7 +7,7 @@ import {
   sanitizeAndElideMiddle,
   secondsFormat,
 } from '../format.ts'
-import { createWriteFateDetector } from './write-fate.ts'
+import { createWriteSurvivalDetector } from './write-survival-detector.ts'
 import { jsonTextWrittenBy } from './written-values.ts'
 
 /**
@@ -16,42 +16,41 @@ import { jsonTextWrittenBy } from './written-values.ts'
  */
 const MAX_OPERATIONS_SEARCHED = 200
 
+/** The value, as canonical JSON, that `op` tried to write, even if `op` failed. */
+const attemptedValueOf = (op: Operation): string | undefined => jsonTextWrittenBy({ ...op, outcome: 'unknown' })
+
+/**
+ * The write whose value `read` returned. Undefined if there is none, and also if several writes have that value,
+ * because the read may have seen any of them.
+ */
+const findWriteSeenBy = (read: Operation, history: History): Operation | undefined => {
+  const value = canonicalJson(read.output)
+  const writes = history
+    .slice(-MAX_OPERATIONS_SEARCHED)
+    .filter(op => op.key === read.key && attemptedValueOf(op) === value)
+  return writes.length === 1 ? writes[0] : undefined
+}
+
 /** Detects a read that returned a value that was later rolled back. */
-export const dirtyReadDetector = createWriteFateDetector({
+export const dirtyReadDetector = createWriteSurvivalDetector({
   name: 'dirty-read',
   definition:
     'A read returned a value that was later rolled back: in the end, no live replica holds that write or a value derived from it.',
-  fateToReport: 'lost',
+  reportIf: 'lost',
   writesToTrack: (op, context) => {
     if (op.outcome !== 'ok' || !isRead(op) || op.output === null) return []
-    const value = canonicalJson(op.output)
-    // Find the write that produced the value, even if it failed. `jsonTextWrittenBy` ignores failed writes, so each
-    // candidate is passed with the outcome `unknown`.
-    const writes = context.history
-      .slice(-MAX_OPERATIONS_SEARCHED)
-      .filter(
-        candidate => candidate.key === op.key && jsonTextWrittenBy({ ...candidate, outcome: 'unknown' }) === value,
-      )
-    const [write] = writes
-    if (write === undefined || writes.length > 1) return []
-    return [
-      {
-        key: write.key,
-        writeId: write.id,
-        reportedOpId: op.id,
-        client: op.client,
-        writeInvokedUs: write.invokedUs,
-        reportedOpEndedUs: op.returnedUs ?? op.invokedUs,
-      },
-    ]
+    const write = findWriteSeenBy(op, context.history)
+    if (write === undefined) return []
+    const affectedOp = { id: op.id, client: op.client, endedUs: op.returnedUs ?? op.invokedUs }
+    return [{ key: write.key, writeId: write.id, writeInvokedUs: write.invokedUs, affectedOp }]
   },
-  describe: ({ writeId, reportedOpId, key, client, reportedOpEndedUs }, context) => {
-    const read = context.history.findLast(candidate => candidate.id === reportedOpId)
+  describe: ({ writeId, key, affectedOp }, context) => {
+    const read = context.history.findLast(candidate => candidate.id === affectedOp.id)
     const write = context.history.findLast(candidate => candidate.id === writeId)
     const from =
       write === undefined
         ? ''
         : ` ${formatNodeId(write.client)} ${describeOperation(write)}, but no live replica still holds that or a value derived from it.`
-    return `${formatNodeId(client)} read ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(read?.output)} ${secondsFormat.at(reportedOpEndedUs)}.${from}`
+    return `${formatNodeId(affectedOp.client)} read ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(read?.output)} ${secondsFormat.at(affectedOp.endedUs)}.${from}`
   },
 })

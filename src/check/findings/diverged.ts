@@ -1,9 +1,8 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
-import type { FindingName } from '../finding.ts'
+import type { Detector, FindingName } from '../finding.ts'
 import { sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
-import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
 import { type ComparableCopy, committedLiveCopiesOf, copiesAgree, keysAffectedByEvent } from './replica-convergence.ts'
@@ -13,17 +12,20 @@ import { appliedWritesOf } from './run-notes.ts'
  * How the copies of a key differ. They are `lagging` while a replica may still catch up. They have `diverged` if they
  * hold concurrent writes, or if they still differ after a quiet period of `DetectorContext.settlingUs`. A period is
  * quiet if it has no faults and no messages in flight.
- *
- * `quietSinceUs` is the start of the current quiet period, or null if the run is not quiet. `writeIdsFingerprint`
- * changes whenever a copy comes to hold a different write.
  */
 type Difference =
-  | { readonly kind: 'lagging'; readonly quietSinceUs: number | null; readonly writeIdsFingerprint: string }
+  | {
+      readonly kind: 'lagging'
+      /** The start of the current quiet period, or null if the run is not quiet. */
+      readonly quietSinceUs: number | null
+      /** Which writes the copies hold. The search for concurrent writes is repeated only when this changes. */
+      readonly writeIdsFingerprint: string
+    }
   | { readonly kind: 'diverged' }
 
 /**
- * For each write, the writes on top of which some replica applied it, by overwriting or appending. The oldest entry
- * comes first, and is the first to be forgotten.
+ * Maps each write to the writes that it directly followed. If one replica applied C on top of A, and another applied C
+ * on top of B, then C maps to [A, B].
  */
 type WritePredecessors = ReadonlyMap<RequestId, readonly RequestId[]>
 
@@ -39,7 +41,10 @@ interface DivergenceState {
   readonly converged: FindingList
 }
 
-/** The most writes that a key's `WritePredecessors` map holds. The limit is a heuristic to keep the state small. */
+/**
+ * How many writes a key's `WritePredecessors` map holds; a rough choice that keeps the state small. Beyond it the
+ * oldest write is forgotten, so a copy that is very far behind may be taken for a concurrent write.
+ */
 const MAX_WRITES_PER_KEY = 48
 
 /**
@@ -135,8 +140,8 @@ const noPredecessors: WritePredecessors = new Map()
  * - Keys that the event may have changed.
  * - `lagging` keys, of which one copy is merely behind. If that lasts for `context.settlingUs`, the key counts as
  *   diverged.
- * - `diverged` keys, to see whether they have converged. These are checked only when no fault is active and no message
- *   is in flight, because a crashed node or a message may still carry another value.
+ * - `diverged` keys, but only while no fault is active and no message is in flight. Until then they cannot count as
+ *   converged, because a crashed node or a message may still carry another value.
  */
 const keysToCheck = (state: DivergenceState, event: TraceEvent, context: DetectorContext): Iterable<string> => {
   const affected = keysAffectedByEvent(event, context)
@@ -190,8 +195,12 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
   return next
 })
 
-/** While copies differ, the detector needs every event, because time alone can turn a lag into a divergence. */
-const needsAllEventsFromUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
+/**
+ * Until when the caller may skip events that only send messages and set timers. While all copies agree, it always may
+ * (Infinity). Otherwise it never may (0): a lag becomes a divergence once `settlingUs` has passed, and the detector
+ * sees the time only when it is given an event.
+ */
+const skippableUntilUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
 
 const initial: DivergenceState = {
   differing: new Map(),
@@ -204,23 +213,23 @@ const initial: DivergenceState = {
  * Detects servers that are up and hold different values for a key. A difference does not count if it is only due to an
  * update that is still in flight.
  */
-export const divergedDetector: EventSkippingDetector<DivergenceState> = {
+export const divergedDetector: Detector<DivergenceState> = {
   name: 'diverged',
   definition:
     'Live servers hold different values for a key, and not just because an update is in flight: they accepted concurrent writes, or one stayed behind for the whole settling time, with no faults and no messages in flight.',
   initial,
   observe,
-  needsAllEventsFromUs,
+  needsAllEventsFromUs: skippableUntilUs,
   report: state => findingsToArray(state.diverged),
 }
 
-/** Detects that the servers that are up agree again after a divergence, with nothing in flight to change that. */
-export const convergedDetector: EventSkippingDetector<DivergenceState> = {
+/** Detects the end of a divergence: all live servers hold the same value again, and no message is in flight. */
+export const convergedDetector: Detector<DivergenceState> = {
   name: 'converged',
   definition:
     'After a divergence, all live servers hold the same values again, no fault is active and no message in flight could change them.',
   initial,
   observe,
-  needsAllEventsFromUs,
+  needsAllEventsFromUs: skippableUntilUs,
   report: state => findingsToArray(state.converged),
 }

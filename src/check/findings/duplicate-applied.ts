@@ -17,8 +17,10 @@ interface Duplicates {
   readonly findings: FindingList
 }
 
-// Only each node's latest writes are remembered, since a retry follows soon after the original. The limit trades the
-// size of the state against missing a very late duplicate.
+/**
+ * How many of each node's latest writes are remembered. The number is a rough choice: a retry follows soon after the
+ * original, and a small state is worth missing a very late duplicate.
+ */
 const MAX_WRITES_PER_NODE = 96
 
 const appliedWriteOf = ({ key, op, index }: AppliedWriteNote): AppliedWrite => ({

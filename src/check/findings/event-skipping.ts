@@ -9,22 +9,12 @@ export const onlySendsAndSetsTimers = ({ cause, effects }: TraceEvent): boolean 
   (cause.type === 'deliver' || cause.type === 'timer' || cause.type === 'synced') &&
   effects.every(({ type }) => type === 'sent' || type === 'timer-set')
 
-/** A detector that can tell the run which events it does not need to see, which saves time. */
-export interface EventSkippingDetector<State = unknown> extends Detector<State> {
-  /**
-   * The simulation time from which `observe` must be called for every event. The default is 0.
-   *
-   * Before that time, the caller may skip an event in which a node only sends messages and sets timers, unless that
-   * event ends the run. Infinity always allows such skipping.
-   */
-  needsAllEventsFromUs?(state: State): number
-}
-
 /**
- * Lets the run skip, for this detector, every event in which a node only sends messages and sets timers. This suits a
- * detector that reads only operations, faults and notes (`Outbox.note`).
+ * Marks a detector as having no use for events in which a node only sends messages and sets timers. The caller may then
+ * skip those events for the whole run, which saves time. This suits a detector that reads only operations, faults and
+ * notes.
  */
-export const withEventSkipping = (detector: Detector): EventSkippingDetector => ({
+export const withSkippingAllowed = (detector: Detector): Detector => ({
   ...detector,
   needsAllEventsFromUs: () => Infinity,
 })

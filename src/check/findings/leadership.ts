@@ -4,6 +4,9 @@ import type { NodeView } from '../../kernel/view.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
 
+/**
+ * A node's belief that it is the leader or lock holder: `over` which key of the store (`*` for all), in which `term`.
+ */
 type Authority = NonNullable<NodeView['authority']>
 
 /**
@@ -20,16 +23,18 @@ export interface TwoLeaderPeriod {
   readonly terms: readonly [number, number]
 }
 
-/**
- * The servers that currently believe that they are a leader or lock holder. `twoLeaderPeriods` has an entry for each
- * pair of these servers that claim the same key.
- */
+/** Which servers believe, at one moment, that they are a leader or lock holder. */
 export interface LeadershipState {
+  /** Each such server, with the data that it believes it controls, and its term. */
   readonly leaders: ReadonlyMap<NodeId, Authority>
-  readonly twoLeaderPeriods: readonly TwoLeaderPeriod[]
+  /** One entry for each pair of `leaders` that claim the same data right now. It is removed when either stops. */
+  readonly ongoingPeriods: readonly TwoLeaderPeriod[]
 }
 
-export const NO_LEADERS: LeadershipState = { leaders: new Map(), twoLeaderPeriods: [] }
+export const NO_LEADERS: LeadershipState = { leaders: new Map(), ongoingPeriods: [] }
+
+const isSameAuthority = (a: Authority | undefined, b: Authority | undefined): boolean =>
+  a?.over === b?.over && a?.term === b?.term
 
 const overlapOf = (a: Authority, b: Authority): string | undefined =>
   a.over === '*' ? b.over : b.over === '*' || a.over === b.over ? a.over : undefined
@@ -64,6 +69,8 @@ const authorityOf = (node: NodeId, context: DetectorContext): Authority | undefi
 /**
  * Updates, after one event, which servers believe they are a leader or hold a lock; both count as leadership. A crashed
  * node loses that belief, but a paused node keeps it.
+ *
+ * It is memoized because the `two-leaders` and `split-brain` detectors both call it for the same event.
  */
 export const leadershipAfterEvent = memoizeFold<LeadershipState>((state, event, context) => {
   let { leaders } = state
@@ -71,12 +78,12 @@ export const leadershipAfterEvent = memoizeFold<LeadershipState>((state, event, 
     if (!context.servers.includes(node)) continue
     const current = context.status(node) === 'down' ? undefined : authorityOf(node, context)
     const before = leaders.get(node)
-    if (before?.over === current?.over && before?.term === current?.term) continue
+    if (isSameAuthority(before, current)) continue
     const changed = new Map(leaders)
     if (current === undefined) changed.delete(node)
     else changed.set(node, current)
     leaders = changed
   }
   if (leaders === state.leaders) return state
-  return { leaders, twoLeaderPeriods: findTwoLeaderPeriods(leaders, state.twoLeaderPeriods, event.atUs) }
+  return { leaders, ongoingPeriods: findTwoLeaderPeriods(leaders, state.ongoingPeriods, event.atUs) }
 })

@@ -77,8 +77,9 @@ const detect = (
   if (op.kind === 'txn' && op.servedBy !== conflicting.op.servedBy) return undefined
   // If the key got this value more than once, the two clients may have read different writes, so nothing need be lost.
   // The initial value counts as a write.
-  if (possibleWritesOf(context.history, key, valueRead).length > (valueRead === canonicalJson(context.initial) ? 0 : 1))
-    return undefined
+  const isInitialValue = valueRead === canonicalJson(context.initial)
+  const timesWritten = possibleWritesOf(context.history, key, valueRead).length + (isInitialValue ? 1 : 0)
+  if (timesWritten > 1) return undefined
   // The update that was confirmed first is presumed lost, unless the replicas show that it won. That happens if the
   // other update was applied earlier but its reply was slow.
   const [lost, kept] = hasSurvived(conflicting, context) ? [op, conflicting.op] : [conflicting.op, op]

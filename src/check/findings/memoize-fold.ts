@@ -4,9 +4,11 @@ import type { DetectorContext } from '../detector-context.ts'
 type Fold<State> = (state: State, event: TraceEvent, context: DetectorContext) => State
 
 /**
- * Memoizes the last call of a fold. If several detectors share the fold and its initial state, they then share every
- * later state, and the fold runs only once per event. `context` is not part of the cache key, so every call with the
- * same event must pass an equivalent one.
+ * Lets several detectors share a fold, so that it runs only once per event. The last result is reused if `state` and
+ * `event` are the very same objects as in the last call. That holds if the detectors start from the same state object,
+ * and all see one event before any sees the next.
+ *
+ * `context` is not compared, so all calls for one event must describe the same moment of the same run.
  */
 export const memoizeFold = <State>(fold: Fold<State>): Fold<State> => {
   let last: { readonly state: State; readonly event: TraceEvent; readonly next: State } | undefined

@@ -38,8 +38,8 @@ interface NewThenOldState {
   readonly findings: FindingList
 }
 
-// Heuristic limits on the maps in `NewThenOldState`. They keep the state small, at the cost of missing an anomaly that
-// involves older entries.
+// Limits on the maps in `NewThenOldState`. The numbers are rough choices that keep the state small, at the cost of
+// missing an anomaly that involves older entries.
 const MAX_SEEN_VALUES_PER_KEY = 24
 const MAX_INVOKED_WRITES_PER_KEY = 48
 const MAX_PREDECESSOR_EDGES_PER_KEY = 48
@@ -48,7 +48,7 @@ const MAX_PREDECESSOR_EDGES_PER_KEY = 48
  * Whether `later` overwrote `earlier`, directly or through other writes. False if replicas applied the two in opposite
  * orders, because then neither is newer.
  */
-const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier: RequestId): boolean => {
+const overwrote = (edges: readonly PredecessorEdge[], later: RequestId, earlier: RequestId): boolean => {
   const reaches = (from: RequestId, to: RequestId): boolean => {
     const known = new Set([from])
     for (const op of known) for (const edge of edges) if (edge.op === op) known.add(edge.predecessor)
@@ -58,11 +58,11 @@ const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
 }
 
 /**
- * Of the two reads in a `SeenValue`, the later one that finished before `read` began. The caller ensures that
- * `firstReturnedRead` did.
+ * A read that returned `seen.value` before `laterRead` began. The caller must know that there is one. The most recently
+ * invoked read of the value is preferred, because it shows how late the value was still visible.
  */
-const latestReadBefore = ({ firstReturnedRead, lastInvokedRead }: SeenValue, read: Operation): Operation =>
-  succeededBeforeInvocationOf(lastInvokedRead, read) ? lastInvokedRead : firstReturnedRead
+const earlierReadOf = (seen: SeenValue, laterRead: Operation): Operation =>
+  succeededBeforeInvocationOf(seen.lastInvokedRead, laterRead) ? seen.lastInvokedRead : seen.firstReturnedRead
 
 /**
  * Whether `value` (canonical JSON) is older than `alreadySeen`. `read` returned `value`, and an earlier read returned
@@ -90,24 +90,23 @@ const isOlder = (
   const isInitial = (candidate: string): boolean => ['null', '""', canonicalJson(context.initial)].includes(candidate)
 
   const isOlderWrite = (write: Operation): boolean => {
-    // `alreadySeen` may be the initial value. If x is 0, then 1 (`write`), then 0 again, reading 0 and then 1 is fine,
-    // unless `earlierRead` began after `write` finished.
-    const earlierRead = latestReadBefore(alreadySeen, read)
+    const earlierRead = earlierReadOf(alreadySeen, read)
+    // If `earlierRead` returned a value that equals the initial one, it may have seen the key before any write. Then
+    // `write` is newer than what it saw. That is ruled out only if `write` finished before `earlierRead` began.
     const mayHaveSeenInitial = isInitial(alreadySeen.value) && !succeededBeforeInvocationOf(write, earlierRead)
     if (mayHaveSeenInitial) return false
     if (succeededBeforeInvocationOf(write, writeOfAlreadySeen)) return true
     const edges = state.predecessorEdges.get(key) ?? []
-    if (succeededBeforeInvocationOf(writeOfAlreadySeen, write) || isBuiltOn(edges, write.id, writeOfAlreadySeen.id))
+    if (succeededBeforeInvocationOf(writeOfAlreadySeen, write) || overwrote(edges, write.id, writeOfAlreadySeen.id))
       return false
-    if (isBuiltOn(edges, writeOfAlreadySeen.id, write.id)) return true
-    // The order of the writes is unknown, so the reads decide: `value` is older if it was also read before
-    // `alreadySeen` was, as in the reads 1, 2, 1.
+    if (overwrote(edges, writeOfAlreadySeen.id, write.id)) return true
+    // The order of the writes is unknown, so the reads decide: in the reads 1, 2, 1, the value 1 is older.
     const firstReadOfValue = state.seenValues.get(key)?.find(entry => entry.value === value)?.firstReturnedRead
+    // A read of the initial value need not have seen `write`, so it says nothing about the age of `write`.
     if (firstReadOfValue === undefined || isInitial(value)) return false
-    return (
-      succeededBeforeInvocationOf(firstReadOfValue, alreadySeen.lastInvokedRead) &&
-      (firstReadOfValue.returnedUs ?? 0) <= (alreadySeen.firstReturnedRead.returnedUs ?? 0)
-    )
+    const appearedFirst = (firstReadOfValue.returnedUs ?? 0) <= (alreadySeen.firstReturnedRead.returnedUs ?? 0)
+    // Overlapping reads may take effect in either order, so some read of `alreadySeen` must have begun afterwards.
+    return appearedFirst && succeededBeforeInvocationOf(firstReadOfValue, alreadySeen.lastInvokedRead)
   }
   if (!(writeOfValue === undefined ? isInitial(value) : isOlderWrite(writeOfValue))) return false
 
@@ -133,7 +132,7 @@ const detect = (
       isOlder(read, value, candidate, state, context),
   )
   if (alreadySeen === undefined) return undefined
-  const earlierRead = latestReadBefore(alreadySeen, read)
+  const earlierRead = earlierReadOf(alreadySeen, read)
   const servers = [earlierRead.servedBy, read.servedBy].filter(node => node !== undefined)
   return {
     name: 'new-then-old',
@@ -169,9 +168,9 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
   initial: { invokedWrites: new Map(), seenValues: new Map(), predecessorEdges: new Map(), findings: NO_FINDINGS },
   observe(state, event, context) {
     let next = state
-    const called = invokedRequestOf(event)
-    if (called !== undefined) {
-      const { id, key } = called
+    const request = invokedRequestOf(event)
+    if (request !== undefined) {
+      const { id, key } = request
       const op = context.history.findLast(candidate => candidate.id === id)
       const value = op === undefined ? undefined : jsonTextWrittenBy(op)
       if (value !== undefined) {
@@ -179,6 +178,7 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
         next = { ...next, invokedWrites: new Map(next.invokedWrites).set(key, writes) }
       }
     }
+    // Record which write overwrote which. That tells the order of two writes that overlap in time.
     for (const { key, op, predecessor } of appliedWritesOf(event)) {
       const edges = next.predecessorEdges.get(key) ?? []
       if (predecessor === null || edges.some(edge => edge.op === op && edge.predecessor === predecessor)) continue

@@ -9,7 +9,9 @@ export interface OperationTally {
   readonly ackedAndLost: number
   readonly unackedButKept: number
   readonly staleReads: number
-  /** Requests that reached a server that was up, but were refused or never answered: unavailability, as in CAP. */
+  /**
+   * Requests that a live server received but did not serve, whether by an error or by silence: CAP's unavailability.
+   */
   readonly refusedAtLiveNode: number
   readonly dirtyReads: number
 }
@@ -19,6 +21,7 @@ export interface OperationTally {
  * if it has several findings of the same kind, like a transaction with two lost writes.
  */
 export const tallyOperations = (history: History, findings: readonly Finding[]): OperationTally => {
+  // Each of these findings is about its first operation. Any others are context, like the write that a read missed.
   const count = (name: FindingName): number =>
     new Set(findings.flatMap(finding => (finding.name === name ? finding.ops.slice(0, 1) : []))).size
   const acked = history.filter(op => op.outcome === 'ok' && writtenKeys(op).length > 0).length

@@ -23,6 +23,13 @@ interface OutOfOrderState {
  */
 const MAX_RECENT_SEQUENCE_NUMBERS = 64
 
+/**
+ * How far below the oldest remembered sequence number an operation is still reported. Further below, it may be a
+ * duplicate whose original has been forgotten. Just below, it may really have been overtaken, as when a server applies
+ * `alice#2` first and then `alice#1`. The size of the margin is a rough choice.
+ */
+const REPORTING_MARGIN = 64
+
 export const outOfOrderDetector: Detector<OutOfOrderState> = {
   name: 'out-of-order',
   definition:
@@ -46,10 +53,10 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
           ? { ...before, recentSequenceNumbers }
           : { highestSequenceNumber: sequenceNumber, highestOp: op, recentSequenceNumbers },
       )
-      // A very old operation is not reported, because it may be a duplicate whose original has been forgotten. The
-      // cut-off is a heuristic.
-      if (!isOvertaken || sequenceNumber < (before.recentSequenceNumbers[0] ?? 0) - MAX_RECENT_SEQUENCE_NUMBERS)
-        continue
+      if (!isOvertaken) continue
+      const oldestRemembered = before.recentSequenceNumbers[0] ?? 0
+      const mayBeForgottenDuplicate = sequenceNumber < oldestRemembered - REPORTING_MARGIN
+      if (mayBeForgottenDuplicate) continue
       findings = appendFinding(findings, {
         name: 'out-of-order',
         atUs: event.atUs,

@@ -2,10 +2,9 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
-import type { Finding } from '../finding.ts'
+import type { Detector, Finding } from '../finding.ts'
 import { formatNodeId, sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
 import { isCasMismatch } from '../model.ts'
-import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 
@@ -45,7 +44,8 @@ const trackExchanges = (
 ): AvailabilityState['openRequests'] => {
   const { cause } = event
   let next = openRequests
-  // In an 'arrive' event, a message is either queued in the node's inbox or dropped, for example by a crashed node.
+  // 'deliver' means that the node handles the message. 'arrive' means that it does not: the message either waits in the
+  // inbox of a paused or busy node, or is lost.
   const reached = cause.type === 'arrive' && event.effects.every(effect => effect.type !== 'lost')
   if (cause.type === 'deliver' || (cause.type === 'arrive' && reached)) {
     const { from, to, info } = cause.message
@@ -99,7 +99,7 @@ const findUnavailableServers = (
     return wasUpThroughout(op.servedBy) ? [op.servedBy] : []
   }
   const phases = [...open.phaseByServer]
-  // The network is to blame, not the server, if the client's request or the server's reply never arrived.
+  // The network is to blame, not the server, if the exchange is stuck at 'request-sent' or 'reply-sent'.
   const reached = phases
     .filter(([, phase]) => phase === 'request-arrived' || phase === 'reply-arrived')
     .map(([node]) => node)
@@ -147,17 +147,17 @@ const without = (openRequests: AvailabilityState['openRequests'], id: RequestId)
  * Detects a violation of availability in the sense of the CAP theorem: a server that was up throughout did not serve a
  * request. Refusing means an error reply, or no reply before the client gives up.
  */
-export const refusedAtLiveNodeDetector: EventSkippingDetector<AvailabilityState> = {
+export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
   name: 'refused-at-live-node',
   definition:
     'A request reached a server that was up the whole time, but was refused, or still had no answer when the client gave up.',
   initial: { openRequests: new Map(), statusChangedUs: new Map(), hasSeenEndOfRun: false, findings: NO_FINDINGS },
   observe(state, event, context) {
     let { openRequests, statusChangedUs, hasSeenEndOfRun, findings } = state
-    const called = invokedRequestOf(event)
-    if (called !== undefined && event.cause.type === 'invoke' && context.clients.includes(event.cause.node)) {
+    const invoked = invokedRequestOf(event)
+    if (invoked !== undefined && event.cause.type === 'invoke' && context.clients.includes(event.cause.node)) {
       const request = { client: event.cause.node, invokedUs: event.atUs, phaseByServer: new Map() }
-      openRequests = new Map(openRequests).set(called.id, request)
+      openRequests = new Map(openRequests).set(invoked.id, request)
     }
     for (const effect of event.effects) {
       if (effect.type === 'status') statusChangedUs = new Map(statusChangedUs).set(effect.node, event.atUs)
@@ -172,6 +172,7 @@ export const refusedAtLiveNodeDetector: EventSkippingDetector<AvailabilityState>
       const finding = detect(op, request, current, context, event.index)
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }
+    // Requests that are open at the end count as unanswered, unless the run was cut off: then a reply may yet come.
     if (context.ended && !context.endedWithEventsPending && !hasSeenEndOfRun) {
       hasSeenEndOfRun = true
       for (const [id, request] of openRequests) {
@@ -187,6 +188,7 @@ export const refusedAtLiveNodeDetector: EventSkippingDetector<AvailabilityState>
       findings === state.findings
     return same ? state : { openRequests, statusChangedUs, hasSeenEndOfRun, findings }
   },
+  // While a request is open, the detector follows its messages, so no event may be skipped.
   needsAllEventsFromUs: ({ openRequests }) => (openRequests.size === 0 ? Infinity : 0),
   report: state => findingsToArray(state.findings),
 }

@@ -32,7 +32,7 @@ export const committedLiveCopiesOf = (key: string, context: DetectorContext): re
 export const copiesAgree = (copies: readonly ComparableCopy[]): boolean =>
   copies.every(copy => copy.value === copies[0]?.value)
 
-/** Every key of which some server that is up has a copy. */
+/** The keys that are stored on at least one server that is up. */
 export const keysOnLiveServers = (context: DetectorContext): readonly string[] => [
   ...new Set(
     context.servers.flatMap(node => (context.status(node) === 'up' ? Object.keys(context.view(node).values) : [])),

@@ -14,7 +14,8 @@ export interface AppliedWriteNote {
   readonly predecessor: RequestId | null
   /**
    * The write's position in the node's log, if it has one. A write that is applied again at the same index comes from
-   * re-reading the log after a restart. At another index, it is a duplicate.
+   * re-reading the log after a restart. At another index, it is a duplicate. The type is `Json` because the value is
+   * copied from the note unchecked.
    */
   readonly index: Json | undefined
   /** Whether the write adds to the old value instead of replacing it, as an append does. */

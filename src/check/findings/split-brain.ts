@@ -8,14 +8,14 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { type LeadershipState, leadershipAfterEvent, NO_LEADERS, type TwoLeaderPeriod } from './leadership.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 
-/** A reply that `node` sent while it and another node both believed they were the leader. */
-interface LeaderReply {
+/** One of the two nodes that both believed they were the leader during `period`. */
+interface RivalLeader {
   readonly period: TwoLeaderPeriod
   readonly node: NodeId
 }
 
 /** An operation that `node` carried out while it and another node both believed they were the leader. */
-interface LeaderOperation extends LeaderReply {
+interface LeaderOperation extends RivalLeader {
   readonly op: Operation
 }
 
@@ -27,45 +27,44 @@ interface SplitBrainState {
    */
   readonly endedPeriods: readonly TwoLeaderPeriod[]
   /**
-   * The replies that either leader sent during a two-leader period, keyed by the pending operation that they answer. A
-   * reply may be addressed to the client or to a forwarding node. When the operation completes, its replies show which
-   * leader served it.
+   * For each pending operation, the leaders that replied to it during a two-leader period, whether to the client or to
+   * a forwarding node. When the operation completes, this shows which leader served it.
    */
-  readonly repliesInTransit: ReadonlyMap<RequestId, readonly LeaderReply[]>
+  readonly repliersByOp: ReadonlyMap<RequestId, readonly RivalLeader[]>
   /**
    * The first operation that each leader carried out in each two-leader period. If both leaders have an entry for the
    * same period, that is a split brain.
    */
-  readonly firstOperations: readonly LeaderOperation[]
+  readonly firstOpPerLeader: readonly LeaderOperation[]
   readonly findings: FindingList
 }
 
 /**
- * The most entries that the detector keeps in `repliesInTransit`, and likewise in `firstOperations`. Beyond this limit
+ * The most entries that the detector keeps in `repliersByOp`, and likewise in `firstOpPerLeader`. Beyond this limit
  * the oldest entry is dropped, so a split brain that involves the dropped operation may be missed.
  */
 const MAX_TRACKED_OPERATIONS = 64
 
 const concerns = (period: TwoLeaderPeriod, op: Operation): boolean => period.scope === '*' || period.scope === op.key
 
-const noReplies: SplitBrainState['repliesInTransit'] = new Map()
+const noRepliers: SplitBrainState['repliersByOp'] = new Map()
 
 /**
- * Adds the replies that either of two simultaneous leaders sent in this event. Replies are recorded as they are sent,
- * because the leader may have stepped down by the time they reach the client.
+ * Adds the leaders that sent a reply in this event while they had a rival. They are recorded as they send it, because a
+ * leader may have stepped down by the time its reply reaches the client.
  */
-const withReplies = (
-  repliesInTransit: SplitBrainState['repliesInTransit'],
+const withRepliers = (
+  repliersByOp: SplitBrainState['repliersByOp'],
   event: TraceEvent,
   periods: readonly TwoLeaderPeriod[],
 ) => {
-  let next = repliesInTransit
+  let next = repliersByOp
   for (const effect of periods.length === 0 ? [] : event.effects) {
     if (effect.type !== 'sent') continue
     const { from: node, info } = effect.message
     const periodsOfNode = periods.filter(({ a, b }) => a === node || b === node)
     if (info.op === undefined || info.purpose !== 'reply' || periodsOfNode.length === 0) continue
-    const before = (next.get(info.op) ?? []).filter(reply => reply.node !== node)
+    const before = (next.get(info.op) ?? []).filter(leader => leader.node !== node)
     const longer = new Map(next).set(info.op, [...before, ...periodsOfNode.map(period => ({ period, node }))])
     const [oldest] = longer.keys()
     if (longer.size > MAX_TRACKED_OPERATIONS && oldest !== undefined) longer.delete(oldest)
@@ -75,46 +74,38 @@ const withReplies = (
 }
 
 /**
- * Finds which leader served `op`, and during which two-leader periods. A leader can overlap with several others at
- * once, so the result has one entry for each such period.
- *
- * The serving leader is `op.servedBy`, or the last leader to reply if `op.servedBy` is only a forwarding node.
- *
- * A period does not count if `op` was invoked before it began: `op` may already have been committed, so either leader
- * may reply to it.
+ * The leader that served `op`, listed once for each two-leader period in which it did so. A leader can have several
+ * rivals at once, and so be in several periods. The list is empty if the server had no rival.
  */
-const servingLeaderRepliesOf = (
+const servingLeaderEntriesOf = (
   op: Operation,
-  repliesInTransit: SplitBrainState['repliesInTransit'],
+  repliersByOp: SplitBrainState['repliersByOp'],
   ongoingPeriods: readonly TwoLeaderPeriod[],
-): readonly LeaderReply[] => {
-  const recordedReplies = repliesInTransit.get(op.id) ?? []
-  const node =
-    recordedReplies.length === 0 || recordedReplies.some(reply => reply.node === op.servedBy)
-      ? op.servedBy
-      : recordedReplies.at(-1)?.node
+): readonly RivalLeader[] => {
+  const repliers = repliersByOp.get(op.id) ?? []
+  // If `op.servedBy` is not among the leaders that replied, it only forwarded the last one's reply.
+  const wasForwarded = repliers.length > 0 && !repliers.some(leader => leader.node === op.servedBy)
+  const node = wasForwarded ? repliers.at(-1)?.node : op.servedBy
   if (node === undefined) return []
-  // No replies are recorded if the protocol's messages carry no operation id. Then assume that `node` replied just now.
-  // A period still counts only if `node` is one of its leaders and the operation began within it.
-  const replies =
-    recordedReplies.length === 0
-      ? ongoingPeriods.map(period => ({ period, node }))
-      : recordedReplies.filter(reply => reply.node === node)
-  return replies.filter(
-    reply => (reply.period.a === node || reply.period.b === node) && op.invokedUs >= reply.period.sinceUs,
-  )
+  // Some protocols' replies do not name their operation, so nothing is recorded. The best guess for the time of such a
+  // reply is now, when the operation completes.
+  const entries =
+    repliers.length === 0
+      ? ongoingPeriods.filter(({ a, b }) => a === node || b === node).map(period => ({ period, node }))
+      : repliers.filter(leader => leader.node === node)
+  // An operation that began before the period may have been committed while there was only one leader. A later reply
+  // then merely reports that result, and is no sign of a split brain.
+  return entries.filter(({ period }) => op.invokedUs >= period.sinceUs)
 }
 
-const withoutOp = (
-  repliesInTransit: SplitBrainState['repliesInTransit'],
-  op: RequestId,
-): SplitBrainState['repliesInTransit'] => {
-  if (!repliesInTransit.has(op)) return repliesInTransit
-  const rest = new Map(repliesInTransit)
+const withoutOp = (repliersByOp: SplitBrainState['repliersByOp'], op: RequestId): SplitBrainState['repliersByOp'] => {
+  if (!repliersByOp.has(op)) return repliersByOp
+  const rest = new Map(repliersByOp)
   rest.delete(op)
   return rest
 }
 
+/** A rough limit that keeps the state small. */
 const MAX_ENDED_PERIODS = 16
 
 /** Whether `node` still claims to be the leader, with the same term that it had during the given two-leader period. */
@@ -124,7 +115,8 @@ const isStillInTerm = ({ leaders }: LeadershipState, { a, terms }: TwoLeaderPeri
 /**
  * The writes that a storage node applied in this event at the request of either leader of a two-leader period.
  *
- * A period ends when either leader stops. A late write by the other one still counts while it leads in the same term.
+ * The rival may crash or step down while a write is on its way, which ends the period. Such a late write is included
+ * too, as long as its sender is still the leader in the same term.
  */
 const writesAppliedForLeaders = (
   event: TraceEvent,
@@ -132,12 +124,12 @@ const writesAppliedForLeaders = (
   context: DetectorContext,
 ): LeaderOperation[] => {
   const { leadership, endedPeriods } = state
-  const { twoLeaderPeriods } = leadership
-  return (twoLeaderPeriods.length + endedPeriods.length === 0 ? [] : appliedWritesOf(event)).flatMap(
+  const { ongoingPeriods } = leadership
+  return (ongoingPeriods.length + endedPeriods.length === 0 ? [] : appliedWritesOf(event)).flatMap(
     ({ op: id, requestedBy }) => {
       const op = requestedBy === null ? undefined : context.history.findLast(candidate => candidate.id === id)
       if (requestedBy === null || op === undefined) return []
-      return [...twoLeaderPeriods, ...endedPeriods.filter(period => isStillInTerm(leadership, period, requestedBy))]
+      return [...ongoingPeriods, ...endedPeriods.filter(period => isStillInTerm(leadership, period, requestedBy))]
         .filter(period => period.a === requestedBy || period.b === requestedBy)
         .map(period => ({ period, node: requestedBy, op }))
     },
@@ -160,7 +152,7 @@ const createFinding = (
   ops: [first.op.id, second.op.id],
   final: true,
   evidence:
-    `${formatNodeId(first.node)} and ${second.node} were both in charge from ${secondsFormat.at(period.sinceUs).slice(3)} on, and both acted: ` +
+    `${formatNodeId(first.node)} and ${second.node} were both in charge ${secondsFormat.at(period.sinceUs).replace('at', 'from')} on, and both acted: ` +
     `${formatNodeId(first.op.client)} ${describeOperation(first.op)} through ${first.node}, ${formatNodeId(second.op.client)} ${describeOperation(second.op)} through ${second.node}.`,
 })
 
@@ -175,41 +167,48 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
   initial: {
     leadership: NO_LEADERS,
     endedPeriods: [],
-    repliesInTransit: noReplies,
-    firstOperations: [],
+    repliersByOp: noRepliers,
+    firstOpPerLeader: [],
     findings: NO_FINDINGS,
   },
   observe(state, event, context) {
     const leadership = leadershipAfterEvent(state.leadership, event, context)
-    const { twoLeaderPeriods: current } = leadership
-    const isUncontested = current.length + state.endedPeriods.length + state.repliesInTransit.size === 0
-    if (isUncontested && leadership === state.leadership) return state
-    let repliesInTransit = withReplies(state.repliesInTransit, event, current)
-    const ended = state.leadership.twoLeaderPeriods.filter(period => !current.includes(period))
+    const { ongoingPeriods } = leadership
+    const hasNothingToTrack =
+      ongoingPeriods.length === 0 && state.endedPeriods.length === 0 && state.repliersByOp.size === 0
+    if (hasNothingToTrack && leadership === state.leadership) return state
+    // Note which leader replies to which operation, because it may step down before the client gets the reply.
+    let repliersByOp = withRepliers(state.repliersByOp, event, ongoingPeriods)
+    const ended = state.leadership.ongoingPeriods.filter(period => !ongoingPeriods.includes(period))
     const endedPeriods =
       ended.length === 0 ? state.endedPeriods : [...state.endedPeriods, ...ended].slice(-MAX_ENDED_PERIODS)
-    const done = writesAppliedForLeaders(event, { leadership, endedPeriods }, context)
-    for (const op of current.length === 0 && repliesInTransit.size === 0 ? [] : completedOperationsOf(event, context)) {
+    const leaderOperations = writesAppliedForLeaders(event, { leadership, endedPeriods }, context)
+    const mayInvolveRivals = ongoingPeriods.length > 0 || repliersByOp.size > 0
+    const completed = mayInvolveRivals ? completedOperationsOf(event, context) : []
+    for (const op of completed) {
       if (op.outcome === 'ok')
-        done.push(...servingLeaderRepliesOf(op, repliesInTransit, current).map(reply => ({ ...reply, op })))
-      repliesInTransit = withoutOp(repliesInTransit, op.id)
+        leaderOperations.push(
+          ...servingLeaderEntriesOf(op, repliersByOp, ongoingPeriods).map(leader => ({ ...leader, op })),
+        )
+      repliersByOp = withoutOp(repliersByOp, op.id)
     }
-    let { findings, firstOperations } = state
-    for (const { period, node, op } of done) {
-      if (!concerns(period, op) || firstOperations.some(earlier => earlier.period === period && earlier.node === node))
-        continue
-      const otherLeaderOperation = firstOperations.find(earlier => earlier.period === period)
-      firstOperations = [...firstOperations, { period, node, op }].slice(-MAX_TRACKED_OPERATIONS)
+    let { findings, firstOpPerLeader } = state
+    for (const { period, node, op } of leaderOperations) {
+      const firstOpsOfPeriod = firstOpPerLeader.filter(first => first.period === period)
+      const hasActedBefore = firstOpsOfPeriod.some(first => first.node === node)
+      if (hasActedBefore || !concerns(period, op)) continue
+      const [otherLeaderOperation] = firstOpsOfPeriod
+      firstOpPerLeader = [...firstOpPerLeader, { period, node, op }].slice(-MAX_TRACKED_OPERATIONS)
       if (otherLeaderOperation !== undefined)
         findings = appendFinding(findings, createFinding(period, otherLeaderOperation, { node, op }, event))
     }
     const same =
       leadership === state.leadership &&
       endedPeriods === state.endedPeriods &&
-      firstOperations === state.firstOperations &&
-      repliesInTransit === state.repliesInTransit &&
+      firstOpPerLeader === state.firstOpPerLeader &&
+      repliersByOp === state.repliersByOp &&
       findings === state.findings
-    return same ? state : { leadership, endedPeriods, firstOperations, repliesInTransit, findings }
+    return same ? state : { leadership, endedPeriods, firstOpPerLeader, repliersByOp, findings }
   },
   report: state => findingsToArray(state.findings),
 }

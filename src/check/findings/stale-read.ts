@@ -16,15 +16,19 @@ import {
 
 interface StaleReads {
   /**
-   * For each key, the two most recently invoked of the acknowledged writes, newest first. A read that begins in the
-   * microsecond in which the newest returns is concurrent with it, and so is checked against the second.
+   * For each key, the two acknowledged writes that were invoked last, newest first. Invocation decides because a value
+   * is surely overwritten only by a write that began after the value's own write had finished.
+   *
+   * The older of the two is a fallback. A read that begins at the very instant at which the newest write returns is
+   * concurrent with it, and need not see it.
    */
   readonly latestWrites: ReadonlyMap<string, readonly Operation[]>
   /**
-   * The write that each pending read must see, keyed by the read's id. It is the most recently invoked of the writes
-   * that were acknowledged before the read began. A read that returns an older value is stale.
+   * The write that each pending read must see, keyed by the read's id. Of the writes that were acknowledged before the
+   * read began, it is the one that was invoked last. The read is stale if it returns the initial value, or the value of
+   * a write that had finished before this one began.
    */
-  readonly mustSee: ReadonlyMap<string, Operation>
+  readonly requiredWriteByRead: ReadonlyMap<string, Operation>
   readonly findings: FindingList
 }
 
@@ -38,23 +42,26 @@ const withAcknowledgedWrite = (
   return new Map(latestWrites).set(key, sorted.slice(0, 2))
 }
 
+const returnedBefore = ({ returnedUs }: Operation, timeUs: number): boolean =>
+  returnedUs !== null && returnedUs < timeUs
+
 const detect = (
   read: Operation,
-  overwriter: Operation,
+  requiredWrite: Operation,
   context: DetectorContext,
   atIndex: number,
 ): Finding | undefined => {
   const value = canonicalJson(read.output)
-  if (value === jsonTextWrittenBy(overwriter, read.key)) return undefined
+  if (value === jsonTextWrittenBy(requiredWrite, read.key)) return undefined
   const latest = lastPossibleWriteOf(context.history, read.key, value)
-  if (latest !== undefined && !succeededBeforeInvocationOf(latest, overwriter)) return undefined
+  if (latest !== undefined && !succeededBeforeInvocationOf(latest, requiredWrite)) return undefined
   const writesOfValue = possibleWritesOf(context.history, read.key, value)
-  // The read is stale only if every write of `value` had finished before `overwriter`, the write that it missed, began.
-  if (writesOfValue.some(write => !succeededBeforeInvocationOf(write, overwriter))) return undefined
-  // A value that nobody wrote is wrong rather than stale, unless it is the initial value: `context.initial`, or '' in a
-  // key-value store.
+  // The read is stale only if every write of `value` had finished before `requiredWrite` began.
+  if (writesOfValue.some(write => !succeededBeforeInvocationOf(write, requiredWrite))) return undefined
+  // A value that nobody wrote is wrong rather than stale, unless it is the initial value. That is `context.initial`,
+  // but a key-value store may also return '' for a key that was never written.
   if (writesOfValue.length === 0 && read.output !== '' && value !== canonicalJson(context.initial)) return undefined
-  if (couldIncrementsExplainRead(read, overwriter, context.history)) return undefined
+  if (couldIncrementsExplainRead(read, requiredWrite, context.history)) return undefined
   const seenWrite = writesOfValue.at(-1)
   const gone =
     seenWrite === undefined
@@ -67,11 +74,11 @@ const detect = (
     by: read.client,
     nodes: read.servedBy === undefined ? [] : [read.servedBy],
     key: read.key,
-    ops: [read.id, overwriter.id, ...(seenWrite === undefined ? [] : [seenWrite.id])],
+    ops: [read.id, requiredWrite.id, ...(seenWrite === undefined ? [] : [seenWrite.id])],
     final: true,
     evidence:
       `${formatNodeId(read.client)} read ${sanitizeAndElideMiddle(read.key)}=${formatHistoryValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
-      `${formatNodeId(overwriter.client)}'s write of ${formatHistoryValue(JSON.parse(jsonTextWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${secondsFormat.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
+      `${formatNodeId(requiredWrite.client)}'s write of ${formatHistoryValue(JSON.parse(jsonTextWrittenBy(requiredWrite, read.key) ?? 'null'))} had finished ${secondsFormat.at(requiredWrite.returnedUs ?? 0)}, and ${gone}.`,
   }
 }
 
@@ -80,28 +87,32 @@ export const staleReadDetector: Detector<StaleReads> = {
   name: 'stale-read',
   definition:
     'A read returned a value that had already been overwritten: the newer write was acknowledged before the read began.',
-  initial: { latestWrites: new Map(), mustSee: new Map(), findings: NO_FINDINGS },
+  initial: { latestWrites: new Map(), requiredWriteByRead: new Map(), findings: NO_FINDINGS },
   observe(state, event, context) {
-    let { latestWrites, mustSee, findings } = state
-    const called = invokedRequestOf(event)
-    if (called !== undefined) {
-      const { id, key, kind } = called
-      const overwriter = latestWrites.get(key)?.find(write => (write.returnedUs ?? event.atUs) < event.atUs)
-      if (isRead({ kind }) && overwriter !== undefined) mustSee = new Map(mustSee).set(id, overwriter)
+    let { latestWrites, requiredWriteByRead, findings } = state
+    const request = invokedRequestOf(event)
+    if (request !== undefined) {
+      const { id, key, kind } = request
+      const requiredWrite = latestWrites.get(key)?.find(write => returnedBefore(write, event.atUs))
+      if (isRead({ kind }) && requiredWrite !== undefined)
+        requiredWriteByRead = new Map(requiredWriteByRead).set(id, requiredWrite)
     }
     for (const op of completedOperationsOf(event, context)) {
       for (const key of op.outcome === 'ok' ? writtenKeys(op) : [])
         if (jsonTextWrittenBy(op, key) !== undefined) latestWrites = withAcknowledgedWrite(latestWrites, op, key)
-      const overwriter = isRead(op) ? mustSee.get(op.id) : undefined
-      if (overwriter === undefined) continue
-      const rest = new Map(mustSee)
+      const requiredWrite = isRead(op) ? requiredWriteByRead.get(op.id) : undefined
+      if (requiredWrite === undefined) continue
+      const rest = new Map(requiredWriteByRead)
       rest.delete(op.id)
-      mustSee = rest
-      const finding = op.outcome === 'ok' ? detect(op, overwriter, context, event.index) : undefined
+      requiredWriteByRead = rest
+      const finding = op.outcome === 'ok' ? detect(op, requiredWrite, context, event.index) : undefined
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }
-    const same = latestWrites === state.latestWrites && mustSee === state.mustSee && findings === state.findings
-    return same ? state : { latestWrites, mustSee, findings }
+    const same =
+      latestWrites === state.latestWrites &&
+      requiredWriteByRead === state.requiredWriteByRead &&
+      findings === state.findings
+    return same ? state : { latestWrites, requiredWriteByRead, findings }
   },
   report: state => findingsToArray(state.findings),
 }

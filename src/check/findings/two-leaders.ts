@@ -21,8 +21,8 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
     const leadership = leadershipAfterEvent(state.leadership, event, context)
     if (leadership === state.leadership) return state
     let { findings } = state
-    for (const period of leadership.twoLeaderPeriods) {
-      if (state.leadership.twoLeaderPeriods.includes(period)) continue
+    for (const period of leadership.ongoingPeriods) {
+      if (state.leadership.ongoingPeriods.includes(period)) continue
       const { a, b, terms } = period
       const scopeText = period.scope === '*' ? '' : ` of ${period.scope}`
       findings = appendFinding(findings, {
@@ -31,7 +31,9 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
         atIndex: event.index,
         nodes: [a, b],
         ops: [],
+        // No later event can retract this finding.
         final: true,
+        // `formatNodeId` gives `a` a capital because it starts the sentence.
         evidence: `${formatNodeId(a)} (term ${terms[0]}) and ${b} (term ${terms[1]}) both believed they were in charge${scopeText} ${secondsFormat.at(event.atUs)}.`,
       })
     }

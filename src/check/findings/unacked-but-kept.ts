@@ -1,22 +1,22 @@
 import { describeOperation, formatNodeId, sanitizeAndElideMiddle, secondsFormat } from '../format.ts'
-import { createWriteFateDetector, trackedWritesOf } from './write-fate.ts'
+import { createWriteSurvivalDetector, trackedWritesOf } from './write-survival-detector.ts'
 
 /**
  * Detects a write that was never acknowledged, although a live replica holds its value or a value derived from it. The
  * finding appears once the replicas have had time to settle, and stays tentative until the run ends.
  */
-export const unackedButKeptDetector = createWriteFateDetector({
+export const unackedButKeptDetector = createWriteSurvivalDetector({
   name: 'unacked-but-kept',
   definition:
     'A write was never acknowledged (it got no answer, or was even refused), yet in the end live replicas hold it or a value derived from it.',
-  fateToReport: 'kept',
+  reportIf: 'kept',
   writesToTrack: op => (op.outcome === 'ok' ? [] : trackedWritesOf(op)),
-  describe: ({ writeId, key, client, reportedOpEndedUs }, context) => {
+  describe: ({ writeId, key, affectedOp }, context) => {
     const op = context.history.findLast(candidate => candidate.id === writeId)
     const outcomeText =
-      op?.outcome === 'fail' ? `was refused ${secondsFormat.at(reportedOpEndedUs)}` : 'never learned the outcome'
-    const requestText =
-      op === undefined ? 'asked to write' : describeOperation({ ...op, outcome: 'unknown', reason: '' })
-    return `${formatNodeId(client)} ${requestText} (${sanitizeAndElideMiddle(key)}) and ${outcomeText}. The live replicas hold it anyway.`
+      op?.outcome === 'fail' ? `was refused ${secondsFormat.at(affectedOp.endedUs)}` : 'never learned the outcome'
+    // With the outcome `unknown`, even a refused write is worded as "asked to write 1" instead of "wrote 1".
+    const requestText = op === undefined ? 'asked to write' : describeOperation({ ...op, outcome: 'unknown' })
+    return `${formatNodeId(affectedOp.client)} ${requestText} (${sanitizeAndElideMiddle(key)}) and ${outcomeText}. The live replicas hold it anyway.`
   },
 })

@@ -1,5 +1,4 @@
-import type { FindingName } from '../../check/finding.ts'
-import type { EventSkippingDetector } from '../../check/findings/event-skipping.ts'
+import type { Detector, FindingName } from '../../check/finding.ts'
 import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdict.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
@@ -60,7 +59,7 @@ export interface RunConstants {
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
   /** One detector for each kind of finding that the run looks for. Each may skip events that it does not need. */
-  readonly detectors: readonly EventSkippingDetector[]
+  readonly detectors: readonly Detector[]
   /** Whether the two checks that follow every event are on. A search for findings needs neither. */
   readonly tracksGoalsAndLinearizability: boolean
   /** Whether the run keeps the story, the charts and the panels' states, which only the screen needs. */

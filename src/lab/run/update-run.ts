@@ -1,4 +1,5 @@
-import { type EventSkippingDetector, onlySendsAndSetsTimers } from '../../check/findings/event-skipping.ts'
+import type { Detector } from '../../check/finding.ts'
+import { onlySendsAndSetsTimers } from '../../check/findings/event-skipping.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
@@ -36,7 +37,7 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isSkippab
   const { constants, detectorStates, detectorSkipsUntilUs } = run
   for (let i = 0; i < detectorSkipsUntilUs.length; i++) {
     if (isSkippable && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
-    const detector = constants.detectors[i] as EventSkippingDetector
+    const detector = constants.detectors[i] as Detector
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
     // Skipping starts only after time 0, so that every detector sees the first later event. A node that crashed at 0
     // counts as a fault only from then on, and a detector that skipped the event would overlook that fault.

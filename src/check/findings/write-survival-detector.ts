@@ -1,0 +1,258 @@
+import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import type { Operation } from '../../kernel/operation.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import type { DetectorContext } from '../detector-context.ts'
+import type { Detector, Finding, FindingName } from '../finding.ts'
+import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
+import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
+import {
+  canCheckWriteForLoss,
+  INITIAL_WRITE_SURVIVAL_STATE,
+  isQuiescent,
+  lossCheckDueUs,
+  survivingWritesOf,
+  type WriteSurvivalState,
+  writeSurvivalStateAfterEvent,
+} from './write-survival.ts'
+import { writtenKeys } from './written-keys.ts'
+
+/** A write that a detector follows, to see whether the replicas keep it or lose it. */
+export interface TrackedWrite {
+  readonly key: string
+  /** The operation that made the write. */
+  readonly writeId: RequestId
+  readonly writeInvokedUs: number
+  /**
+   * The operation that a finding would be about. That is the write itself, except for a dirty read, where it is the
+   * read that saw the write.
+   */
+  readonly affectedOp: {
+    readonly id: RequestId
+    readonly client: NodeId
+    /**
+     * When the operation returned or its client gave up. The replicas' time to settle is counted from then. An
+     * operation that never ended uses its invocation time instead.
+     */
+    readonly endedUs: number
+  }
+}
+
+interface TrackedWriteState extends TrackedWrite {
+  /**
+   * A write is due to be checked for loss once in each period without faults. This is the start of the period in which
+   * it was last checked, or null before its first check.
+   */
+  readonly lastCheckedPeriodStartUs: number | null
+}
+
+/** The state of a detector that follows writes to see whether the replicas keep them or lose them. */
+export interface WriteSurvivalDetectorState {
+  /** Which write replaced which on the replicas, and when the last fault ended. It tells if a write has survived. */
+  readonly survival: WriteSurvivalState
+  readonly trackedWrites: readonly TrackedWriteState[]
+  /** The earliest time at which a tracked write is due to be checked for loss, or Infinity if none is. */
+  readonly nextCheckUs: number
+  readonly hasSeenEndOfRun: boolean
+  /**
+   * Findings that later events may disprove, and that are then removed. A kept write may still be lost until the run
+   * ends. A lost write may reappear as long as a fault is active, a server is not up, or a message is in flight.
+   */
+  readonly tentativeFindings: readonly Finding[]
+  /** Findings that can no longer be disproved. This list only grows. */
+  readonly finalFindings: FindingList
+}
+
+/**
+ * Defines a detector that follows writes to see whether they survive on the replicas. It reports either lost writes,
+ * such as acknowledged ones, or kept writes, such as refused ones.
+ */
+export interface WriteSurvivalDetectorOptions {
+  readonly name: FindingName
+  readonly definition: string
+  /**
+   * Selects the writes whose survival is to be checked later. It is called when `op` completes, or when the run ends
+   * while `op` is pending and nothing is left to happen.
+   */
+  writesToTrack(op: Operation, context: DetectorContext): readonly TrackedWrite[]
+  /**
+   * Which tracked writes become findings, once the replicas have had time to settle. A write is `kept` if at least one
+   * server that is up holds it or a value derived from it. Otherwise it is `lost`.
+   */
+  readonly reportIf: 'lost' | 'kept'
+  /** The finding's evidence, in a sentence or two. */
+  describe(write: TrackedWrite, context: DetectorContext): string
+}
+
+/**
+ * The entries with which a detector follows `op` to see whether the replicas keep it: one for each key that `op`
+ * writes. A finding would be about `op` itself, not about a read that saw it.
+ */
+export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
+  writtenKeys(op).map(key => ({
+    key,
+    writeId: op.id,
+    writeInvokedUs: op.invokedUs,
+    affectedOp: { id: op.id, client: op.client, endedUs: op.returnedUs ?? op.gaveUpUs ?? op.invokedUs },
+  }))
+
+/**
+ * The most writes that a detector tracks, a heuristic limit that keeps its state small. Beyond it, the oldest writes
+ * are dropped and no longer checked for loss.
+ */
+const MAX_TRACKED_WRITES = 256
+
+const createFinding = (
+  options: WriteSurvivalDetectorOptions,
+  write: TrackedWrite,
+  context: DetectorContext,
+  atIndex: number,
+  final: boolean,
+): Finding => ({
+  name: options.name,
+  atUs: context.nowUs,
+  atIndex,
+  by: write.affectedOp.client,
+  nodes: [],
+  key: write.key,
+  ops: [...new Set([write.affectedOp.id, write.writeId])],
+  final,
+  evidence: options.describe(write, context),
+})
+
+const isAbout = (write: TrackedWrite) => (finding: Finding) =>
+  finding.key === write.key && finding.ops[0] === write.affectedOp.id && finding.ops.at(-1) === write.writeId
+
+const earliestCheckUs = (
+  survival: WriteSurvivalState,
+  writes: readonly TrackedWriteState[],
+  context: DetectorContext,
+): number => {
+  let due = Number.POSITIVE_INFINITY
+  for (const write of writes) {
+    if (write.lastCheckedPeriodStartUs !== null && write.lastCheckedPeriodStartUs === survival.faultFreeSinceUs)
+      continue
+    due = Math.min(due, lossCheckDueUs(survival, write.affectedOp.endedUs, context) ?? Number.POSITIVE_INFINITY)
+  }
+  return due
+}
+
+const checkTrackedWrites = (
+  options: WriteSurvivalDetectorOptions,
+  state: WriteSurvivalDetectorState,
+  context: DetectorContext,
+  atIndex: number,
+): WriteSurvivalDetectorState => {
+  const survivorsByKey = new Map<string, ReadonlySet<RequestId>>()
+  const survives = (write: TrackedWrite): boolean => {
+    const known = survivorsByKey.get(write.key) ?? survivingWritesOf(state.survival, write.key, context)
+    survivorsByKey.set(write.key, known)
+    return known.has(write.writeId)
+  }
+  const isFinal = options.reportIf === 'lost' ? isQuiescent(context) : context.ended
+  let { tentativeFindings, finalFindings } = state
+  const stillTracked: TrackedWriteState[] = []
+  for (const write of state.trackedWrites) {
+    const due = lossCheckDueUs(state.survival, write.affectedOp.endedUs, context)
+    if (due === undefined || due > context.nowUs) {
+      stillTracked.push(write)
+      continue
+    }
+    if (!canCheckWriteForLoss(state.survival, write.key, write.writeInvokedUs)) continue
+    const isFinding = survives(write) === (options.reportIf === 'kept')
+    const reported = tentativeFindings.length === 0 ? undefined : tentativeFindings.find(isAbout(write))
+    if (reported !== undefined) tentativeFindings = tentativeFindings.filter(finding => finding !== reported)
+    const { faultFreeSinceUs } = state.survival
+    stillTracked.push(
+      write.lastCheckedPeriodStartUs === faultFreeSinceUs
+        ? write
+        : { ...write, lastCheckedPeriodStartUs: faultFreeSinceUs },
+    )
+    if (!isFinding) continue
+    // If the run was cut off before it was quiescent, the write may yet be kept or lost, so report nothing new.
+    if (reported === undefined && context.endedWithEventsPending && !isQuiescent(context)) continue
+    const base = reported ?? createFinding(options, write, context, atIndex, isFinal)
+    const finding = base.final === isFinal ? base : { ...base, final: isFinal }
+    if (!finding.final) tentativeFindings = [...tentativeFindings, finding]
+    else {
+      finalFindings = appendFinding(finalFindings, finding)
+      stillTracked.pop()
+    }
+  }
+  return {
+    ...state,
+    tentativeFindings,
+    finalFindings,
+    trackedWrites: stillTracked,
+    nextCheckUs: earliestCheckUs(state.survival, stillTracked, context),
+  }
+}
+
+const newlyTrackedWrites = (
+  options: WriteSurvivalDetectorOptions,
+  state: WriteSurvivalDetectorState,
+  event: TraceEvent,
+  context: DetectorContext,
+): readonly TrackedWriteState[] => {
+  const completed = completedOperationsOf(event, context)
+  const includesPending = context.ended && !state.hasSeenEndOfRun && !context.endedWithEventsPending
+  const ops = includesPending ? [...completed, ...context.history.filter(op => op.returnedUs === null)] : completed
+  if (ops.length === 0) return []
+  return ops
+    .flatMap(op => options.writesToTrack(op, context))
+    .filter(
+      write =>
+        !state.trackedWrites.some(
+          known => known.writeId === write.writeId && known.affectedOp.id === write.affectedOp.id,
+        ),
+    )
+    .map(write => ({ ...write, lastCheckedPeriodStartUs: null }))
+}
+
+/**
+ * Creates a detector that follows writes, and reports either those that the replicas lose or those that they keep.
+ *
+ * Replicas need time to repair themselves, so a write is never checked while a fault is active. The check comes
+ * `context.settlingUs` after the operation or the last fault ended, whichever is later. If the run ends with nothing
+ * left to happen, there is no need to wait that long.
+ */
+export const createWriteSurvivalDetector = (
+  options: WriteSurvivalDetectorOptions,
+): Detector<WriteSurvivalDetectorState> => ({
+  name: options.name,
+  definition: options.definition,
+  initial: {
+    survival: INITIAL_WRITE_SURVIVAL_STATE,
+    trackedWrites: [],
+    nextCheckUs: Number.POSITIVE_INFINITY,
+    hasSeenEndOfRun: false,
+    tentativeFindings: [],
+    finalFindings: NO_FINDINGS,
+  },
+  observe(state, event, context) {
+    const survival = writeSurvivalStateAfterEvent(state.survival, event, context)
+    const newWrites = newlyTrackedWrites(options, state, event, context)
+    let next = state
+    if (newWrites.length > 0)
+      next = { ...next, trackedWrites: [...next.trackedWrites, ...newWrites].slice(-MAX_TRACKED_WRITES) }
+    const hasJustEnded = context.ended && !state.hasSeenEndOfRun
+    if (survival !== state.survival || hasJustEnded) next = { ...next, survival, hasSeenEndOfRun: context.ended }
+    const faultsChanged = survival.faultFreeSinceUs !== state.survival.faultFreeSinceUs
+    if (newWrites.length > 0 || faultsChanged)
+      next = { ...next, nextCheckUs: earliestCheckUs(survival, next.trackedWrites, context) }
+    // A tentative finding is checked again whenever the live servers' copies may have changed: a replica applies a
+    // write, a node starts, or a fault begins or ends. Faults count because only servers that are up are looked at.
+    const copiesMayHaveChanged =
+      next.tentativeFindings.length > 0 &&
+      (appliedWritesOf(event).length > 0 || event.cause.type === 'start' || faultsChanged)
+    const canFinalize = next.tentativeFindings.length > 0 && isQuiescent(context)
+    const isDue =
+      next.trackedWrites.length > 0 &&
+      (context.nowUs >= next.nextCheckUs || hasJustEnded || copiesMayHaveChanged || canFinalize)
+    return isDue ? checkTrackedWrites(options, next, context, event.index) : next
+  },
+  needsAllEventsFromUs: ({ tentativeFindings, nextCheckUs }) => (tentativeFindings.length === 0 ? nextCheckUs : 0),
+  report: state =>
+    state.tentativeFindings.length === 0
+      ? findingsToArray(state.finalFindings)
+      : [...findingsToArray(state.finalFindings), ...state.tentativeFindings].sort((a, b) => a.atIndex - b.atIndex),
+})
