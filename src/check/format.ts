@@ -5,7 +5,7 @@ import { transactionAccessesOf } from './transaction.ts'
 
 /** How an explanation formats a time. A history file without timestamps uses line or record numbers as times. */
 export interface TimeFormat {
-  /** Formats a time as a phrase: `at 1.42 s`, or `at line 17`. */
+  /** Formats a time as a phrase: `at 1.42 s`, or `at line 17` where line numbers stand in for times. */
   at(time: number): string
 }
 
@@ -20,6 +20,8 @@ export const secondsFormat: TimeFormat = {
 
 const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 const MAX_TEXT_LENGTH = 60
+/** How many characters of a long text are kept after the ellipsis. */
+const TAIL_LENGTH = 11
 
 /**
  * Makes untrusted data, such as a key or a file name, safe to show on one line. Control characters, line breaks and
@@ -27,10 +29,15 @@ const MAX_TEXT_LENGTH = 60
  */
 export const replaceUnprintable = (text: string): string => text.replace(unprintable, '\u00b7')
 
-/** Applies `replaceUnprintable`, and cuts out the middle of a long text. `sanitizeAndTruncate` cuts off the end. */
+/**
+ * Makes untrusted text safe and short enough to quote in a message. Unprintable characters become `·`, and the middle
+ * of a long text becomes `…`.
+ */
 export const sanitizeAndElideMiddle = (text: string): string => {
   const safe = replaceUnprintable(text)
-  return safe.length <= MAX_TEXT_LENGTH ? safe : `${safe.slice(0, MAX_TEXT_LENGTH - 12)}\u2026${safe.slice(-11)}`
+  if (safe.length <= MAX_TEXT_LENGTH) return safe
+  const ending = `\u2026${safe.slice(-TAIL_LENGTH)}`
+  return safe.slice(0, MAX_TEXT_LENGTH - ending.length) + ending
 }
 
 /**
@@ -45,8 +52,8 @@ export const formatHistoryValue = (value: Json | undefined): string => {
 }
 
 /**
- * Spells a node's id as a proper name: `Alice`, `Process 3`, `n4`. A server `primary` becomes `Primary` too.
- * `displayNameOf` tells clients from servers, and knows a lab's own names.
+ * Spells a node's id as a proper name: `alice` becomes `Alice`, `3` becomes `Process 3`, and `n4` stays `n4`. If you
+ * have the node's lab, prefer `displayNameOf`, which uses the names that the lab defines.
  */
 export const formatNodeId = (id: string): string => {
   if (/^\d+$/.test(id)) return `Process ${id}`

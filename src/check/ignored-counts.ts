@@ -4,14 +4,20 @@ import { isCasMismatch } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type { RequestedConsistency } from './verdict.ts'
 
-/** Counts of what the parser ignored in a file. The parsed history no longer shows them. */
+/**
+ * How many entries of a history file the parser ignored, by reason. Only the parser can count them, because they are
+ * missing from the history that it returns. The field names are part of the JSON report.
+ */
 export interface ParserIgnoredCounts {
   /**
    * The number of reads that returned nil in an EDN or JSON file, where Knossos takes nil to mean "result unknown". The
    * parser turns them into reads without a response.
    */
   readonly nilReads: number
-  /** Like `nilReads`, but for reads inside transactions. The parser removes these steps from their transactions. */
+  /**
+   * The number of reads inside transactions that returned nil, where Knossos takes nil to mean "result unknown". The
+   * parser removes each such read from its transaction's list of steps.
+   */
   readonly nilSteps: number
   /** The number of the file's entries that come from Jepsen's nemesis, the process that injects faults. */
   readonly nemesis: number
@@ -20,13 +26,15 @@ export interface ParserIgnoredCounts {
 }
 
 /**
- * How many entries of a history the parser or the checker ignored, because they tell the check nothing. The JSON report
- * prints these fields under `leftOut`.
+ * How many entries of a history were ignored because they tell the check nothing: the parser's counts, plus two for
+ * what the checker ignored. The JSON report prints these fields under `leftOut`.
  */
 export interface IgnoredEntryCounts extends ParserIgnoredCounts {
-  /** The number of failed operations that the checker ignored (see `isIgnoredFailure`). */
+  /**
+   * The number of operations that failed, except any cas whose failure tells the checker about the register's value.
+   */
   readonly failed: number
-  /** The number of reads and read-only transactions without a response, excluding `nilReads`. */
+  /** The number of reads and read-only transactions for which the file has no response. */
   readonly unansweredReads: number
 }
 
@@ -36,13 +44,13 @@ const onlyReads = (op: Operation): boolean =>
   isRead(op) || (op.kind === 'txn' && transactionAccessesOf(op).every(({ f }) => f === 'r'))
 
 /**
- * A cas that found an unexpected value had no effect, but shows what the register did not hold. Only the
- * linearizability and sequential checkers use that.
+ * Whether `op` failed, and the checker of `consistency` learns nothing from it. A cas that found an unexpected value
+ * shows what the register did not hold, but only the linearizability and sequential checkers can use that information.
  */
 const isIgnoredFailure = (op: Operation, consistency: RequestedConsistency): boolean =>
   isCasMismatch(op) ? consistency !== 'linearizable' && consistency !== 'sequential' : op.outcome === 'fail'
 
-/** Adds the counts of the operations that the checker of `consistency` ignores to the parser's counts. */
+/** Counts the operations that the checker of `consistency` ignores. The result also includes the parser's counts. */
 export const ignoredCountsOf = (
   history: History,
   consistency: RequestedConsistency,
@@ -51,7 +59,7 @@ export const ignoredCountsOf = (
   const readsWithoutResponse = history.filter(op => op.outcome === 'unknown' && onlyReads(op))
   return {
     failed: history.filter(op => isIgnoredFailure(op, consistency)).length,
-    // The `nilReads` also lack a response, but have their own count.
+    // The parser removes the response of a read whose nil means "result unknown". Do not count such a read twice.
     unansweredReads: readsWithoutResponse.length - ignoredByParser.nilReads,
     ...ignoredByParser,
   }

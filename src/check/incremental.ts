@@ -28,19 +28,19 @@ interface SavedLinearization {
  */
 interface ObjectCheck {
   /**
-   * The possible linearizations of the forgotten prefix of the history. Each holds the resulting object state, and says
-   * which of `operations` have already taken effect. Every search starts from these.
+   * Every way in which things may stand at the checkpoint, and thus the starting points of every search. Each holds the
+   * object's state. It also says which of the operations that were in progress at the checkpoint had taken effect.
    */
   readonly prefixLinearizations: readonly SavedLinearization[]
   /**
-   * The operations after the forgotten prefix of the history, in order of invocation, plus older ones that will never
-   * get a response.
+   * The operations that had not completed before the checkpoint, in order of invocation. They include old ones that
+   * will never get a response.
    */
   readonly operations: readonly Operation[]
   readonly answer: ConsistencyVerdict['answer']
   /**
-   * When a response first made the history non-linearizable. An operation invoked at that same time could still make
-   * the response legal, so the violation is final only once time has moved on.
+   * The time of the response that made the history non-linearizable. An operation invoked at that same time could still
+   * make the response legal, so the violation is final only once time has moved on.
    */
   readonly violatedUs: number | null
   /**
@@ -64,18 +64,18 @@ export interface IncrementalCheckState {
 export const INITIAL_INCREMENTAL_CHECK_STATE: IncrementalCheckState = { checksByKey: new Map(), totalSearchSteps: 0 }
 
 /**
- * The most steps that the linearizability search after each response may take. If the search needs more, the key's
- * verdict is `unknown`.
+ * The most steps that the linearizability search after each response may take; a rough choice that keeps a run
+ * responsive. If the search needs more, the key's verdict is `unknown`.
  */
 const MAX_STEPS_PER_RESPONSE = 3_000
 /**
- * The limit on `ObjectCheck.prefixLinearizations`, beyond which a key's check gives up and stays `unknown`. A higher
- * limit would give up less often, but slow down every later search.
+ * How many starting points for its searches a key's check may keep before it gives up and stays `unknown`. The number
+ * is a rough choice: a higher one would give up less often, but slow down every later search.
  */
 const MAX_SAVED_LINEARIZATIONS = 400
 /**
- * How many operations that will never get a response the check keeps for one key. Beyond this limit it forgets the
- * oldest, and from then on reports `unknown` instead of a violation.
+ * An operation whose client gave up may still take effect at any time, so the check has to keep it. Beyond this many
+ * for one key, the check forgets the oldest, and from then on reports `unknown` instead of a violation.
  */
 const MAX_INDETERMINATE_OPS = 200
 
@@ -207,7 +207,11 @@ const checkObject = (
   return { object: advanced.object, steps: steps + advanced.steps }
 }
 
-/** Whether no later operation can change a key's verdict. */
+/**
+ * Whether no later operation can change a key's verdict. A check that has given up has discarded its data, so it cannot
+ * resume. A violation is final only once time has moved on, because a write invoked in the same microsecond as a read's
+ * response could still explain that read.
+ */
 const isFinal = ({ hasGivenUp, violatedUs }: ObjectCheck, nowUs: number): boolean =>
   hasGivenUp || (violatedUs !== null && violatedUs < nowUs)
 
@@ -236,7 +240,7 @@ const withOperation = (
 
 /**
  * Updates the incremental linearizability check with the invocations and responses of one event. An object's history
- * before its oldest pending invocation is reduced to the states that it can lead to. The work per response therefore
+ * before its oldest pending invocation is reduced to the states that it can lead to. The size of each search therefore
  * depends on what is pending, not on the length of the run. A transaction makes the verdict `unknown`.
  */
 export const updateIncrementalCheck = (
@@ -248,6 +252,7 @@ export const updateIncrementalCheck = (
   const find = (id: string) => context.history.findLast(op => op.id === id)
   const request = invokedRequestOf(event)
   const invoked = request === undefined ? undefined : find(request.id)
+  // The history may already show a response from this same event. Hide it here, because the loop below adds it.
   const pending: Operation | undefined =
     invoked === undefined
       ? undefined
@@ -272,15 +277,15 @@ export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Co
 }
 
 /**
- * Caches the verdict for each violation. Finding the counterexample takes a search, and the screen asks for the verdict
- * on every frame.
+ * Caches the full verdict of each key's check that has found a violation. Finding the counterexample takes a search,
+ * and the screen asks for the verdict on every frame.
  */
 const verdictCache = new WeakMap<ObjectCheck, ConsistencyVerdict>()
 
 /**
  * The answer of `linearizabilitySoFar` as a full verdict. The check keeps too little to explain a violation, so this
- * function searches the run's full `history` for a counterexample. If that search gives up, the verdict is `unknown`,
- * because a `violated` verdict must carry a counterexample.
+ * function searches the run's full `history` for a counterexample. A `violated` verdict must carry one. If that search
+ * gives up, even a proven violation is therefore reported as `unknown`.
  */
 export const verdictOfIncrementalCheck = (
   state: IncrementalCheckState,

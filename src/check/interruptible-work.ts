@@ -1,32 +1,33 @@
 /**
- * A long computation that can be stopped early. Now and then it yields a function that builds the result so far. The
- * caller then has two choices:
- * - To continue, it resumes the generator.
- * - To stop, it calls the yielded function with a reason, as in `partialResult('time is up')`, and uses what that
- *   returns.
+ * A long computation, such as a search, that its caller can stop early. Now and then it yields a function that builds
+ * the result so far. To continue, the caller resumes the generator. To stop, the caller passes that function a reason,
+ * such as "time is up", and uses what it returns.
  */
-export type InterruptibleWork<Result> = Generator<PartialResult<Result>, Result, void>
-type PartialResult<Result> = (why: string) => Result
+export type InterruptibleWork<Result> = Generator<PartialResultBuilder<Result>, Result, void>
+type PartialResultBuilder<Result> = (stopReason: string) => Result
 
 /** Runs a generator to its end, ignoring what it yields, and returns its result. */
-export const runToCompletion = <Result>(work: Generator<unknown, Result, void>): Result => {
+export const runToCompletion = <Result>(computation: Generator<unknown, Result, void>): Result => {
   for (;;) {
-    const { done, value } = work.next()
+    const { done, value } = computation.next()
     if (done) return value
   }
 }
 
 /**
- * Runs `work` as one part of a larger interruptible computation, and returns the result of `work`. Whenever `work`
- * yields, this yields `partialResult` instead, which builds the larger computation's result so far.
+ * Lets an interruptible computation, such as a consistency check, run the generator `inner` as one of its steps. Use it
+ * with `yield*`, which evaluates to the result of `inner`.
+ *
+ * Whoever stops the outer computation expects its kind of result, not that of `inner`. So at each pause of `inner`,
+ * this discards what `inner` yielded and yields `buildOuterResult` instead.
  */
 export function* runNestedWork<Result, OuterResult>(
-  work: Generator<unknown, Result, void>,
-  partialResult: PartialResult<OuterResult>,
-): Generator<PartialResult<OuterResult>, Result, void> {
+  inner: Generator<unknown, Result, void>,
+  buildOuterResult: PartialResultBuilder<OuterResult>,
+): Generator<PartialResultBuilder<OuterResult>, Result, void> {
   for (;;) {
-    const { done, value } = work.next()
+    const { done, value } = inner.next()
     if (done) return value
-    yield partialResult
+    yield buildOuterResult
   }
 }

@@ -20,30 +20,34 @@ export interface LinearizabilityOptions {
   /** The memory limit of all searches together. */
   readonly maxBytes?: number
   readonly timeFormat?: TimeFormat
-  /** Default true. False saves time. */
+  /**
+   * Whether to find the operations that conflict in a violation (default true). False saves time: the verdict is still
+   * `violated`, but it may name no operations and have no explanation.
+   */
   readonly findsCounterexample?: boolean
   /**
-   * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
-   * `checkInOnePass`), because the search takes quadratic time on them. Smaller objects are left to the search,
-   * which finds the earliest violation. By default, every object is searched.
+   * Sets and transactional registers with at least this many operations first get a one-pass check, because the search
+   * takes quadratic time on them. The search then runs only if that check cannot decide. By default there is no such
+   * check, because it may report a later violation than the earliest, which the search finds.
    */
   readonly minOpsForOnePassCheck?: number
 }
 
-/** The default limit on search steps: many times what the hardest published histories need to be checked. */
-export const defaultLinearizabilityBudget = (history: History): number => 600_000 + 4 * history.length
 /**
- * How many search steps each object gets in its first turn. The objects take turns, and each object's turn is twice as
- * long as its last.
+ * The default limit on search steps. The fixed part allows for backtracking, and the part for each operation lets a
+ * long but easy history finish. Both numbers are rough choices, far above what histories from real tests have needed.
+ */
+export const defaultLinearizabilityBudget = (history: History): number => 600_000 + 4 * history.length
+
+/**
+ * How many search steps each object gets in its first turn. The objects take turns so that a hard one cannot use up the
+ * budget and hide a violation in another. Each turn is twice as long as the last.
  */
 const FIRST_TURN_STEPS = 2_000
 /** The default number of search steps between two yields, which is a few milliseconds of work. */
 const DEFAULT_STEPS_PER_YIELD = 250
 const BYTES_PER_MEGABYTE = 1024 * 1024
-/**
- * The memory limit of a search. The linearizability search uses it by default, and the search for a sequential order
- * always does.
- */
+/** The default memory limit of a search for a linearizable or a sequential order. */
 export const MAX_SEARCH_BYTES = 256 * BYTES_PER_MEGABYTE
 /** The reason for an `unknown` verdict when a search has reached its memory limit. */
 export const outOfMemoryReason = (bytes: number): string =>
@@ -62,7 +66,8 @@ const progressOf = (
 
 /**
  * Tries to decide linearizability in one pass, for a set or for registers with transactions. The state (all elements,
- * or all keys) grows with the history, so a search, which copies it at every step, would take quadratic time.
+ * or all keys) grows with the history, so a search, which copies it at every step, would take quadratic time. A short
+ * history is left to the search, which is quick at that size and finds the earliest violation.
  */
 const checkInOnePass = (
   subhistory: Subhistory,

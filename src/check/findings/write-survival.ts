@@ -13,30 +13,21 @@ interface PredecessorEdge {
   readonly predecessor: RequestId | null
   readonly atUs: number
   readonly node: NodeId
-  /** The position of `op` in the log of `node`; null without a log. */
+  /** The position of `op` in the log of `node`; null if the protocol keeps no log. */
   readonly logIndex: number | null
-  /**
-   * Whether `node` had already applied `op` earlier in its log, and applied it again because it mistook a retry for a
-   * new request.
-   */
-  readonly isReapplied: boolean
-  /**
-   * Whether `op` had already returned to its client when `node` overwrote `predecessor` with it. Such a late overwrite
-   * does not by itself supersede `predecessor` (see `WriteSurvivalState`).
-   */
-  readonly replacedAfterResponse: boolean
+  /** Whether `op` is a legitimate successor of `predecessor`, so that overwriting `predecessor` did not lose it. */
+  readonly supersedes: boolean
 }
 
 /**
- * What detectors record in order to tell whether a write survives: a live replica holds it, or a surviving write
- * superseded it.
+ * What detectors record in order to tell whether a write survives or is lost. A write survives if a live replica holds
+ * it, or if a surviving write superseded it.
  *
- * An ordinary overwrite is ordered after the old value before it is acknowledged. An overwrite that happens only later
- * resolves a conflict by discarding a write, as last-writer-wins does when a partition heals. So B supersedes A if some
- * replica applies B on top of A, and one of these holds:
- * - B has not returned to its client yet.
+ * Write B supersedes write A if a replica applies B on top of A before B returns to its client, as in any ordinary
+ * overwrite. If B had already returned, the replica is settling a conflict by discarding A, as last-writer-wins does
+ * when a partition heals. That does not count as superseding, with two exceptions:
  * - B is an append, so the value of A is still there.
- * - The replica mistook a retry of B for a new request, and so its log has B again after A (`isReapplied`).
+ * - The replica mistook a retry of B for a new request, and its log reads B, A, B. That is a duplicate, not a conflict.
  */
 export interface WriteSurvivalState {
   /**
@@ -45,8 +36,8 @@ export interface WriteSurvivalState {
    */
   readonly predecessorsByKey: ReadonlyMap<string, readonly PredecessorEdge[]>
   /**
-   * For each key, the `atUs` of the newest edge dropped from `predecessorsByKey` to save memory. A write invoked by
-   * then may be missing edges, so it cannot be checked for loss.
+   * For each key, the time up to which its entries in `predecessorsByKey` have been dropped to save memory. A write
+   * that was invoked at or before that time cannot be checked for loss.
    */
   readonly evictedUpToUs: ReadonlyMap<string, number>
   /** When the last fault ended. It is 0 if there has been no fault, and null during a fault. */
@@ -60,26 +51,30 @@ export const INITIAL_WRITE_SURVIVAL_STATE: WriteSurvivalState = {
 }
 
 /**
- * The limit on each key's edges in `predecessorsByKey`. Beyond it the oldest edge is dropped, and writes invoked up to
- * that edge's time can no longer be checked for loss.
+ * How many overwrites are remembered for each key; a rough choice that bounds memory. Beyond it the oldest is dropped,
+ * and writes that were invoked before that overwrite can no longer be checked for loss.
  */
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
-/** Records which write replaced which, and when faults ended. Memoized because several detectors share it. */
+/**
+ * Records which write replaced which, to tell whether a write is lost. Also records when the last fault ended, because
+ * the replicas get time for repairs after that. Memoized because several detectors share it.
+ */
 export const writeSurvivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []
     const logIndex = typeof index === 'number' ? index : null
-    const isReapplied =
+    const isDuplicateInLog =
       logIndex !== null &&
       known.some(edge => edge.op === op && edge.node === node && edge.logIndex !== null && edge.logIndex < logIndex)
-    // Record only the first replica that replaces `predecessor` with `op`. Later replicas are merely catching up.
-    if (!isReapplied && known.some(edge => edge.op === op && edge.predecessor === predecessor)) continue
+    // Only the first replica to replace `predecessor` with `op` counts. Later replicas are merely catching up.
+    const isCatchingUp = !isDuplicateInLog && known.some(edge => edge.op === op && edge.predecessor === predecessor)
+    if (isCatchingUp) continue
     const responseUs =
       context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
-    const replacedAfterResponse = event.atUs > responseUs && !keepsOldValue
-    const edges = [...known, { op, predecessor, atUs: event.atUs, node, logIndex, isReapplied, replacedAfterResponse }]
+    const supersedes = event.atUs <= responseUs || keepsOldValue || isDuplicateInLog
+    const edges = [...known, { op, predecessor, atUs: event.atUs, node, logIndex, supersedes }]
     if (edges.length > MAX_PREDECESSOR_EDGES_PER_KEY)
       evictedUpToUs = new Map(evictedUpToUs).set(key, edges.shift()?.atUs ?? 0)
     predecessorsByKey = new Map(predecessorsByKey).set(key, edges)
@@ -91,25 +86,26 @@ export const writeSurvivalStateAfterEvent = memoizeFold<WriteSurvivalState>((sta
 })
 
 /**
- * The earliest time at which a write can be declared lost or kept. Undefined while a fault is active.
+ * The earliest time at which a write can be declared lost or kept. Undefined while a fault is active. `opEndedUs` is
+ * when the write ended or, if the finding is about a read of that write, when the read ended.
  *
- * The replicas get `context.settlingUs` to repair themselves, after both the last fault and the operation to report
- * (the write, or a dirty read of it) have ended. A run that has ended with no events pending needs no such wait.
+ * The replicas get `context.settlingUs` for repairs, counted from `opEndedUs` or from the end of the last fault,
+ * whichever is later. A run that has ended with no events pending needs no such wait.
  */
 export const lossCheckDueUs = (
   state: WriteSurvivalState,
-  reportedOpEndedUs: number,
+  opEndedUs: number,
   context: DetectorContext,
 ): number | undefined => {
-  if (state.faultFreeSinceUs === null || context.faulty) return undefined
+  if (state.faultFreeSinceUs === null) return undefined
   return context.ended && !context.endedWithEventsPending
-    ? Math.min(context.nowUs, reportedOpEndedUs)
-    : Math.max(state.faultFreeSinceUs, reportedOpEndedUs) + context.settlingUs
+    ? context.nowUs
+    : Math.max(state.faultFreeSinceUs, opEndedUs) + context.settlingUs
 }
 
 /**
- * The writes of `key` that are not lost. These are the writes that live servers hold, and every write that a surviving
- * write has superseded.
+ * The writes of `key` that are not lost. These are the writes that live servers hold, and the older writes that those
+ * superseded, directly or through others. Being overwritten in the ordinary way is not a loss.
  */
 export const survivingWritesOf = (
   state: WriteSurvivalState,
@@ -124,13 +120,13 @@ export const survivingWritesOf = (
     }
   }
   const supersededByWrite = new Map<RequestId, RequestId[]>()
-  for (const { op, predecessor, isReapplied, replacedAfterResponse } of state.predecessorsByKey.get(key) ?? []) {
-    if (predecessor === null || (replacedAfterResponse && !isReapplied)) continue
+  for (const { op, predecessor, supersedes } of state.predecessorsByKey.get(key) ?? []) {
+    if (predecessor === null || !supersedes) continue
     const known = supersededByWrite.get(op)
     if (known === undefined) supersededByWrite.set(op, [predecessor])
     else known.push(predecessor)
   }
-  for (const op of surviving) for (const over of supersededByWrite.get(op) ?? []) surviving.add(over)
+  for (const op of surviving) for (const older of supersededByWrite.get(op) ?? []) surviving.add(older)
   return surviving
 }
 

@@ -3,8 +3,8 @@ import { isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
 /**
- * The keys that an operation writes or tried to write. A cas whose comparison failed counts as a read, so it writes no
- * keys.
+ * The keys that an operation writes, even if it failed or has no response. The exception is a cas that found an
+ * unexpected value: it counts as a read, and has none.
  */
 export const writtenKeys = (op: Operation): readonly string[] => {
   switch (op.kind) {

@@ -28,5 +28,6 @@ export const possibleWritesOf = (history: History, key: string, value: string): 
 export const lastPossibleWriteOf = (history: History, key: string, value: string): Operation | undefined =>
   history.findLast(op => jsonTextWrittenBy(op, key) === value)
 
-export const succeededBeforeInvocationOf = (a: Operation, b: Operation): boolean =>
-  a.outcome === 'ok' && a.returnedUs !== null && a.returnedUs < b.invokedUs
+/** Whether `earlier` returned successfully before `later` was invoked. */
+export const succeededBeforeInvocationOf = (earlier: Operation, later: Operation): boolean =>
+  earlier.outcome === 'ok' && earlier.returnedUs !== null && earlier.returnedUs < later.invokedUs

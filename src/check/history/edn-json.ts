@@ -21,8 +21,10 @@ export const ednToPlainText = (value: Edn): string =>
 
 /**
  * An EDN value as JSON. Sets become sorted lists, and tags are dropped. Keywords keep their colon, except as keys of a
- * map. If two keys would then collide, all keys of that map keep their EDN spelling. If `value` itself is a list or a
- * set, `convertItem` can take over the conversion of its items.
+ * map. If two keys would then collide, all keys of that map keep their EDN spelling.
+ *
+ * If `value` is a list or a set, `convertItem` converts each of its items as a whole. A caller can thus encode the
+ * elements of a set exactly as it encoded the values that were added to the set.
  */
 export const ednToJson = (value: Edn, convertItem?: (item: Edn) => Json): Json => {
   switch (value.is) {

@@ -13,7 +13,7 @@ export type Edn =
   | { readonly is: 'map'; readonly entries: readonly (readonly [Edn, Edn])[]; readonly line: number }
   | { readonly is: 'tagged'; readonly tag: string; readonly value: Edn; readonly line: number }
 
-/** `EdnReader` reads JSON too, because `JSON.parse` loses line numbers and 64-bit integers. */
+/** The notation of the text that an `EdnReader` reads. */
 export type InputSyntax = 'edn' | 'json'
 
 /** Stands in for a value that the file omits. */
@@ -56,9 +56,10 @@ export const parseEdnAtom = (text: string, line: number): Edn => {
 }
 
 /**
- * Reads a sequence of EDN values from `text`, which may also be JSON (see `syntax`). `file` is for error messages. The
- * `edn-data` package is not used because it gives no line numbers, which are needed to find one bad value among
- * thousands.
+ * Reads a sequence of values from `text`, which is EDN or JSON. `file` is for error messages.
+ *
+ * The `edn-data` package and `JSON.parse` are not used because they give no line numbers, which are needed to find one
+ * bad value among thousands. `JSON.parse` also rounds 64-bit integers.
  */
 export class EdnReader {
   readonly #text: string
@@ -130,7 +131,7 @@ export class EdnReader {
     return parseEdnAtom(this.#syntax === 'json' && text === 'null' ? 'nil' : text, line)
   }
 
-  /** Parses the next value, and fails if there is none. */
+  /** Parses the next value, skipping any that `#_` discards. Fails if there is none. */
   #requiredValue(line: number, depth: number): Edn {
     for (let next = this.#token(); next !== undefined; next = this.#token()) {
       const value = this.#value(next, depth + 1)

@@ -29,7 +29,10 @@ export const keywordNameOf = (value: Edn): string => ednToPlainText(value).repla
  */
 export const isDefaultNemesisProcess = (process: Edn): boolean => keywordNameOf(process) === 'nemesis'
 
-export const isNonNil = (value: Edn | undefined): value is Edn => value !== undefined && value.is !== 'nil'
+/** Whether a value is nil. As in Clojure, an absent value counts as nil. */
+export const isNil = (value: Edn | undefined): boolean => value === undefined || value.is === 'nil'
+
+export const isNonNil = (value: Edn | undefined): value is Edn => !isNil(value)
 
 /** The items of an EDN list or vector; undefined for any other value. */
 export const itemsOfList = (value: Edn | undefined): readonly Edn[] | undefined => {

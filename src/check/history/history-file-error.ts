@@ -5,7 +5,7 @@ import { replaceUnprintable } from '../format.ts'
  * line.
  */
 export class HistoryFileError extends Error {
-  /** `cli/run-cli.ts` recognises the error by this name. */
+  /** `cli/run-cli.ts` recognises the error by this name, because `instanceof` would make it load this module. */
   override readonly name = 'HistoryFileError'
   readonly file: string
   /** The offending line, counted from 1; undefined if the problem is with the whole file. */

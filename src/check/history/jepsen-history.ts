@@ -3,26 +3,26 @@ import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import { sanitizeAndElideMiddle } from '../format.ts'
 import { MUTEX_CAS_INPUTS, withoutResponse } from '../model.ts'
+import { canonicalKeyTextOf, rejectAmbiguousValues } from './ambiguous-values.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { canonicalEdn, ednToJson, ednToPlainText, initialValueToEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
 import { rejectUnmarkedTuples, splitKeyValueTuples } from './independent.ts'
 import { InjectiveEdnConverter } from './injective-edn-converter.ts'
-import { microOperationsOf, withInferredTransactions } from './micro-operations.ts'
 import { type JepsenEntryPair, okCompletionOf, pairEntries } from './pair-entries.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
-import { canonicalKeyTextOf, rejectUnclearValues } from './unclear-values.ts'
+import { transactionStepsOf, withInferredTransactions } from './transaction-steps.ts'
 
 /**
  * How failures and reads of nil are interpreted.
  *
- * `knossos` is used for EDN and JSON. A failed operation did not take place, so even a failed cas says nothing about
- * the register's value (`without-failures` in knossos/history.clj). A read of nil has an unknown result (`Register` and
- * `MultiRegister` in knossos/model.clj).
+ * `knossos` is for EDN and JSON, which are read as Jepsen's checker Knossos reads them. A failed operation did not take
+ * place, so even a failed cas says nothing about the register's value (`without-failures` in knossos/history.clj). A
+ * read of nil has an unknown result (`Register` and `MultiRegister` in knossos/model.clj).
  *
- * `log` is used for Jepsen's log and history.txt. A cas that failed without an error found a value other than the
- * expected one. A read of nil saw the empty register.
+ * `log` is for Jepsen's log and history.txt. A cas that failed without an error found a value other than the expected
+ * one. A read of nil saw the empty register.
  */
 type Convention = 'knossos' | 'log'
 
@@ -38,21 +38,22 @@ interface Context {
    */
   readonly hasOnlyAddsAndReads: boolean
   /**
-   * The keys that have an `append`, as canonical EDN. Their values bypass `valueConverter`, because the quotes that it
-   * may add to a string would end up inside the concatenated value.
+   * The keys that have an `append`, as canonical EDN. Their values bypass `valueConverter`, which may put quotes around
+   * the string "1" to tell it from the number 1. Those quotes would end up inside the concatenated value.
    */
   readonly appendedKeys: ReadonlySet<string>
 }
 
 /**
- * The fields of an operation that depend on its kind. `nilSteps` counts the reads of nil that were removed from a
- * transaction because Knossos takes nil as "unknown".
+ * The fields of an operation that depend on its kind. `nilSteps` counts the steps that were removed from a transaction
+ * because they read nil, which Knossos takes as "unknown". The report tells the user how many there were.
  */
 type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
 
 const isMutex = ({ kind }: JepsenEntryPair): boolean => kind === 'acquire' || kind === 'release'
 
-const stateOf = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): Json => {
+/** Converts the whole value of an object, such as the result of a read. */
+const convertState = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): Json => {
   const bare = stripTags(value)
   return hasOnlyAddsAndReads && 'items' in bare
     ? ednToJson(bare, item => valueConverter.convert(item))
@@ -63,14 +64,16 @@ const transactionFieldsOf = (
   pair: JepsenEntryPair,
   { file, convention, keyConverter, valueConverter }: Context,
 ): OperationFields => {
-  const allSteps = microOperationsOf(pair, file)
+  const allSteps = transactionStepsOf(pair, file)
+  // Knossos's `[:read :x nil]` has an unknown result, whereas Jepsen's `[:r :x nil]` saw the empty register.
   const dropsNil = convention === 'knossos' && okCompletionOf(pair) !== undefined
   const independentKey = pair.invocation.key
   const steps = allSteps
     .filter(({ f, value }) => !dropsNil || f !== 'read' || isNonNil(value))
     .map(({ f, key, value }) => ({
       f: f.charAt(0),
-      // With `jepsen.independent`, each independent key has its own registers, so a register's name includes both keys.
+      // With `jepsen.independent`, each independent key has its own registers. A register is then named by the
+      // independent key together with the step's key.
       key: keyConverter.convert(
         isNonNil(independentKey) ? { is: 'list', items: [independentKey, key], line: key.line } : key,
       ),
@@ -85,15 +88,15 @@ const operationFieldsOf = (pair: JepsenEntryPair, context: Context): OperationFi
   const { valueConverter, appendedKeys, file } = context
   if (kind === 'txn') return transactionFieldsOf(pair, context)
   if (kind === 'acquire' || kind === 'release') return { kind: 'cas', input: MUTEX_CAS_INPUTS[kind], output: true }
-  const response = okCompletionOf(pair)
+  const completion = okCompletionOf(pair)
   const isAppendedTo = appendedKeys.has(canonicalKeyTextOf(pair))
   if (isRead({ kind })) {
-    const result = response?.value ?? EDN_NIL
-    return { kind, input: null, output: isAppendedTo ? ednToJson(result) : stateOf(result, context) }
+    const result = completion?.value ?? EDN_NIL
+    return { kind, input: null, output: isAppendedTo ? ednToJson(result) : convertState(result, context) }
   }
   // Some clients record what they wrote only in the completion, so the completion's value takes precedence. Knossos
   // does the same (`complete` in knossos/history.clj).
-  const { value = EDN_NIL, line } = isNonNil(response?.value) ? response : invocation
+  const { value = EDN_NIL, line } = isNonNil(completion?.value) ? completion : invocation
   if (kind !== 'cas')
     return { kind, input: isAppendedTo ? ednToJson(value) : valueConverter.convert(value), output: null }
   const [from, to, ...more] = itemsOfList(value) ?? []
@@ -141,14 +144,14 @@ const convert = (pairs: readonly JepsenEntryPair[], context: Context): Converted
 }
 
 /**
- * Encodes `--initial` like the file's values, so that a read of the initial value still equals it. For example,
- * `valueConverter` adds quotes to the string "1" if the file also has the number 1.
- * @throws HistoryFileError if that changes the value and the file has `appendedKeys`. Those keys need the unchanged
- * value, but all keys share one initial value.
+ * Encodes the value of the `--initial` flag like the file's values, so that a read of it still compares equal. For
+ * example, the string "1" gets quotes if the file also has the number 1.
+ * @throws HistoryFileError if the value needs such a change, but some key has appends. The values of that key are never
+ * re-encoded, so no single initial value would suit all keys.
  */
 const convertInitialValue = (initial: Json, context: Context): Json => {
   const value = initialValueToEdn(initial)
-  const converted = stateOf(value, context)
+  const converted = convertState(value, context)
   if (context.appendedKeys.size === 0) return converted
   if (canonicalJson(converted) === canonicalJson(ednToJson(value))) return initial
   const reason = `the initial value ${sanitizeAndElideMiddle(canonicalEdn(value))} looks like another value in this file; check the keys that have appends in a separate file`
@@ -175,7 +178,7 @@ export const convertJepsenHistory = (
   }
   const appendedKeys = new Set(pairs.filter(({ kind }) => kind === 'append').map(canonicalKeyTextOf))
   rejectUnmarkedTuples(pairs, file)
-  rejectUnclearValues(pairs, appendedKeys, file)
+  rejectAmbiguousValues(pairs, appendedKeys, file)
   const converters = {
     clientConverter: new InjectiveEdnConverter(ednToPlainText),
     keyConverter: new InjectiveEdnConverter(ednToPlainText),

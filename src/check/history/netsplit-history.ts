@@ -39,7 +39,7 @@ const isStep = (step: Json): boolean => {
 /**
  * The error message for a cas or a transaction with a malformed input or output; undefined if there is nothing wrong.
  * An operation that failed with a `reason` did not take place, so it is not checked. A cas that failed without a reason
- * is checked, because it did compare the value.
+ * is checked, because such a failure means that it compared the value and found another.
  */
 const shapeError = ({ kind, input, output, outcome, reason }: Operation): string | undefined => {
   if (outcome === 'fail' && reason !== undefined) return undefined

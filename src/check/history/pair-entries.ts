@@ -27,7 +27,7 @@ export interface JepsenEntryPair {
 
 interface PairingResult {
   readonly pairs: readonly JepsenEntryPair[]
-  /** The unit of `invokedAt` and `completedAt`: line numbers, or entry numbers (`records`) if entries share a line. */
+  /** What `invokedAt` and `completedAt` count: the file's `lines`, or its entries (`records`) if some share a line. */
   readonly timeUnit: 'lines' | 'records'
   readonly nemesisEntryCount: number
   readonly unmatchedInfoCount: number
@@ -36,69 +36,72 @@ interface PairingResult {
 const kindOf = ({ f }: JepsenEntry): RecordedKind | undefined => recordedKinds.find(kind => kind === f)
 
 /**
- * Whether Jepsen's nemesis logged the entry. A Jepsen test may have several, with names like `:clock-nemesis`, so such
- * a name counts too, unless the entry's `:f` is a client operation.
+ * Whether the entry comes from a nemesis, a process that injects faults. A Jepsen test may have several nemeses, with
+ * names like `:clock-nemesis`. Such a name counts too, unless the entry's `:f` is a client operation.
  */
 const isNemesisEntry = (entry: JepsenEntry): boolean =>
   isDefaultNemesisProcess(entry.process) ||
   (kindOf(entry) === undefined && ednToPlainText(entry.process).includes('nemesis'))
 
 /**
- * Pairs each process's invocations with their completions, and leaves out the entries of the nemesis, which injects
- * faults. The order of the entries is their order in time. An `:info` ends an operation without a response, and the
- * process may invoke another. An `:info` that matches no invocation is skipped.
+ * Pairs each invocation in a Jepsen history with its completion, and leaves out the entries of the nemesis, which
+ * injects faults. An `:info` ends an operation without a response, and the process may invoke another. An `:info` that
+ * matches no invocation is skipped.
+ *
+ * The entries are in the order in which they happened, so an entry's position serves as its time. The position is the
+ * line number, which a report can point to. If entries share a line, as in compact JSON, they are numbered instead.
  * @throws HistoryFileError
  */
 export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingResult => {
   const entries = all.filter(entry => !isNemesisEntry(entry))
-  const byLine = entries.every((entry, at) => entry.line > (entries[at - 1]?.line ?? 0))
+  const isOneEntryPerLine = entries.every((entry, at) => entry.line > (entries[at - 1]?.line ?? 0))
   const open = new Map<string, number>()
   const pairs: JepsenEntryPair[] = []
   let unmatchedInfoCount = 0
-  for (const [order, entry] of entries.entries()) {
+  for (const [index, entry] of entries.entries()) {
     const { line, type, f } = entry
     const fail = (reason: string): never => {
       throw new HistoryFileError(file, line, reason)
     }
     const process = canonicalEdn(entry.process)
     const at = open.get(process) ?? pairs.length
-    const openCall = pairs[at]
-    if (type === 'info' && openCall === undefined) {
+    const pending = pairs[at]
+    if (type === 'info' && pending === undefined) {
       unmatchedInfoCount += 1
       continue
     }
     if (!types.includes(type)) fail(`unknown type "${sanitizeAndElideMiddle(type)}"; use one of ${types.join(', ')}`)
     const kind =
       kindOf(entry) ?? fail(`unknown operation "${sanitizeAndElideMiddle(f)}"; use one of ${recordedKinds.join(', ')}`)
-    const now = byLine ? line : order + 1
+    const position = isOneEntryPerLine ? line : index + 1
     if (type === 'invoke') {
-      if (openCall)
+      if (pending)
         fail(
-          `process ${sanitizeAndElideMiddle(process)} calls again while its call at line ${openCall.invocation.line} is open`,
+          `process ${sanitizeAndElideMiddle(process)} calls again while its call at line ${pending.invocation.line} is open`,
         )
       open.set(process, at)
-      pairs.push({ kind, invocation: entry, invokedAt: now })
-    } else if (openCall === undefined) {
+      pairs.push({ kind, invocation: entry, invokedAt: position })
+    } else if (pending === undefined) {
       fail(
         `process ${sanitizeAndElideMiddle(process)} returns from ${f} without an open call: it returned before it was called, or twice`,
       )
-    } else if (openCall.kind !== kind) {
+    } else if (pending.kind !== kind) {
       fail(
-        `process ${sanitizeAndElideMiddle(process)} called ${openCall.kind} at line ${openCall.invocation.line}, but this answers ${f}`,
+        `process ${sanitizeAndElideMiddle(process)} called ${pending.kind} at line ${pending.invocation.line}, but this answers ${f}`,
       )
     } else {
       open.delete(process)
       pairs[at] = {
         kind,
-        invocation: openCall.invocation,
-        invokedAt: openCall.invokedAt,
+        invocation: pending.invocation,
+        invokedAt: pending.invokedAt,
         completion: entry,
-        completedAt: now,
+        completedAt: position,
       }
     }
   }
   const nemesisEntryCount = all.length - entries.length
-  return { pairs, timeUnit: byLine ? 'lines' : 'records', nemesisEntryCount, unmatchedInfoCount }
+  return { pairs, timeUnit: isOneEntryPerLine ? 'lines' : 'records', nemesisEntryCount, unmatchedInfoCount }
 }
 
 /** The operation's completion if it is an `:ok`. A `:fail` or `:info` carries no result, so its value is of no use. */

@@ -23,9 +23,13 @@ export const historySizeError = (bytes: number, file: string): HistoryFileError 
 
 /**
  * Matches code fences and comment lines around a pasted history. They are blanked and not removed, so that line numbers
- * stay right. A line with a double quote is left alone, because it may end a multi-line string.
+ * stay right. A line with a double quote is left alone: it may only look like a comment, and really be the last line of
+ * a multi-line string.
  */
-const decoration = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
+const fenceOrCommentLine = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
+
+/** How many characters at the start of a text are searched for a NUL, the sign of a binary file. A rough choice. */
+const BINARY_PROBE_LENGTH = 65_536
 
 /**
  * Parses a history, detecting its format from the text. `file` is used only in error messages.
@@ -34,12 +38,11 @@ const decoration = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
 export const parseHistory = (text: string, file: string, options: HistoryParsingOptions = {}): ParsedHistory => {
   const sizeError = historySizeError(text.length, file)
   if (sizeError !== undefined) throw sizeError
-  const start = text.slice(0, 65_536)
-  if (start.includes('\u0000')) {
+  if (text.slice(0, BINARY_PROBE_LENGTH).includes('\u0000')) {
     throw new HistoryFileError(file, undefined, 'this is a binary file, not the text of a history')
   }
   const bare = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
-  const parsed = parseCleanedText(bare.replace(decoration, ''), file, options)
+  const parsed = parseCleanedText(bare.replace(fenceOrCommentLine, ''), file, options)
   if (parsed.history.length === 0)
     throw new HistoryFileError(
       file,
@@ -56,8 +59,9 @@ const detectFormat = (text: string): ParsedHistory['format'] | undefined => {
   }
   // Test for a log before EDN, because a log can also start with a bracket, as part of a timestamp.
   if (looksLikeJepsenLog(text)) return 'jepsen-log'
-  const first = /^[^\S\n]*(?!;|# )(\S)/m.exec(text)?.[1] ?? ''
-  if ('[({#^,'.includes(first)) return 'jepsen-edn'
+  const firstCharacter = /^[^\S\n]*(?!;|# )(\S)/m.exec(text)?.[1]
+  // A text with nothing but comments is read as EDN, and is then reported as having no operations.
+  if (firstCharacter === undefined || '[({#^,'.includes(firstCharacter)) return 'jepsen-edn'
   if (looksLikeHistoryTxt(text)) return 'jepsen-txt'
   return /\bjepsen\.(?:util|print|core)\b/.test(text) ? 'jepsen-log' : undefined
 }

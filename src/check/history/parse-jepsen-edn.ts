@@ -54,7 +54,10 @@ function* entriesIn(values: Iterable<Edn>, file: string): Generator<JepsenEntry>
   }
 }
 
-/** Jepsen's operation maps may come one after another, in lists, or as the `:history` of a test map. */
+/**
+ * Reads the entries of a Jepsen history, each of which is a map like `{:process 0 :type :ok …}`. The maps may come one
+ * after another, in lists, or as the `:history` of a test map.
+ */
 export const parseJepsenEdnOrJson = (text: string, file: string, syntax: InputSyntax): readonly JepsenEntry[] => [
   ...entriesIn(new EdnReader(text, file, syntax).values(), file),
 ]

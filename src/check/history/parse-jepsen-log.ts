@@ -5,29 +5,33 @@ import { isDefaultNemesisProcess, isNonNil, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
 
 /** The logger's name before an operation. Depending on the logging pattern, a dash, a colon or a space follows it. */
-const logger = /\bjepsen\.(?:util|print)(?:\s*[-:])?\s+/
+const LOGGER_NAME = /\bjepsen\.(?:util|print)(?:\s*[-:])?\s+/
 /**
- * Matches a logged operation and captures its process, type, function and value. An error may follow the value
- * (`op->str` in jepsen/util.clj).
+ * Matches a logged operation, such as `0 :ok :read 1`. Captures its process, type and function, and the rest of the
+ * line, which is the value and perhaps an error (`op->str` in jepsen/util.clj).
  */
-const operation = /^("[^"]*"|\S+)\s+:(\S+)\s+:(\S+)\s*(.*)$/s
+const WHOLE_OPERATION = /^("[^"]*"|\S+)\s+:(\S+)\s+:(\S+)\s*(.*)$/s
 /**
  * Matches the start of a line that is meant as an operation. If the rest of such a line is malformed, the line is
- * reported as an error instead of being skipped.
+ * reported as an error instead of being skipped. The alternatives match, in order:
+ * - a process number and any keyword: `0 :done`;
+ * - a process number alone;
+ * - any process and a known type: `alice :ok`;
+ * - a known type and a function after any text, unless they are in an EDN map: `worker 3 :ok :read`.
  */
-const operationStart = /^(?:\d+\s+:|\d+$|\S+\s+:(?:invoke|ok|fail|info)\b|[^{]*:(?:invoke|ok|fail|info)\s+:)/
-const testStart = /\bjepsen\.core\b[\s:-]+Running test\b/
-const colour = /\p{Cc}\[[\d;]*m/gu
+const OPERATION_START = /^(?:\d+\s+:|\d+$|\S+\s+:(?:invoke|ok|fail|info)\b|[^{]*:(?:invoke|ok|fail|info)\s+:)/
+const TEST_START = /\bjepsen\.core\b[\s:-]+Running test\b/
+const COLOUR_CODE = /\p{Cc}\[[\d;]*m/gu
 
-const rowsOf = (text: string): readonly string[] => text.replace(colour, '').split('\n')
+const rowsOf = (text: string): readonly string[] => text.replace(COLOUR_CODE, '').split('\n')
 
 /** Whether a text is a Jepsen log. A log line that is merely quoted in an EDN string or comment does not count. */
 export const looksLikeJepsenLog = (text: string): boolean =>
   /jepsen\.(?:util|print)/.test(text) &&
   rowsOf(text).some(row => {
-    const found = logger.exec(row)
+    const found = LOGGER_NAME.exec(row)
     if (found === null || /[";]/.test(row.slice(0, found.index))) return false
-    return operation.test(row.slice(found.index + found[0].length))
+    return WHOLE_OPERATION.test(row.slice(found.index + found[0].length))
   })
 
 /**
@@ -35,6 +39,7 @@ export const looksLikeJepsenLog = (text: string): boolean =>
  * the logger's prefix.
  */
 export const looksLikeHistoryTxt = (text: string): boolean =>
+  // `:type` is excluded as a process name, because `:type :ok :f :read` is a line of an EDN map.
   /^[^\S\n]*(?:"[^"\n]*"|(?!:type\b):?[\p{L}\d_./-]+)[^\S\n]+:(?:invoke|ok|fail|info)[^\S\n]+:/mu.test(text)
 
 /**
@@ -67,7 +72,7 @@ const firstValue = (text: string, line: number, file: string): Edn | undefined =
 }
 
 const entryOf = (row: string, line: number, file: string): JepsenEntry => {
-  const [, name = row.split(/\s/, 1)[0] ?? '', type, f = '', rest = ''] = operation.exec(row) ?? []
+  const [, name = row.split(/\s/, 1)[0] ?? '', type, f = '', rest = ''] = WHOLE_OPERATION.exec(row) ?? []
   const process = parseEdnAtom(name, line)
   if (isDefaultNemesisProcess(process)) return { line, process, type: 'info', f }
   if (type === undefined || (type === 'ok' && (f === 'read' || f === 'get') && rest === '')) {
@@ -85,30 +90,45 @@ const entryOf = (row: string, line: number, file: string): JepsenEntry => {
 }
 
 const messageOf = (row: string): string => {
-  const found = logger.exec(row)
+  const found = LOGGER_NAME.exec(row)
   return found === null ? '' : row.slice(found.index + found[0].length).trim()
 }
 
 /**
  * Whether a log line was wrapped between its `jepsen.util` prefix and its operation, as in text that was copied from a
- * terminal.
+ * terminal. The first half then ends with the prefix, or with the dash or colon after it.
  */
-const isWrapped = (row: string, next = ''): boolean =>
-  !logger.test(next) && ['', ' '].some(gap => operationStart.test(messageOf(row + gap + next)))
+const isWrapped = (row: string, next = ''): boolean => {
+  const hasNoMessage = ['', '-', ':'].includes(messageOf(row))
+  return (
+    hasNoMessage && !LOGGER_NAME.test(next) && ['', ' '].some(gap => OPERATION_START.test(messageOf(row + gap + next)))
+  )
+}
+
+/**
+ * Whether the `message` of a log line is an operation, even a malformed one. A message that merely has the shape of
+ * one, a word and two keywords, counts only at the level INFO, at which Jepsen logs its operations.
+ */
+const isMeantAsOperation = (message: string, row: string): boolean =>
+  OPERATION_START.test(message) || (WHOLE_OPERATION.test(message) && /\bINFO\b/.test(row))
 
 /** Reads the operations in a Jepsen log and skips its other messages. @throws HistoryFileError */
 export const parseJepsenLog = (text: string, file: string): readonly JepsenEntry[] => {
   const entries: JepsenEntry[] = []
-  let secondTest: number | undefined
+  let secondTestLine: number | undefined
   const rows = rowsOf(text)
   for (const [index, row] of rows.entries()) {
-    if (entries.length > 0 && testStart.test(row)) secondTest ??= index + 1
+    if (entries.length > 0 && TEST_START.test(row)) secondTestLine ??= index + 1
     const message = messageOf(row)
-    if (/^[-:]?$/.test(message) && isWrapped(row, rows[index + 1]))
+    if (isWrapped(row, rows[index + 1]))
       throw new HistoryFileError(file, index + 1, 'this operation continues on the next line; join the two lines')
-    if (!operationStart.test(message) && !(operation.test(message) && /\bINFO\b/.test(row))) continue
-    if (secondTest !== undefined)
-      throw new HistoryFileError(file, secondTest, 'a second test starts here; check each test in a file of its own')
+    if (!isMeantAsOperation(message, row)) continue
+    if (secondTestLine !== undefined)
+      throw new HistoryFileError(
+        file,
+        secondTestLine,
+        'a second test starts here; check each test in a file of its own',
+      )
     entries.push(entryOf(message, index + 1, file))
   }
   return entries
@@ -125,8 +145,9 @@ export const parseJepsenHistoryTxt = (text: string, file: string): readonly Jeps
     const row = padded.trim()
     if (/^(?:$|[#;])/.test(row)) continue
     const last = entries.at(-1)
-    const mayBeError = last?.type === 'info' || last?.error !== undefined
-    if (!mayBeError || operationStart.test(row) || operation.test(row)) entries.push(entryOf(row, index + 1, file))
+    const mayContinueError = last?.type === 'info' || last?.error !== undefined
+    if (!mayContinueError || OPERATION_START.test(row) || WHOLE_OPERATION.test(row))
+      entries.push(entryOf(row, index + 1, file))
   }
   return entries
 }

@@ -7,14 +7,18 @@ import type { ObjectModelName } from '../model.ts'
 export interface ParsedHistory {
   readonly history: History
   readonly format: 'netsplit' | 'jepsen-log' | 'jepsen-txt' | 'jepsen-edn' | 'jepsen-json'
-  /** In Jepsen's formats, an operation's time is just the number of its line, or of its entry (`records`). */
+  /**
+   * Jepsen's formats are read without timestamps. A time is then a line number (`lines`), or the number of the entry
+   * (`records`) if entries share a line.
+   */
   readonly timeUnit: 'microseconds' | 'lines' | 'records'
   /** The type of object under test, such as a register or a mutex, if the file names it or its operations imply it. */
   readonly model?: ObjectModelName
   readonly ignored?: ParserIgnoredCounts
   /**
-   * `--initial`, encoded like the file's values so that a read of it still compares equal. Set only if
-   * `InjectiveEdnConverter` had to re-encode values to keep them distinct, such as `:a` and `":a"`.
+   * A replacement for the initial value in the parsing options; if absent, use that value as it is. The parser
+   * sometimes rewrites values to keep them apart, such as `1` and `"1"`. The initial value must then be spelled the
+   * same way, or a read of it would look wrong.
    */
   readonly initial?: Json
 }

@@ -20,19 +20,23 @@ import { ReadsFromSearch } from './reads-from-search.ts'
 import type { SubhistoryChecker } from './subhistory-checker.ts'
 import { WingGongSearch } from './wing-gong-search.ts'
 
-// The limits on shrinking are heuristic. They favour finding a counterexample quickly over finding a minimal one.
+// Shrinking makes many attempts, each a search of a smaller history. These limits on search steps are rough choices.
+// They favour finding a counterexample quickly over finding a minimal one.
 const MAX_STEPS_PER_ATTEMPT = 3_000
 const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
 
 const STEPS_PER_YIELD = 250
 
 /**
- * The estimated cost of setting up a shrinking attempt. Building a `Lookahead` takes far longer than the attempt's
- * short search.
+ * How many search steps to charge for preparing one operation for a search. Both numbers are rough estimates. Sets and
+ * strings cost more because their search first builds a `Lookahead`, an index of what later reads saw.
  */
 const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
 
-/** Work that yields now and then, so that the caller can pause or stop it. It has no partial results. */
+/**
+ * A computation that yields now and then, so that the caller can pause or stop it. Unlike an
+ * `InterruptibleComputation`, it has no result to give if it is stopped.
+ */
 type Pausable<Result> = Generator<void, Result, void>
 
 /**
@@ -130,8 +134,8 @@ const possibleStatesOf = ({ model, initial, operations }: Subhistory): readonly 
 }
 
 /**
- * The history from `startUs` on. An operation in progress at `startUs` may have taken effect before the suffix begins.
- * It loses its response, which makes it optional within the suffix.
+ * The history from `startUs` on. An operation in progress at `startUs` may have taken effect before then. That
+ * operation therefore loses its response, which leaves a search free to skip it.
  */
 const suffixFrom = (operations: History, startUs: number): History =>
   operations
@@ -145,9 +149,11 @@ interface Segment {
 }
 
 /**
- * Trims `prefix`, the history up to the violation, to its shortest non-linearizable suffix that the budget can find.
- * The suffix must fail from every possible state, because the trimmed operations could have left any. Nothing is
- * trimmed if there is no such suffix, or if the states cannot be listed.
+ * Drops as many early operations as it can from `prefix`, the history up to the violation, while keeping the rest
+ * non-linearizable. It may drop fewer if `tester` runs out of steps.
+ *
+ * The dropped operations could have left the object with any value. So the rest must be non-linearizable whichever
+ * value the object starts with. Nothing is dropped if the possible values cannot be listed.
  */
 function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: ViolationTester): Pausable<Segment> {
   const entirePrefix = { operations: prefix, startStates: [subhistory.initial] }
@@ -191,7 +197,8 @@ const MAX_EVIDENCE_OPERATIONS = 2_000
 
 /**
  * Finds a counterexample for an object's history that `checker` has found not to be linearizable: a non-linearizable
- * prefix, and the conflicting operations in it. Both are shrunk as far as the budget allows.
+ * prefix, and the conflicting operations in it. Shrinking them has a fixed limit on search steps, so they may not be
+ * minimal.
  */
 export function* findViolationEvidence(
   subhistory: Subhistory,
@@ -199,21 +206,22 @@ export function* findViolationEvidence(
   timeFormat?: TimeFormat,
 ): Pausable<ViolationEvidence> {
   const tester = new ViolationTester(subhistory, checker.refutedBy)
-  const suspect = checker.culprit ?? (yield* findFirstViolation(subhistory, tester))
-  const prefix = prefixUpTo(subhistory.operations, suspect)
-  const needed =
-    findSimpleConflict(suspect, prefix, subhistory) ??
-    (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), suspect, tester))
-  // If another operation responded at the same instant as `suspect`, that one may be at fault. Shrinking may then drop
-  // `suspect`.
-  const culprit = needed.find(op => op.id === suspect.id) ?? needed.at(-1) ?? suspect
-  return createViolationEvidence(subhistory, culprit, needed, suspect, timeFormat)
+  const lastOfPrefix = checker.culprit ?? (yield* findFirstViolation(subhistory, tester))
+  const prefix = prefixUpTo(subhistory.operations, lastOfPrefix)
+  const conflicting =
+    findSimpleConflict(lastOfPrefix, prefix, subhistory) ??
+    (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), lastOfPrefix, tester))
+  // The culprit, whose response is illegal, is normally the operation that ends the prefix. But if another responded at
+  // the same instant, the conflict may not need `lastOfPrefix` at all. One that it does need is then blamed.
+  const culprit = conflicting.find(op => op.id === lastOfPrefix.id) ?? conflicting.at(-1) ?? lastOfPrefix
+  return createViolationEvidence(subhistory, culprit, conflicting, lastOfPrefix, timeFormat)
 }
 
 /**
  * Builds a counterexample, in which the illegal response of `culprit` conflicts with the operations in `conflicting`.
  * If the culprit read a value that only one operation wrote, that write joins the conflict. The history is shown up to
- * the response of `lastShown`, which is usually the culprit.
+ * the response of `lastShown`. That is the culprit, unless the counterexample needs an operation that responded no
+ * earlier.
  */
 export const createViolationEvidence = (
   subhistory: Subhistory,

@@ -19,23 +19,22 @@ export const canonicalKeyTextOf = ({ invocation }: JepsenEntryPair): string =>
   invocation.key === undefined ? '' : canonicalEdn(invocation.key)
 
 /**
- * Rejects values whose meaning the checker would have to guess. Examples are a write without a value, a collection
- * shortened with `...`, and a collection used with `append`, which only joins strings. `appendedKeys` are the
- * keys that have an `append`, as canonical EDN.
+ * Rejects values whose meaning the checker would have to guess, such as a write without a value, or a collection
+ * shortened with `...`. `appendedKeys` are the keys that have an `append`, as canonical EDN.
  * @throws HistoryFileError
  */
-export const rejectUnclearValues = (
+export const rejectAmbiguousValues = (
   pairs: readonly JepsenEntryPair[],
   appendedKeys: ReadonlySet<string>,
   file: string,
 ): void => {
-  const types = new Map<string, Edn['is']>()
+  const valueTypeByKey = new Map<string, Edn['is']>()
   const kinds = new Set(pairs.map(({ kind }) => kind))
-  const transactional = kinds.has('txn') && !kinds.has('write') && !kinds.has('cas')
-  const keyed = pairs.some(({ kind, invocation }) => kind === 'txn' && isNonNil(invocation.key))
+  const onlyTransactionsWrite = kinds.has('txn') && !kinds.has('write') && !kinds.has('cas')
+  const hasIndependentKeys = pairs.some(({ kind, invocation }) => kind === 'txn' && isNonNil(invocation.key))
   for (const pair of pairs) {
-    const { kind, invocation, completion: end } = pair
-    if (end?.type === 'fail') continue
+    const { kind, invocation } = pair
+    if (pair.completion?.type === 'fail') continue
     const completion = okCompletionOf(pair)
     const isRead = kind === 'read' || kind === 'get'
     const { value, line } = isNonNil(completion?.value) ? completion : invocation
@@ -48,8 +47,8 @@ export const rejectUnclearValues = (
         line,
         'this value was shortened with "..."; print the history without *print-length*',
       )
-    // Reject a read that is invoked with a collection, such as a list of keys, because the checker cannot tell what it
-    // selects. The read's own result is allowed, because Knossos copies results into invocations.
+    // If a read is invoked with a collection, such as a list of keys, the checker cannot tell what it asks for. A
+    // collection that equals the read's result is harmless, because Knossos copies results into invocations.
     const argument = invocation.value ?? EDN_NIL
     if (isRead && partsOf(argument)?.length && canonicalEdn(argument) !== canonicalEdn(value)) {
       const reason = `this ${kind} is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))}; call it with nil, or as a transaction [[:r key nil]]`
@@ -59,14 +58,16 @@ export const rejectUnclearValues = (
       const reason = `this add is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))} but returns another value; record what was added in both entries`
       throw new HistoryFileError(file, line, reason)
     }
-    if (isRead && transactional && (invocation.key === undefined || keyed)) {
+    // An independent key stands for a whole group of the transactions' registers, not for one.
+    const namesRegister = invocation.key !== undefined && !hasIndependentKeys
+    if (isRead && onlyTransactionsWrite && !namesRegister) {
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'
       throw new HistoryFileError(file, line, reason)
     }
     const key = canonicalKeyTextOf(pair)
     if (!appendedKeys.has(key)) continue
-    if (kind !== 'append' && !types.has(key)) types.set(key, value.is)
-    if (partsOf(value) !== undefined || (kind !== 'append' && types.get(key) !== value.is)) {
+    if (kind !== 'append' && !valueTypeByKey.has(key)) valueTypeByKey.set(key, value.is)
+    if (partsOf(value) !== undefined || (kind !== 'append' && valueTypeByKey.get(key) !== value.is)) {
       const reason = `append joins strings, but this key also holds other values (here ${sanitizeAndElideMiddle(canonicalEdn(value))}); record them all as strings`
       throw new HistoryFileError(file, line, reason)
     }

@@ -1,12 +1,15 @@
 import { sanitizeAndElideMiddle } from '../format.ts'
 import { EDN_NIL, type Edn } from './edn.ts'
 import { canonicalEdn } from './edn-json.ts'
-import { isNonNil, itemsOfList, type JepsenEntry, keywordNameOf } from './entry.ts'
+import { isNil, itemsOfList, type JepsenEntry, keywordNameOf } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
 import { type JepsenEntryPair, okCompletionOf } from './pair-entries.ts'
 
-/** One step of a transaction. Jepsen's tests write `[:r x nil]` and `[:w x 1]`, Knossos writes `:read` and `:write`. */
-interface MicroOperation {
+/**
+ * One step of a transaction, which Jepsen calls a micro-operation. Jepsen's tests write `[:r x nil]` and `[:w x 1]`,
+ * and Knossos writes `:read` and `:write`.
+ */
+interface TransactionStep {
   readonly f: string
   readonly key: Edn
   readonly value: Edn
@@ -18,24 +21,25 @@ const isWriteStep = (f: string): boolean => f === 'w' || f === 'write'
 const hasStep = (entry: JepsenEntry | undefined, matches: (f: string) => boolean): boolean =>
   (itemsOfList(entry?.value) ?? []).some(step => {
     const [f, ...rest] = itemsOfList(step) ?? []
-    // A micro-operation (one step of a transaction) has three items, as in [:r x nil]. A pair like ["r" 255] is
-    // ordinary data.
+    // A step has three items, as in [:r x nil]. A shorter list like ["r" 255] is ordinary data. A longer one counts as
+    // a step here, and is later rejected as malformed.
     return f !== undefined && rest.length >= 2 && matches(keywordNameOf(f))
   })
 
 /**
- * Gives the kind `txn` to the reads and writes whose values are lists of micro-operations like `[:r x nil]`. Changes
- * nothing if the history seems just to store such lists as data. A history with an `add` is left alone too, because it
- * tests a set or a counter.
+ * Gives the kind `txn` to the reads and writes whose values are lists of steps, such as `[[:r x nil] [:w y 1]]`.
+ * Changes nothing if the history shows that such lists are merely the data being stored.
  */
 export const withInferredTransactions = (pairs: readonly JepsenEntryPair[]): readonly JepsenEntryPair[] => {
   const isStep = (f: string): boolean => isReadStep(f) || isWriteStep(f) || f === 'append'
   // A plain read, invoked with nil, cannot perform a write. So if one returns `[[:w x 1]]`, that list is a stored value
   // and not a transaction's steps. All such lists in the history are then taken to be plain values.
-  const areStepsData = pairs.some(
-    pair => pair.kind === 'read' && !isNonNil(pair.invocation.value) && hasStep(okCompletionOf(pair), isWriteStep),
+  const storesListsAsValues = pairs.some(
+    pair => pair.kind === 'read' && isNil(pair.invocation.value) && hasStep(okCompletionOf(pair), isWriteStep),
   )
-  if (areStepsData || pairs.some(({ kind }) => kind === 'add')) return pairs
+  // An `add` means a set or a counter. A list that a read returns is then the set's elements, whatever they look like.
+  const hasAdds = pairs.some(({ kind }) => kind === 'add')
+  if (storesListsAsValues || hasAdds) return pairs
   return pairs.map(pair =>
     (pair.kind === 'read' || pair.kind === 'write') &&
     (hasStep(pair.invocation, isStep) || hasStep(okCompletionOf(pair), isStep))
@@ -44,7 +48,7 @@ export const withInferredTransactions = (pairs: readonly JepsenEntryPair[]): rea
   )
 }
 
-const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: string): readonly MicroOperation[] => {
+const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: string): readonly TransactionStep[] => {
   const rejectMalformed = (found: Edn): never => {
     const reason = `a transaction is a list of [:r key value] and [:w key value], but this one has ${sanitizeAndElideMiddle(canonicalEdn(found))}`
     throw new HistoryFileError(file, line, reason)
@@ -64,7 +68,7 @@ const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: strin
   })
 }
 
-const signatureOf = (steps: readonly MicroOperation[]): string =>
+const signatureOf = (steps: readonly TransactionStep[]): string =>
   steps
     .map(({ f, key }) => `${f.charAt(0)} ${canonicalEdn(key)}`)
     .sort()
@@ -76,16 +80,17 @@ const signatureOf = (steps: readonly MicroOperation[]): string =>
  * @throws HistoryFileError if a step is not a read or a write of a register, or if the invocation and the completion do
  * not read and write the same keys.
  */
-export const microOperationsOf = (pair: JepsenEntryPair, file: string): readonly MicroOperation[] => {
-  const { invocation, completion } = pair
-  const response = okCompletionOf(pair)
-  if (!isNonNil(invocation.value) && completion?.type === 'fail') return []
-  if (response === undefined) return stepsOf(invocation, file)
-  if (!isNonNil(invocation.value)) return stepsOf(response, file)
-  const callSteps = stepsOf(invocation, file)
-  if (!isNonNil(response.value) && callSteps.every(({ f }) => isWriteStep(f))) return callSteps
-  const responseSteps = stepsOf(response, file)
-  if (callSteps.length === 0 || signatureOf(callSteps) === signatureOf(responseSteps)) return responseSteps
+export const transactionStepsOf = (pair: JepsenEntryPair, file: string): readonly TransactionStep[] => {
+  const { invocation } = pair
+  const completion = okCompletionOf(pair)
+  if (isNil(invocation.value) && pair.completion?.type === 'fail') return []
+  if (completion === undefined) return stepsOf(invocation, file)
+  if (isNil(invocation.value)) return stepsOf(completion, file)
+  const invokedSteps = stepsOf(invocation, file)
+  // The completion may omit the steps only if they are all writes, because a read's result is recorded nowhere else.
+  if (isNil(completion.value) && invokedSteps.every(({ f }) => isWriteStep(f))) return invokedSteps
+  const completedSteps = stepsOf(completion, file)
+  if (invokedSteps.length === 0 || signatureOf(invokedSteps) === signatureOf(completedSteps)) return completedSteps
   const reason = `this transaction differs from its call at line ${invocation.line}; both must read and write the same keys`
-  throw new HistoryFileError(file, response.line, reason)
+  throw new HistoryFileError(file, completion.line, reason)
 }
