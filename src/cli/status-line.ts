@@ -3,7 +3,7 @@ import type { OutputStream } from './io.ts'
 
 /**
  * Returns a function that shows progress on a single terminal line. Each text overwrites the previous one, and an empty
- * text clears the line. Nothing is written to a file or a pipe.
+ * text clears the line. The function does nothing if `output` is redirected to a file or a pipe.
  */
 export const createStatusLine = (output: OutputStream): ((text: string) => void) => {
   let previous = ''

@@ -4,8 +4,8 @@ import { loadJournal } from '../progress/load-journal.ts'
 import type { CommandContext } from './context.ts'
 
 /**
- * One row of `netsplit list --json`, which also adds the lesson's `pages`. This format is stable: fields may be added,
- * but never changed.
+ * A lesson with the learner's status in it, as `netsplit list` shows it. Users' scripts read these fields from
+ * `netsplit list --json`, so fields may be added, but never changed.
  */
 export interface LessonRow {
   readonly id: string

@@ -5,25 +5,26 @@ import { quoted } from './usage-error.ts'
 
 /**
  * Separates the `%s` values in `YARGS_ERROR_TEMPLATES`. It cannot occur in a value, because command-line arguments
- * never contain a NUL character.
+ * never contain its first character, NUL.
  */
 const SEPARATOR = '\0|'
 
-const template = (kind: string, fieldCount: number): string => kind + `${SEPARATOR}%s`.repeat(fieldCount)
+/** A placeholder for each of the values that yargs fills into a message. */
+const placeholders = (count: number): string => `${SEPARATOR}%s`.repeat(count)
 const singularAndPlural = (text: string) => ({ one: text, other: text })
 
 /**
- * Replacements for yargs's error messages, to pass to `updateStrings`. They make yargs report only the kind of error
- * and its values, so that `describeYargsError` can write its own sentence.
+ * Replacements for yargs's error messages, to pass to `updateStrings`. Each is a word for the kind of error, followed
+ * by as many `%s` placeholders as the original has. `describeYargsError` splits that up and writes its own sentence.
  */
 export const YARGS_ERROR_TEMPLATES = {
-  'Unknown argument: %s': singularAndPlural(template('unknown', 1)),
-  'Not enough non-option arguments: got %s, need at least %s': singularAndPlural(template('too-few', 2)),
-  'Missing required argument: %s': singularAndPlural(template('required', 1)),
-  'Not enough arguments following: %s': template('no-value', 1),
-  // yargs concatenates the next two messages, which together give `template('choice', 3)`.
+  'Unknown argument: %s': singularAndPlural(`unknown${placeholders(1)}`),
+  'Not enough non-option arguments: got %s, need at least %s': singularAndPlural(`too-few${placeholders(2)}`),
+  'Missing required argument: %s': singularAndPlural(`required${placeholders(1)}`),
+  'Not enough arguments following: %s': `no-value${placeholders(1)}`,
+  // yargs prints the next two messages as one, so the first gives the kind and the second gives the values.
   'Invalid values:': 'choice',
-  'Argument: %s, Given: %s, Choices: %s': template('', 3),
+  'Argument: %s, Given: %s, Choices: %s': placeholders(3),
 }
 
 /**

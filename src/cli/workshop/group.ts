@@ -48,7 +48,7 @@ type PersonFiles = readonly [ProgressFile, ...ProgressFile[]]
 type Warn = (notice: string) => void
 
 /** The size limit for one progress file. Finishing the whole course produces a file several times smaller. */
-const MAX_EXPORT_BYTES = 4 * 2 ** 20
+const MAX_PROGRESS_FILE_BYTES = 4 * 2 ** 20
 
 const mayBeExport = (file: string): boolean =>
   hasExtension(file, PROGRESS_EXPORT_EXTENSIONS) && !/^(tsconfig|settings|package(-lock)?)\.json$/.test(basename(file))
@@ -56,8 +56,9 @@ const mayBeExport = (file: string): boolean =>
 /**
  * Lists the progress files that are in a folder or match a glob pattern. Returns null if `path` is a plain file.
  *
- * If a folder has .jsonl files of its own, its subfolders are skipped, because they may belong to another class.
- * Otherwise each subfolder is taken to be one person's, and any .json files beside them are listed too.
+ * The .jsonl and .json files directly in a folder are always listed. If there is a .jsonl file among them, the folder
+ * is taken to hold one class. Its subfolders are then skipped, because they may belong to another class. Otherwise the
+ * files in the subfolders are listed too, as when each person has a subfolder.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
   const direct = listProgressExportFiles(path)
@@ -70,7 +71,8 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   const nested = folders.flatMap(({ files }) => files)
   if (nested.length === 0) return direct
   if (fileNamesIn(path, ['.jsonl']).length > 0) {
-    // The subfolders are skipped. Warn only if `path` is the sole argument, because other arguments may name them.
+    // The subfolders may belong to another class, so they are skipped. There is no warning if the command has further
+    // arguments, because those may name the subfolders.
     if (commandLinePaths.length === 1)
       warn(
         `skipped: the folders in ${describeInputFile(path)}, which has exports of its own; to include them, name them too`,
@@ -83,7 +85,11 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   return [...direct, ...nested]
 }
 
-const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
+/**
+ * Adds the `eventIdentities`, and warns of lines and events that cannot be read. Throws UsageError if the file has only
+ * unsupported events.
+ */
+const toProgressFile = (found: ProgressExport, warn: Warn): ProgressFile => {
   const { file, damagedLineCount } = found
   const eventIdentities = new Set(toSortedProgressEvents(found.events).map(({ id, at }) => `${id} ${at}`))
   const unknown = found.events.filter(event => !isSupportedProgressEvent(event))
@@ -103,7 +109,7 @@ const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
  * event may be missing for each damaged line of `superset`.
  */
 const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean => {
-  // Fewer than half may be missing, or a badly damaged file would seem to contain any short export.
+  // More than half of `subset`'s events must be found, or a badly damaged file would seem to contain any short one.
   const maxMissing = Math.min(superset.damagedLineCount, (subset.eventIdentities.size - 1) / 2)
   let missing = 0
   for (const identity of subset.eventIdentities)
@@ -112,14 +118,19 @@ const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean =
 }
 
 /**
- * Drops each progress file that another seems to contain, such as a duplicate or an earlier export. Classroom computers
- * may be cloned from one that already has some progress. An unused clone exports only that progress, so its file is
- * dropped too.
+ * Drops each progress file whose events are all in another file, and warns about it. A damaged line in the other file
+ * may stand for one of those events. There are two usual causes:
+ * - The file is a copy or an earlier export of one person's file.
+ * - The classroom's computers were cloned from one that already had some progress, and nobody used this clone. Its file
+ *   has only the cloned events, which everybody else's file has too.
+ *
+ * Somebody who has made any progress of their own has events that nobody else has, and so is not dropped.
  */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
-  // A damaged line counts as half an event. An intact file with 10 events then sorts before its copy with one damaged
-  // line (9.5), and that before an earlier export with 9 events.
+  // A file is compared only with those kept so far, so the most complete version must come first. Counting a damaged
+  // line as half an event gives the right order: an intact file (10 events), its copy with one damaged line (9.5), an
+  // earlier export (9).
   const size = ({ eventIdentities, damagedLineCount }: ProgressFile): number =>
     eventIdentities.size + damagedLineCount / 2
   // Of two equal files, the one with the shorter path comes first and is kept: ada.jsonl rather than ada (1).jsonl.
@@ -138,10 +149,12 @@ const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readon
 }
 
 /**
- * Groups the progress files by person, going by their paths, because the events do not say whose they are.
+ * Groups the progress files by person, going by their paths, because the events do not say whose they are. Normally
+ * each file counts as one person.
  *
- * If two folders each hold just one file, under the same name (ada/progress.jsonl, bob/progress.jsonl), then only the
- * folders tell people apart, so every folder counts as one person. Otherwise every file does.
+ * A pair such as ada/progress.jsonl and bob/progress.jsonl (the same name, each alone in its folder) shows that the
+ * class hands in one folder per person. One such pair is enough: every folder then counts as one person, even a folder
+ * with several files. `warnOfAmbiguities` reports those folders.
  */
 const groupByPerson = (all: readonly ProgressFile[]): readonly PersonFiles[] => {
   const folders = [...groupBy(all, ({ file }) => dirname(file)).values()]
@@ -171,15 +184,17 @@ const warnOfAmbiguities = (people: readonly PersonFiles[], warn: Warn): void => 
  */
 export const readGroupProgress = async (paths: readonly string[], io: Io): Promise<readonly WorkshopParticipant[]> => {
   const warn: Warn = notice => io.stderr.write(`netsplit: ${notice}\n`)
-  const found = await readProgressExports(paths, MAX_EXPORT_BYTES, io, path => progressFilesAt(path, paths, warn))
-  const all = found.map(progressExport => identifyEvents(progressExport, warn))
+  const found = await readProgressExports(paths, MAX_PROGRESS_FILE_BYTES, io, path =>
+    progressFilesAt(path, paths, warn),
+  )
+  const all = found.map(progressExport => toProgressFile(progressExport, warn))
   const people = groupByPerson(withoutRedundantFiles(all, warn))
   warnOfAmbiguities(people, warn)
-  const names = participantNamesFromPaths(
-    people.map(([{ file }]) => file),
-    all.map(({ file }) => file),
-    paths.length === 1 && paths.every(isFolder) ? 'folder' : 'file',
-  )
+  const names = participantNamesFromPaths({
+    filePerParticipant: people.map(([{ file }]) => file),
+    allFiles: all.map(({ file }) => file),
+    prefersFolderNames: paths.length === 1 && paths.every(isFolder),
+  })
   return people.map((exports, index) => {
     const storedEvents = effectiveProgressEvents(exports.flatMap(({ events }) => events))
     return {

@@ -14,33 +14,49 @@ const partsOf = (file: string): PathParts => {
 }
 
 /** Whether a file or folder name identifies nobody. netsplit itself calls its files "progress". */
-const isAnonymous = (name: string): boolean => name.toLowerCase() === 'progress'
+const isGenericName = (name: string): boolean => name.toLowerCase() === 'progress'
 
 const areDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length
 
+/** How many leading folders all these paths have in common. */
+const sharedFolderCount = (paths: readonly PathParts[]): number =>
+  (paths[0] ?? []).findIndex((part, index) => paths.some(parts => index === parts.length - 1 || parts[index] !== part))
+
+const fileName = (parts: PathParts) => parts.at(-1)
+const outermostFolder = (parts: PathParts) => parts[0]
+const innermostFolder = (parts: PathParts) => parts.at(-2) ?? parts[0]
+
+interface ParticipantFiles {
+  readonly filePerParticipant: readonly string[]
+  /**
+   * Every file that was handed in, including duplicates and a person's further files. They show which folders are
+   * personal: with ada/monday.jsonl and bob/copy.jsonl, "ada" remains a name even if Bob's file is a duplicate.
+   */
+  readonly allFiles: readonly string[]
+  /** Whether ada/monday.jsonl gives "ada" rather than "monday", if either would tell everybody apart. */
+  readonly prefersFolderNames: boolean
+}
+
 /**
  * Derives a distinct name for each participant from the path of their file, such as "ada" from ada.jsonl or
- * ada/progress.jsonl. Uses the first of these that tells everybody apart:
- * 1. the file's name, or the first folder in which the paths differ (`prefers` says which to try first);
- * 2. the folder that holds the file;
- * 3. the whole part of the path that differs.
+ * ada/progress.jsonl. The leading folders that all paths share are ignored.
  *
- * `files` has one file per participant. `allFiles` has every file, to find the prefix that all paths share.
+ * The name is one part of the path, if that part tells everybody apart and is never just "progress". Otherwise it is
+ * the rest of the path, such as "class-a/ada". If even those names clash, the paths are returned as they were given.
  */
-export const participantNamesFromPaths = (
-  files: readonly string[],
-  allFiles: readonly string[],
-  prefers: 'file' | 'folder',
-): readonly string[] => {
-  const all = allFiles.map(partsOf)
-  const [first = []] = all
-  const commonPrefixLength = first.findIndex((part, index) =>
-    all.some(parts => index === parts.length - 1 || parts[index] !== part),
-  )
-  const paths = files.map(file => partsOf(file).slice(commonPrefixLength))
-  const single = (prefers === 'file' ? [-1, 0, -2] : [0, -1, -2])
-    .map(index => paths.map(parts => parts.at(index) ?? parts[0] ?? ''))
-    .find(names => areDistinct(names) && !names.some(isAnonymous))
-  const fullNames = paths.map(parts => parts.filter((part, index) => index === 0 || !isAnonymous(part)).join('/'))
-  return single ?? (areDistinct(fullNames) ? fullNames : files)
+export const participantNamesFromPaths = ({
+  filePerParticipant,
+  allFiles,
+  prefersFolderNames,
+}: ParticipantFiles): readonly string[] => {
+  const sharedCount = sharedFolderCount(allFiles.map(partsOf))
+  const paths = filePerParticipant.map(file => partsOf(file).slice(sharedCount))
+  const partPickers = prefersFolderNames
+    ? [outermostFolder, fileName, innermostFolder]
+    : [fileName, outermostFolder, innermostFolder]
+  const shortNames = partPickers
+    .map(pickPart => paths.map(parts => pickPart(parts) ?? ''))
+    .find(names => areDistinct(names) && !names.some(isGenericName))
+  const longNames = paths.map(parts => parts.filter((part, index) => index === 0 || !isGenericName(part)).join('/'))
+  return shortNames ?? (areDistinct(longNames) ? longNames : filePerParticipant)
 }
