@@ -12,8 +12,8 @@ interface DisplayedResponse {
   /** For example `OK`, `no answer` or `$200, stale`. */
   readonly responseText: string
   /**
-   * The name of a style in the theme: `bad` for a stale or lost value, and `unknown` for any request that did not
-   * succeed.
+   * The name of a style in the theme. `bad` marks a wrong result: a stale or lost value. `unknown` marks a request that
+   * did not succeed, even one that was clearly refused.
    */
   readonly style: 'ok' | 'unknown' | 'bad'
 }
@@ -46,19 +46,20 @@ export interface AtlasExperiment {
 interface ClientRequest {
   readonly phase: AtlasExperimentRow['phase']
   readonly who: 'Alice' | 'Bob'
-  /** The price in dollars that this request writes. Undefined for a read. */
+  /** The new value for the key `price`, in dollars. Undefined for a read. */
   readonly priceToWrite?: number
 }
 
-/**
- * When each phase of the partition experiment begins, counted from the cut. `waitMs` is how long the system's timeouts
- * take to expire.
- */
-const timelineOf = (waitMs: number) => ({ laterReadsMs: waitMs, healMs: 2 * waitMs, finalReadsMs: 2.5 * waitMs })
+/** When each phase of the partition experiment begins. All times count from the cut. */
+const timelineOf = (timeoutsExpireMs: number) => ({
+  laterReadsMs: timeoutsExpireMs,
+  healMs: 2 * timeoutsExpireMs,
+  finalReadsMs: 2.5 * timeoutsExpireMs,
+})
 
 /** The requests of the partition experiment. `atMs` counts from the cut. */
-const partitionRequests = (waitMs: number): readonly (ClientRequest & { readonly atMs: number })[] => {
-  const { laterReadsMs, finalReadsMs } = timelineOf(waitMs)
+const partitionRequests = (timeoutsExpireMs: number): readonly (ClientRequest & { readonly atMs: number })[] => {
+  const { laterReadsMs, finalReadsMs } = timelineOf(timeoutsExpireMs)
   return [
     { phase: 'cut', who: 'Alice', priceToWrite: 300, atMs: 50 },
     { phase: 'cut', who: 'Alice', atMs: 200 },
@@ -76,13 +77,14 @@ const commandOf = ({ who, priceToWrite }: ClientRequest): string =>
   priceToWrite === undefined ? `read(${who.toLowerCase()} price)` : `write(${who.toLowerCase()} price ${priceToWrite})`
 
 /**
- * Isolates Alice's server n1, sends the `partitionRequests`, and heals the network before the final reads. `waitMs` is
- * how long the system's timeouts take to expire, and `aliceWrites` is false if her server is read-only.
+ * The lab script of the partition experiment. It cuts Alice's server n1 off, and has Alice and Bob write and read. It
+ * then heals the network, and has both read once more. `timeoutsExpireMs` is how long the system's timeouts take to
+ * expire, and `aliceWrites` is false if her server is read-only.
  */
-export const scriptOfPartitionExperiment = (waitMs: number, aliceWrites: boolean): string => {
-  const requests = partitionRequests(waitMs).filter(request => aliceWrites || !isWriteByAlice(request))
+export const scriptOfPartitionExperiment = (timeoutsExpireMs: number, aliceWrites: boolean): string => {
+  const requests = partitionRequests(timeoutsExpireMs).filter(request => aliceWrites || !isWriteByAlice(request))
   const commands = requests.map(request => `${commandOf(request)}@${request.atMs}`)
-  return `cut(n1) ${commands.join(' ')} heal@${timelineOf(waitMs).healMs}`
+  return `cut(n1) ${commands.join(' ')} heal@${timelineOf(timeoutsExpireMs).healMs}`
 }
 
 const formatPrices = (values: readonly unknown[]): string =>
@@ -91,13 +93,16 @@ const formatPrices = (values: readonly unknown[]): string =>
     .sort()
     .join(' and ')
 
+/** The response that is shown for a successful write. A successful read shows its value instead. */
+const WRITE_SUCCEEDED_TEXT = 'OK'
+
 const displayedResponseOf = (op: Operation | undefined, run: LabSession): DisplayedResponse => {
   if (op === undefined) return { responseText: 'not possible', style: 'unknown' }
   if (op.outcome !== 'ok') {
     if (isRead(op)) return { responseText: 'fails', style: 'unknown' }
     return { responseText: op.outcome === 'fail' ? 'refused' : 'no answer', style: 'unknown' }
   }
-  if (!isRead(op)) return { responseText: 'OK', style: 'ok' }
+  if (!isRead(op)) return { responseText: WRITE_SUCCEEDED_TEXT, style: 'ok' }
   const read = formatPrices([op.output].flat())
   const hasFinding = (name: 'stale-read' | 'dirty-read'): boolean =>
     run.findingsOf(name).some(({ ops }) => ops.includes(op.id))
@@ -107,7 +112,10 @@ const displayedResponseOf = (op: Operation | undefined, run: LabSession): Displa
     : { responseText: read, style: 'ok' }
 }
 
-/** To show a request that never gets a response, the map jumps to this long after it was sent. */
+/**
+ * Selecting a row shows the run at the moment of its response. A request without a response is shown this long after it
+ * was sent instead. The number is a rough choice: time for a few messages of 10 ms each.
+ */
 const SHOW_PENDING_AFTER_US = 40_000
 
 const requestRow = (
@@ -125,17 +133,18 @@ const requestRow = (
 const runOf = (lab: Lab, script: string, untilUs: number): LabSession =>
   LabSession.create(lab, { commands: parseScript(script, lab.names) }).advanceTo(untilUs)
 
-/** An experiment begins in the first millisecond after the lab has opened for the learner. */
+/**
+ * When an experiment begins. Everything up to and including `openAtMs` is the lab's set-up, which is hidden from the
+ * learner. The experiment begins 1 ms later, so that its first step is shown.
+ */
 const experimentStartMs = (lab: Lab): number => lab.openAtMs + 1
 
-/**
- * The row that lists the acknowledged writes that were lost. If none was, but Alice and Bob still read different prices
- * at the end, the row says that one of those prices must go.
- */
+/** The table's closing row, which lists the writes that were acknowledged and then lost. */
 const lostWritesRow = (session: LabSession, requestRows: readonly AtlasExperimentRow[]): AtlasExperimentRow => {
   const lostIds = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
   const lostPrices = session.history.filter(({ id }) => lostIds.includes(id)).map(({ input }) => input)
   const [aliceFinalRead, bobFinalRead] = requestRows.filter(({ phase }) => phase === 'healed')
+  // If the two clients still read different values, one write is bound to be lost once the servers agree again.
   const staysDiverged = aliceFinalRead?.responseText !== bobFinalRead?.responseText
   const lossText = lostPrices.length > 0 ? formatPrices(lostPrices) : staysDiverged ? 'one must go' : 'nothing'
   return {
@@ -151,37 +160,38 @@ const lostWritesRow = (session: LabSession, requestRows: readonly AtlasExperimen
 /** Runs the experiment in which the server n1 is partitioned from the others and later rejoins. */
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = resolveLabWithBuiltIns(preset.lab)
-  // A preset's lab opens after exactly `waitMs` (see `presetLab` in parse-atlas.ts).
-  const waitMs = lab.openAtMs
   const cutMs = experimentStartMs(lab)
-  // The key `e` runs `scriptOfPartitionExperiment`.
+  // The script presses the lab's key `e`, which is bound to `scriptOfPartitionExperiment`.
   const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
   const operationSentAt = (ms: number) => session.history.find(({ invokedUs }) => invokedUs === ms * 1000)
-  const requestRows = partitionRequests(waitMs).map(request =>
+  const requestRows = partitionRequests(preset.timeoutsExpireMs).map(request =>
     requestRow(request, operationSentAt(cutMs + request.atMs), session),
   )
   return { session, rows: [...requestRows, lostWritesRow(session, requestRows)] }
 }
 
+/** How long the fault-free experiment runs: ample time for one write and then two reads. */
+const FAULT_FREE_DURATION_MS = 1000
+
 /**
- * Measures latency and staleness without faults. Alice writes a price, or Bob does if Alice's server is read-only. Both
- * clients read the price right after the write is acknowledged.
+ * Measures latency and staleness without faults. Alice writes a new value, or Bob does if Alice's server is read-only.
+ * Both clients read it right after the write is acknowledged.
  */
 export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = resolveLabWithBuiltIns(preset.lab)
-  const aliceWrites = lab.keys.some(({ letter }) => letter === 'w')
-  const requests: readonly ClientRequest[] = [
-    { phase: 'no cut', who: aliceWrites ? 'Alice' : 'Bob', priceToWrite: 300 },
-    { phase: 'no cut', who: 'Alice' },
-    { phase: 'no cut', who: 'Bob' },
+  const write: ClientRequest = { phase: 'no cut', who: preset.aliceWrites ? 'Alice' : 'Bob', priceToWrite: 300 }
+  const aliceRead: ClientRequest = { phase: 'no cut', who: 'Alice' }
+  const bobRead: ClientRequest = { phase: 'no cut', who: 'Bob' }
+  // Bob has written the initial price during the lab's set-up, so a write by him here is his second.
+  const writeAcknowledged = preset.aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
+  const msAfterWrite = (ms: number): string => `when(${writeAcknowledged})+${ms}`
+  const script = [
+    `${commandOf(write)}@${experimentStartMs(lab)}`,
+    `${commandOf(aliceRead)}@${msAfterWrite(1)}`,
+    `${commandOf(bobRead)}@${msAfterWrite(2)}`,
   ]
-  // Every preset's lab begins with a write by Bob (see `presetLab`), so a write by him here is his second.
-  const writeAcknowledged = aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
-  const script = requests.map(
-    (request, index) =>
-      `${commandOf(request)}@${index === 0 ? experimentStartMs(lab) : `when(${writeAcknowledged})+${index}`}`,
-  )
-  const session = runOf(lab, script.join(' '), (lab.openAtMs + 1000) * 1000)
+  const session = runOf(lab, script.join(' '), (lab.openAtMs + FAULT_FREE_DURATION_MS) * 1000)
+  const requests = [write, aliceRead, bobRead]
   return {
     session,
     rows: requests.map((request, index) => requestRow(request, session.history.at(index - requests.length), session)),
@@ -194,6 +204,8 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
  */
 export const formatExperimentResponse = ({ phase, responseText, tookMs }: AtlasExperimentRow): string => {
   if (tookMs === null) return responseText
-  if (phase === 'no cut') return `${responseText} (${tookMs} ms)`
-  return responseText === 'OK' && tookMs >= 1000 ? `OK after ${Math.round(tookMs / 1000)} s` : responseText
+  const isFaultFreeExperiment = phase === 'no cut'
+  if (isFaultFreeExperiment) return `${responseText} (${tookMs} ms)`
+  const isSlowWrite = responseText === WRITE_SUCCEEDED_TEXT && tookMs >= 1000
+  return isSlowWrite ? `${responseText} after ${Math.round(tookMs / 1000)} s` : responseText
 }

@@ -7,12 +7,12 @@ import type { LabEvaluator } from '../loading/lab-evaluator.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 import { scriptOfPartitionExperiment } from './experiment.ts'
-import type { AtlasSystem } from './system.ts'
+import type { AtlasPreset, AtlasSystem } from './system.ts'
 
 const sharedSchema = labSchema.omit({ nodes: true, roles: true, untilMs: true, title: true, about: true })
 
-/** How the atlas simulates a real system. The YAML key is `model`. */
-const simulationSchema = z.strictObject({
+/** How the atlas simulates a real system: its servers and their protocols. */
+const modelSchema = z.strictObject({
   /**
    * How long a partition must last for all of the system's timeouts to expire. `presetLab` also sets the clients'
    * timeouts and the length of the run in proportion to this time.
@@ -28,13 +28,19 @@ const simulationSchema = z.strictObject({
 
 const presetSchema = z.strictObject({
   id: z.string().regex(/^[a-z0-9-]+$/),
+  /** The preset's name. */
   setting: z.string(),
+  /** Its PACELC class. */
   label: z.string(),
+  /** Its description. */
   says: z.string(),
-  /** Protocol options that override the `config` of the first role in this preset's `model`, or else the system's. */
+  /**
+   * Protocol options in which this preset differs, such as `w: 3`. They override the `config` of the model's first
+   * role, so a model lists first the role that its presets vary.
+   */
   set: z.record(z.string(), z.json()).default({}),
   /** Replaces the system's `model` (its simulated servers and protocols) for this preset. */
-  model: simulationSchema.optional(),
+  model: modelSchema.optional(),
 })
 
 const systemSchema = z.strictObject({
@@ -55,7 +61,7 @@ const systemSchema = z.strictObject({
    */
   comparedWith: z.strictObject({ version: z.string(), says: z.string() }).nullable().default(null),
   sources: z.array(z.string()).min(1),
-  model: simulationSchema,
+  model: modelSchema,
   presets: z.array(presetSchema).min(1).max(4),
 })
 
@@ -84,7 +90,7 @@ const threeServers = (store: RoleDefinition | undefined): LabDefinition['nodes']
  */
 const presetLab = (
   shared: z.infer<typeof sharedSchema>,
-  { waitMs, roles, nodes, aliceWrites }: z.infer<typeof simulationSchema>,
+  { waitMs, roles, nodes, aliceWrites }: z.infer<typeof modelSchema>,
   firstRoleOverrides: RoleDefinition['config'],
 ): Omit<LabDefinition, 'id' | 'title'> => {
   const percentOfWaitMs = (percent: number): number => (waitMs * percent) / 100
@@ -124,30 +130,43 @@ const presetLab = (
 }
 
 /**
- * Parses the atlas, and builds a lab for each preset (a configuration of a system). `common` holds the lab fields that
- * all systems share, `files` has one file per system, and `labEvaluator` checks each lab. Throws ContentError.
+ * Parses the atlas, and builds a lab for each preset (a configuration of a system). `sharedLabFile` holds the lab
+ * fields that all systems share, `files` has one file per system, and `labEvaluator` checks each lab. Throws
+ * ContentError.
  */
 export const parseAtlas = (
-  common: TextFile,
+  sharedLabFile: TextFile,
   files: readonly TextFile[],
   labEvaluator: LabEvaluator,
 ): readonly AtlasSystem[] => {
-  const shared = parseYamlWithSchema(parseYamlFile(common.file, common.text), sharedSchema)
+  const shared = parseYamlWithSchema(parseYamlFile(sharedLabFile.file, sharedLabFile.text), sharedSchema)
   return files.map(({ file, text }) => {
     const yaml = parseYamlFile(file, text)
     const { model: defaultModel, presets, mentionedAs, ...system } = parseYamlWithSchema(yaml, systemSchema)
     return {
       id: basename(file, '.yaml'),
       ...system,
+      // Lessons call a system by its name, unless its file gives another.
       mentionedAs: mentionedAs ?? system.name,
-      presets: presets.map(({ id, set, model = defaultModel, ...preset }, index) => {
-        const lab = { id: `atlas/${id}`, title: `${system.name}, ${preset.setting}`, ...presetLab(shared, model, set) }
+      presets: presets.map(({ id, set: optionOverrides, model = defaultModel, ...texts }, index): AtlasPreset => {
+        const lab = {
+          id: `atlas/${id}`,
+          title: `${system.name}, ${texts.setting}`,
+          ...presetLab(shared, model, optionOverrides),
+        }
         try {
           labEvaluator.validate(lab)
         } catch (error) {
           throw error instanceof LabError ? new ContentError(yaml.locate(['presets', index]), error.message) : error
         }
-        return { ...preset, lab }
+        return {
+          setting: texts.setting,
+          label: texts.label,
+          says: texts.says,
+          timeoutsExpireMs: model.waitMs,
+          aliceWrites: model.aliceWrites,
+          lab,
+        }
       }),
     }
   })

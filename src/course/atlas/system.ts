@@ -1,13 +1,17 @@
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 
-/** One configuration of a real system, modelled as a lab. `netsplit atlas --json` prints these field names. */
+/** One configuration of a real system, modelled as a lab. */
 export interface AtlasPreset {
-  /** The preset's name, such as `defaults` or `durable writes`. */
+  /** For example `defaults` or `durable writes`. */
   readonly setting: string
-  /** The preset's PACELC or CAP class, such as `PC/EC`, or a phrase such as `split brain` if no class fits. */
+  /** For example `PC/EC` or `almost PC/EL`. If no class fits, a phrase such as `split brain`. */
   readonly label: string
   /** A sentence or two for the learner about how this configuration behaves during a partition. */
   readonly says: string
+  /** How long a partition must last for all of the system's timeouts to expire. */
+  readonly timeoutsExpireMs: number
+  /** False if the server that the client Alice uses is read-only, as a DNS cache is. */
+  readonly aliceWrites: boolean
   readonly lab: LabDefinition
 }
 
@@ -27,11 +31,13 @@ export interface AtlasSystem {
   readonly failure: { readonly says: string; readonly source: string }
   /** Prose about what the simulation omits or simplifies. */
   readonly leftOut: string
-  /**
-   * The outcome of running the atlas's experiments on the real product; null if that was not done. `version` is the
-   * version that was tested, and `says` describes how its results compare with the simulation's.
-   */
-  readonly comparedWith: { readonly version: string; readonly says: string } | null
+  /** The outcome of running the atlas's experiments on the real product; null if that was not done. */
+  readonly comparedWith: {
+    /** The version of the product that was tested. */
+    readonly version: string
+    /** Prose about how its results compare with the simulation's. */
+    readonly says: string
+  } | null
   /** Citations for the description as a whole. */
   readonly sources: readonly string[]
   /** The configurations that are simulated. */
@@ -61,7 +67,7 @@ export const OVERLAPPING_REQUESTS_CAVEAT =
 const PACELC_INTRODUCTION =
   'The letters of PACELC describe a setting, never a whole product. In a partition (P) a system stays available (A), or refuses requests to stay as consistent as it usually is (C). Else (E), it prefers low latency (L) or consistency (C).'
 
-const CLASS_EXPLANATIONS = {
+const EXPLANATION_BY_PHRASE = {
   'PC/EL': 'So PC/EL allows stale reads.',
   almost: '"Almost" means that there are exceptions.',
   'for writes': '"For writes" means that reads get no such promise.',
@@ -69,15 +75,20 @@ const CLASS_EXPLANATIONS = {
   'split brain': 'In a split brain, two primaries confirm writes by accident.',
 }
 
-/** An introduction to PACELC, and a sentence for each special phrase, such as "almost", in the presets' `label`s. */
+/**
+ * A paragraph that tells the learner how to read these presets' PACELC classes. It explains the letters, and then any
+ * unusual wording. For the class "almost PC/EC", for example, it adds a sentence on what "almost" means.
+ */
 export const explainPacelcClasses = (presets: readonly AtlasPreset[]): string => {
-  const used = Object.entries(CLASS_EXPLANATIONS).filter(([part]) => presets.some(({ label }) => label.includes(part)))
+  const used = Object.entries(EXPLANATION_BY_PHRASE).filter(([phrase]) =>
+    presets.some(({ label }) => label.includes(phrase)),
+  )
   return [PACELC_INTRODUCTION, ...used.map(([, explanation]) => explanation)].join(' ')
 }
 
 /**
  * Tells the learner how the real products were tested. The "two experiments" are the atlas's partition experiment and
- * its fault-free experiment.
+ * its fault-free experiment, and "the machine" is the computer that hosted all the servers.
  */
 export const HOW_REAL_SYSTEMS_WERE_TESTED =
   'Real servers, 10 ms apart in network namespaces, went through the same two experiments. For each setting, n1 was cut off three times. The machine was busy, so times are given as ranges.'

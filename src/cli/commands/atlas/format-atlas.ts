@@ -93,7 +93,9 @@ const experimentJson = ({ session, rows }: AtlasExperiment) => ({
 const systemJson = ({ mentionedAs: _, presets, ...system }: AtlasSystem) => ({
   ...system,
   presets: presets.map(preset => ({
-    ...preset,
+    setting: preset.setting,
+    label: preset.label,
+    says: preset.says,
     lab: preset.lab.id,
     withoutCut: experimentJson(runFaultFreeExperiment(preset)),
     withCut: experimentJson(runPartitionExperiment(preset)),
