@@ -27,11 +27,11 @@ import { bundledCourse } from '../support/bundled-course.ts'
 
 const seeds = (count: number): readonly number[] => Array.from({ length: count }, (_, k) => k + 1)
 
-describe.each(QUESTION_GENERATORS)('questions of the kind $name', generator => {
+describe.each(QUESTION_GENERATORS)('questions of the kind $kind', generator => {
   it('are whole items, each with one right option and a reason for every one', () => {
     for (const seed of seeds(12)) {
       const { figure, ...item } = generator.generate(seed)
-      expect(quizQuestionSchema.parse(item).id).toBe(`${generator.name}-${seed}`)
+      expect(quizQuestionSchema.parse(item).id).toBe(`${generator.kind}-${seed}`)
       expect(figure).toBeDefined()
     }
   })

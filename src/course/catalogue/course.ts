@@ -3,13 +3,16 @@ import type { CourseDefinition } from '../loading/course-file.ts'
 import type { Misconceptions } from '../quiz/misconceptions.ts'
 import type { BrokenRoute, Route } from '../route/route.ts'
 
-/** The index entry of a page that learners may skip. Its lesson offers it at the end, under "Going deeper". */
+/** The index entry of a page that learners may skip. A menu at the end of the lesson offers these pages. */
 export interface OptionalPageSummary {
   readonly id: string
   readonly title: string
   /** The page's position among all pages of its lesson, from 1. */
   readonly position: number
-  /** If true, "Going deeper" leaves the page out, because its title would give the answer away. */
+  /**
+   * Whether the page shows the outcome that an earlier page asked the learner to predict. The menu leaves such a page
+   * out, because its title would give the outcome away.
+   */
   readonly revealsPredictionAnswer: boolean
 }
 
@@ -44,8 +47,8 @@ export interface LessonSummary extends QuestionSet {
   readonly mainPageCount: number
   readonly optionalPages: readonly OptionalPageSummary[]
   /**
-   * For each page that a route or workshop shows, its 1-based position in the full lesson. With `[1, 4, 5]`, the
-   * learner's page 2 is really page 4. Set only if `Lesson.isRenumbered`.
+   * Set only if a route or workshop shows just some of the lesson's pages, and numbers those 1, 2, 3 and so on. It
+   * gives their positions in the full lesson. With `[1, 4, 5]`, the learner's page 2 is really page 4.
    */
   readonly shownPagePositions?: readonly number[]
   /** One sentence, shown beside the list of lessons. */
@@ -62,14 +65,17 @@ export interface TrackQuizSummary {
   /** The ids of its questions. Their answers are saved under the track's id. */
   readonly questionIds: readonly string[]
   /**
-   * The questions that describe a failure and ask which lesson covers it, with lesson titles as their options.
-   * docs/labs.md calls them diagnoses. `pickQuizRound` gives them about half of each round.
+   * The questions that describe a failure and ask which of the track's lessons covers it, such as "Which fallacy is
+   * behind it?"
    */
   readonly whichLessonQuestionIds: readonly string[]
   readonly teachingPageByQuestion: TeachingPageByQuestion
 }
 
-/** A group of lessons on one subject, such as `cap`, in their order. */
+/**
+ * A group of lessons on one subject, such as `cap`, in their order. A track may have a quiz of its own, besides those
+ * of its lessons. Only then does it have the fields of `TrackQuizSummary`.
+ */
 export interface Track extends Partial<TrackQuizSummary> {
   readonly id: string
   readonly title: string

@@ -24,7 +24,9 @@ export const glossarySchema = z.strictObject({
             'a page is the id of a lesson, a # and the id of the page, as in cap/cp-or-ap#bob-does',
           )
           .optional(),
+        /** The ids of related entries, which are shown under "See also". */
         see: z.array(z.string()).default([]),
+        /** A citation for the definition, such as a book or a product's documentation. */
         source: z.string().optional(),
       }),
     )

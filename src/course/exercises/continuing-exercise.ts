@@ -9,12 +9,14 @@ import { exerciseSchema } from './exercise-schema.ts'
  * `task`. `rules`, `ruleTips`, `outline` and `story` are merged entry by entry. The learner's `file` is always
  * inherited.
  */
-export const parseFollowUpExercise = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
+export const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
   const {
+    // These are not YAML keys.
     id,
     mapPositions,
     files,
     earlierExercisesInProject,
+    // These YAML keys describe a single exercise.
     title,
     about,
     task,
@@ -32,6 +34,7 @@ export const parseFollowUpExercise = (previous: Exercise, yaml: YamlFile): z.inf
     file: exerciseFileStem(previous),
     rules: { ...previous.rules, ...definition.rules },
     ruleTips: { ...previous.ruleTips, ...definition.ruleTips },
+    // If neither exercise has an `outline`, it must stay unset, because even an empty one shortens a run's summary.
     ...(definition.outline && { outline: { ...previous.outline, ...definition.outline } }),
     story: { ...previous.story, ...definition.story },
   }

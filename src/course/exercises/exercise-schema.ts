@@ -32,22 +32,21 @@ const panel = z.strictObject({
 
 /**
  * The schema of exercise.yaml. In a project (a series of exercises that extend one program), each exercise has its own
- * exercise.yaml.
+ * exercise.yaml. Users' files depend on the names of these keys.
  */
 export const exerciseSchema = z.strictObject({
   title: text.max(40),
   about: text.describe('One sentence for lists'),
   order: z.number().default(1000).describe('Its position in the list'),
-  /** A lesson's id. */
-  after: text.optional().describe('The id of the lesson that leads to it'),
-  /** The id of the previous exercise in the project. */
-  continues: name.optional().describe('The id of the previous stage, from which it inherits any key that it omits'),
+  after: text.optional().describe('The id of the lesson after which the exercise is offered'),
+  continues: name
+    .optional()
+    .describe('The id of the previous exercise in its project, from which it inherits the keys that it omits'),
   file: name.optional().describe("The name of the learner's file without its extension, if that is not the id"),
-  /** The project's title. */
   project: text
     .max(30)
     .optional()
-    .describe('The name under which the home screen and its lesson offer this first stage and the later ones'),
+    .describe("The project's title in menus. Set it in the first exercise; the later ones inherit it"),
   minutes: z.int().min(1).default(15),
   task: text.describe('Plain text that states every message with its fields, and every fault that can occur'),
   machines: z.record(name, machine),
@@ -55,7 +54,9 @@ export const exerciseSchema = z.strictObject({
   latencyMs: range.default([5, 15]).describe('The range of message latencies on a good day'),
   links: z.array(z.strictObject({ between: z.array(name).min(2), latencyMs: range })).default([]),
   syncMs: ms.min(1).default(5).describe('The time that disk.sync takes'),
-  stormMs: ms.default(3000).describe('The time at which random faults and faults that wait for a note stop'),
+  stormMs: ms
+    .default(3000)
+    .describe("The time at which random faults stop. After it, a machine's notes no longer trigger faults either"),
   settleMs: ms.default(1000).describe('How long a run goes on after its last request and its last fault'),
   limitMs: ms.default(60_000).describe('The time at which a run ends even though a request is unfinished'),
   patienceMs: ms

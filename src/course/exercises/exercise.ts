@@ -26,8 +26,9 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
 }
 
 /**
- * An exercise's entry in the course index: what menus need without loading its code. The fields have the names of the
- * YAML keys, and `netsplit exercise --list --json` prints them.
+ * An exercise's entry in the course index: what menus need without loading its code. `after` is the id of the lesson
+ * that leads to it, and `continues` is the id of the exercise whose program it extends. The fields have the names of
+ * the YAML keys, and `netsplit exercise --list --json` prints them.
  */
 export type ExerciseSummary = Pick<
   Exercise,
@@ -59,8 +60,8 @@ export interface JudgeTestSolution extends TextFile {
 }
 
 /**
- * The value of a machine's `runs:` in exercise.yaml that means the learner's file, not the reference solution.ts. Any
- * other value names a function in machines.ts. Users' exercises depend on this spelling.
+ * In exercise.yaml, `runs: solution` makes a machine run the code that the learner writes. Any other value of `runs`
+ * names a function in machines.ts. Users' exercises depend on this spelling.
  */
 export const RUNS_LEARNER_CODE = 'solution'
 

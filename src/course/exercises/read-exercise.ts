@@ -10,7 +10,7 @@ import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
-import { parseFollowUpExercise } from './continuing-exercise.ts'
+import { parseContinuingExercise } from './continuing-exercise.ts'
 import { CODE_ERROR_PSEUDO_RULE, type Exercise, type JudgeTestSolution, RUNS_LEARNER_CODE } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
@@ -79,7 +79,7 @@ const readWithEarlierExercises = (folder: string, visitedIds: readonly string[])
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
   const previous = readPreviousExercise(folder, yaml, [...visitedIds, id])
-  const definition = previous ? parseFollowUpExercise(previous, yaml) : parseYamlWithSchema(yaml, exerciseSchema)
+  const definition = previous ? parseContinuingExercise(previous, yaml) : parseYamlWithSchema(yaml, exerciseSchema)
   validateNames(definition, yaml)
   const read = (name: string, inherited?: TextFile): TextFile =>
     inherited && !findFile(folder, name) ? inherited : readContentFile(folder, name)
@@ -123,8 +123,9 @@ export const readExercises = (courseFolder: string): readonly Exercise[] =>
     .sort((a, b) => a.order - b.order)
 
 /**
- * Reads the solutions in an exercise's `right/` and `wrong/` folders. Each file in `wrong/` must begin with
- * `// breaks: ` and the id of the rule that it breaks. Throws ContentError.
+ * Reads the sample solutions with which an exercise's judge is tested. The judge must pass those in the folder
+ * `right/`, and fail those in `wrong/`. Each file in `wrong/` must begin with `// breaks: ` and the id of the rule that
+ * it breaks. Throws ContentError.
  */
 export const readJudgeTestSolutions = (folder: string, { rules }: Exercise): readonly JudgeTestSolution[] => {
   const filesOf = (kind: string) =>

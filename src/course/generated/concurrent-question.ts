@@ -30,7 +30,7 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
       stem: 'Time runs down, and arrows are messages. Which of these events are concurrent?',
       misconceptions: ['earlier-means-known'],
       figure: {
-        kind: 'lanes',
+        kind: 'space-time',
         lanes: CONVERSATION_NODE_IDS.map(id => ({ id, name: formatNodeId(id) })),
         events: events.map(event =>
           event.kind === 'sent'
@@ -49,4 +49,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "Which of these events are concurrent?" The answer follows from the messages of a simulated run. */
-export const concurrentEventsQuestionGenerator: QuestionGenerator = { name: 'concurrent', generate: generateQuestion }
+export const concurrentEventsQuestionGenerator: QuestionGenerator = { kind: 'concurrent', generate: generateQuestion }

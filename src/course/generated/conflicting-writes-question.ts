@@ -28,8 +28,8 @@ export interface ConflictingWritesSetup {
 
 const HEAL_MS = 6000
 /**
- * Under last-writer-wins, the two writes are at least this far apart, both in true time and by their timestamps.
- * Latency then cannot decide the winner.
+ * Under last-writer-wins, the two writes are at least this far apart, both in true time and by their timestamps. It is
+ * ten times the network's latency, so latency cannot decide the winner, and the timestamps never tie.
  */
 const MIN_WRITE_GAP_MS = 200
 
@@ -45,10 +45,11 @@ const stampsOf = ({
 /** Calculates, without simulating, which of the two written values remain once the conflict has been resolved. */
 export const expectedSurvivingValues = (setup: ConflictingWritesSetup): readonly string[] => {
   const [alice, bob] = setup.values
-  const [first, second] = stampsOf(setup)
-  if (setup.resolution === 'last-writer-wins') return [first > second ? alice : bob]
-  // Bob's write replaces Alice's only if he has read her value. For that, she must write before the partition starts.
-  return setup.bobReadsAtMs !== null && setup.partitionAtMs > setup.aliceWritesAtMs ? [bob] : [alice, bob]
+  const [aliceStamp, bobStamp] = stampsOf(setup)
+  if (setup.resolution === 'last-writer-wins') return [aliceStamp > bobStamp ? alice : bob]
+  // In a generated setup, Bob reads at least a second after Alice writes, so only the partition can hide her value.
+  const bobHasReadAlicesValue = setup.bobReadsAtMs !== null && setup.aliceWritesAtMs < setup.partitionAtMs
+  return bobHasReadAlicesValue ? [bob] : [alice, bob]
 }
 
 const VALUE_PAIRS = [
@@ -58,47 +59,64 @@ const VALUE_PAIRS = [
   ['green', 'black'],
 ] as const
 
-/** A random setup. About half resolve the conflict by last-writer-wins, and the rest use version vectors. */
+/** A random time in whole tenths of a second, which is how the question prints times. */
+const randomTimeMs = (random: SeededRandom, minMs: number, maxMs: number): number =>
+  100 * random.between(minMs / 100, maxMs / 100)
+
+type Values = ConflictingWritesSetup['values']
+
+const randomLastWriterWinsSetup = (random: SeededRandom, values: Values): ConflictingWritesSetup => ({
+  resolution: 'last-writer-wins',
+  clockOffsetsMs: random.choose([
+    [0, 0],
+    [1000, 0],
+    [3000, 0],
+    [0, 2000],
+    [5000, 1000],
+  ] as const),
+  partitionAtMs: 500,
+  aliceWritesAtMs: randomTimeMs(random, 1000, 5000),
+  bobReadsAtMs: null,
+  bobWritesAtMs: randomTimeMs(random, 1000, 5000),
+  values,
+})
+
+const randomVersionVectorSetup = (random: SeededRandom, values: Values): ConflictingWritesSetup => {
+  const aliceWritesAtMs = randomTimeMs(random, 1000, 2000)
+  // Bob's write replaces Alice's only if both of these hold, which they do in about half of the setups (0.7 × 0.7).
+  const aliceWritesBeforePartition = random.next() < 0.7
+  const bobReads = random.next() < 0.7
+  return {
+    resolution: 'version-vectors',
+    clockOffsetsMs: [0, 0],
+    partitionAtMs: aliceWritesAtMs + (aliceWritesBeforePartition ? 500 : -500),
+    aliceWritesAtMs,
+    bobReadsAtMs: bobReads ? randomTimeMs(random, 3000, 3500) : null,
+    bobWritesAtMs: randomTimeMs(random, 4000, 5000),
+    values,
+  }
+}
+
+const areWritesClearlyApart = (setup: ConflictingWritesSetup): boolean => {
+  const [aliceStamp, bobStamp] = stampsOf(setup)
+  const gapsMs = [aliceStamp - bobStamp, setup.aliceWritesAtMs - setup.bobWritesAtMs]
+  return gapsMs.every(gapMs => Math.abs(gapMs) >= MIN_WRITE_GAP_MS)
+}
+
+const RANDOM_SEQUENCE_NAME = 'what survives'
+
+/**
+ * A random setup that resolves the conflict by version vectors or, slightly less often, by last-writer-wins. It tries
+ * again if two writes are so close that the learner could not tell which one wins.
+ */
 export const generateConflictingWritesSetup = (seed: number): ConflictingWritesSetup => {
-  for (let round = 0; ; round++) {
-    const random = new SeededRandom(seed, `what survives ${round}`)
-    const between = (min: number, max: number): number => 100 * random.between(min / 100, max / 100)
+  for (let attempt = 0; ; attempt++) {
+    const random = new SeededRandom(seed, `${RANDOM_SEQUENCE_NAME} ${attempt}`)
     const values = random.choose(VALUE_PAIRS)
-    if (random.next() < 0.5) {
-      const clockOffsetsMs = random.choose([
-        [0, 0],
-        [1000, 0],
-        [3000, 0],
-        [0, 2000],
-        [5000, 1000],
-      ] as const)
-      const [aliceWritesAtMs, bobWritesAtMs] = [between(1000, 5000), between(1000, 5000)]
-      const setup = {
-        resolution: 'last-writer-wins',
-        clockOffsetsMs,
-        partitionAtMs: 500,
-        aliceWritesAtMs,
-        bobReadsAtMs: null,
-        bobWritesAtMs,
-        values,
-      } as const
-      const [first, second] = stampsOf(setup)
-      if (Math.abs(first - second) >= MIN_WRITE_GAP_MS && Math.abs(aliceWritesAtMs - bobWritesAtMs) >= MIN_WRITE_GAP_MS)
-        return setup
-    } else {
-      const aliceWritesAtMs = between(1000, 2000)
-      const partitionAtMs = random.next() < 0.7 ? aliceWritesAtMs + 500 : aliceWritesAtMs - 500
-      const bobReadsAtMs = random.next() < 0.7 ? between(3000, 3500) : null
-      return {
-        resolution: 'version-vectors',
-        clockOffsetsMs: [0, 0],
-        partitionAtMs,
-        aliceWritesAtMs,
-        bobReadsAtMs,
-        bobWritesAtMs: between(4000, 5000),
-        values,
-      }
-    }
+    const usesLastWriterWins = random.next() < 0.5
+    if (!usesLastWriterWins) return randomVersionVectorSetup(random, values)
+    const setup = randomLastWriterWinsSetup(random, values)
+    if (areWritesClearlyApart(setup)) return setup
   }
 }
 
@@ -130,9 +148,9 @@ export const simulateConflictingWrites = (setup: ConflictingWritesSetup, seed: n
     untilMs: 8000,
   })
   const read = setup.bobReadsAtMs === null ? '' : `read(bob x)@${setup.bobReadsAtMs}`
-  const [alice, bob] = setup.values
-  const writes = `write(alice x ${JSON.stringify(alice)})@${setup.aliceWritesAtMs} ${read} write(bob x ${JSON.stringify(bob)})@${setup.bobWritesAtMs}`
-  return runQuestionScript(lab, `cut(n1|n2)@${setup.partitionAtMs} ${writes} heal@${HEAL_MS}`, seed)
+  const [aliceValue, bobValue] = setup.values.map(value => JSON.stringify(value))
+  const requests = `write(alice x ${aliceValue})@${setup.aliceWritesAtMs} ${read} write(bob x ${bobValue})@${setup.bobWritesAtMs}`
+  return runQuestionScript(lab, `cut(n1|n2)@${setup.partitionAtMs} ${requests} heal@${HEAL_MS}`, seed)
 }
 
 /** The values of x that every node holds at the end of the run. Throws if the nodes disagree. */
@@ -174,7 +192,7 @@ type Options = GeneratedQuestion['options']
 
 const lastWriterWinsOptions = (setup: ConflictingWritesSetup, survivors: readonly Json[]): Options => {
   const [alice, bob] = setup.values
-  const [first, second] = stampsOf(setup).map(formatSeconds) as [string, string]
+  const [aliceStamp, bobStamp] = stampsOf(setup).map(formatSeconds) as [string, string]
   const option = (value: string, stamp: string, otherStamp: string, isLast: boolean) => {
     const right = survivors.includes(value)
     const why = right
@@ -183,8 +201,8 @@ const lastWriterWinsOptions = (setup: ConflictingWritesSetup, survivors: readonl
     return { say: `Only ${value}`, right, why, ...(isLast && !right ? { misconception: 'newest-is-last' } : {}) }
   }
   return [
-    option(alice, first, second, setup.aliceWritesAtMs > setup.bobWritesAtMs),
-    option(bob, second, first, setup.bobWritesAtMs > setup.aliceWritesAtMs),
+    option(alice, aliceStamp, bobStamp, setup.aliceWritesAtMs > setup.bobWritesAtMs),
+    option(bob, bobStamp, aliceStamp, setup.bobWritesAtMs > setup.aliceWritesAtMs),
     {
       say: 'Both, because both were confirmed',
       why: 'An OK says that one machine has the value. This store still keeps only one of the two.',
@@ -246,6 +264,6 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 
 /** Generates "Which write survives the merge?" The simulator supplies the answer. */
 export const conflictingWritesQuestionGenerator: QuestionGenerator = {
-  name: 'what-survives',
+  kind: 'what-survives',
   generate: generateQuestion,
 }

@@ -5,10 +5,10 @@ import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import { runQuestionScript } from './run-question-script.ts'
 import type { SeededRandom } from './seeded-random.ts'
 
-// A conversation is a random run in which three phones write notes and message one another. The generated questions on
-// causal order are about such runs.
+// The generated quiz questions on causal order are about a random run, here called a conversation. In it, three
+// people's phones make local writes and send messages to one another.
 
-/** The three phones in the generated questions on causal order, each named after its owner. */
+/** The nodes in the generated quiz questions on causal order: three people who message one another by phone. */
 export const CONVERSATION_NODE_IDS = ['alice', 'bob', 'carol'] as const
 
 export const LAMPORT_CITATION =
@@ -36,18 +36,24 @@ export const createConversationLab = (random: SeededRandom, loss: number): Lab =
  */
 export const simulateRandomConversation = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
   let lastInvolved = random.choose(CONVERSATION_NODE_IDS)
-  // Each pattern gives the order of the steps. A letter is a local write with that name, and a dash is a message.
+  // Each pattern gives the order of the steps. A letter is a local write with that name, and a dash is a message. The
+  // messages come between the writes, so that they can link an earlier write to a later one.
   const commands = [...random.choose(['AB---CD', 'A-B--CD', 'A-B-C-D', 'AB--C-D'])].map((step, index) => {
     // Often the person who made the last write, or received the last message, acts next. This creates causal chains.
     const actor = random.next() < 0.5 ? lastInvolved : random.choose(CONVERSATION_NODE_IDS)
     lastInvolved = step === '-' ? random.choose(CONVERSATION_NODE_IDS.filter(person => person !== actor)) : actor
-    const argument = step === '-' ? `to ${lastInvolved}` : `note ${step}`
-    return `write(${actor} ${argument})@${2000 * (index + 1)}`
+    // A script has no command for sending, so the phones' protocol treats a write to the key `to` as a message.
+    const keyAndValue = step === '-' ? `to ${lastInvolved}` : `note ${step}`
+    return `write(${actor} ${keyAndValue})@${2000 * (index + 1)}`
   })
-  return spaceTimeEventsOf(runQuestionScript(lab, commands.join(' '), random.between(1, 1e6), true).trace)
+  const seed = random.between(1, 1e6)
+  return spaceTimeEventsOf(runQuestionScript(lab, commands.join(' '), seed, { keepTrace: true }).trace)
 }
 
-/** Two writes of a conversation. `first` is the earlier in real time, which does not mean that it is a cause. */
+/**
+ * Two writes of a run, and how they are causally related. `first` is the earlier in real time. It "happened before"
+ * `second` in Lamport's sense only if there is a `causalPath`.
+ */
 export interface PairOfWrites {
   readonly first: SpaceTimeEvent
   readonly second: SpaceTimeEvent
@@ -58,7 +64,10 @@ export interface PairOfWrites {
   readonly causalPath: readonly string[]
 }
 
-/** Every pair of writes (`local` events), with the causal path from the first to the second, if there is one. */
+/**
+ * Every pair of writes, with the causal path from the first to the second, if there is one. The phones do nothing but
+ * write and exchange messages, so every `local` event is a write.
+ */
 export const causalRelationsBetweenWrites = (events: readonly SpaceTimeEvent[]): readonly PairOfWrites[] =>
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []

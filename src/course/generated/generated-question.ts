@@ -7,7 +7,7 @@ import type { GeneratedQuestionKind } from './kinds.ts'
 export type QuestionFigure =
   | { readonly kind: 'history'; readonly history: History }
   | {
-      readonly kind: 'lanes'
+      readonly kind: 'space-time'
       readonly lanes: readonly { readonly id: string; readonly name: string }[]
       readonly events: readonly SpaceTimeEvent[]
     }
@@ -18,7 +18,7 @@ export type GeneratedQuestion = Extract<QuizQuestion, { kind: 'single' }> & { re
 
 /** Generates any number of questions of one kind. The same seed gives the same question on every machine. */
 export interface QuestionGenerator {
-  /** The kind of question. It is part of the ids under which answers are saved. */
-  readonly name: GeneratedQuestionKind
+  /** It is part of the ids under which answers are saved, so it must not change. */
+  readonly kind: GeneratedQuestionKind
   generate(seed: number): GeneratedQuestion
 }

@@ -7,6 +7,7 @@ import { partitionedWriteQuestionGenerator } from './partitioned-write-question.
 import { phoneLogQuestionGenerator } from './phone-log-question.ts'
 import { quorumReadQuestionGenerator } from './quorum-read-question.ts'
 
+/** One generator for each of the `GENERATED_QUESTION_KINDS`, which say what its questions are about. */
 export const QUESTION_GENERATORS: readonly QuestionGenerator[] = [
   linearizabilityQuestionGenerator,
   partitionedWriteQuestionGenerator,
@@ -18,7 +19,7 @@ export const QUESTION_GENERATORS: readonly QuestionGenerator[] = [
 
 /** The same kind and seed always give the same question. */
 export const generateQuizQuestion = (kind: GeneratedQuestionKind, seed: number): GeneratedQuestion => {
-  const generator = QUESTION_GENERATORS.find(({ name }) => name === kind)
-  if (!generator) throw new Error(`nothing draws questions of the kind ${kind}`)
+  const generator = QUESTION_GENERATORS.find(candidate => candidate.kind === kind)
+  if (!generator) throw new Error(`there is no generator for questions of the kind ${kind}`)
   return generator.generate(seed)
 }

@@ -1,6 +1,8 @@
 /**
- * The kinds of generated quiz question, described here so that menus need not load the generators. `taughtLike` names a
- * similar hand-written question. A learner who needs help is sent to the page that teaches that question.
+ * The kinds of generated quiz question, described here so that menus need not load the generators.
+ *
+ * A generated question belongs to no lesson, so it borrows the lesson and the teaching page of `similarQuestion`. That
+ * is a hand-written question, given by its id and the id of the lesson that asks it (`ownerId`).
  */
 export const GENERATED_QUESTION_KINDS = [
   {

@@ -64,7 +64,10 @@ const hasNearTie = (history: History): boolean =>
     ),
   )
 
-/** Whether a history is rich enough to make a question, and can be drawn unambiguously. */
+/**
+ * Whether a history makes a good question. It needs several writes and several reads, and a read that overlaps a write.
+ * It must also be possible to draw it unambiguously.
+ */
 const isGoodQuestion = (history: History): boolean => {
   const reads = history.filter(op => op.kind === 'read')
   const writes = history.filter(op => op.kind === 'write')
@@ -174,4 +177,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "Is this history linearizable?" The checker supplies the answer and the reason. */
-export const linearizabilityQuestionGenerator: QuestionGenerator = { name: 'linearizable', generate: generateQuestion }
+export const linearizabilityQuestionGenerator: QuestionGenerator = { kind: 'linearizable', generate: generateQuestion }

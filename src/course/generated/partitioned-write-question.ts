@@ -17,8 +17,8 @@ interface ReplicationScheme {
   readonly description: string
   readonly role: RoleDefinition
   /**
-   * Whether the nodes in `side` can accept a write, in a partitioned cluster of `count` nodes. Only tests call this, to
-   * check the simulation's answer.
+   * Whether the nodes in `side` can accept a write, in a partitioned cluster of `count` nodes. The question takes its
+   * answer from a simulation, and the tests check that answer against this rule.
    */
   canAcceptWrite(side: readonly string[], count: number): boolean
   readonly acceptedOptionText: string
@@ -134,9 +134,11 @@ export interface PartitionedWriteSetup {
   readonly scheme: ReplicationScheme
 }
 
+const RANDOM_SEQUENCE_NAME = 'who accepts'
+
 /** A random setup with three to six nodes that use Raft, a leaderless quorum or primary-backup. */
 export const generatePartitionedWriteSetup = (seed: number): PartitionedWriteSetup => {
-  const random = new SeededRandom(seed, 'who accepts')
+  const random = new SeededRandom(seed, RANDOM_SEQUENCE_NAME)
   const count = random.between(3, 6)
   const nodes = Array.from({ length: count }, (_, k) => `n${k + 1}`)
   const scheme = chooseScheme(random, count)
@@ -146,9 +148,12 @@ export const generatePartitionedWriteSetup = (seed: number): PartitionedWriteSet
 }
 
 const CUT_MS = 1000
-const WRITE_MS = 3000
+/** The question's text says "two seconds after the cut". */
+const WRITE_MS = CUT_MS + 2000
+/** A rough choice, far more than a write takes on a side that can accept it. */
+const CLIENT_TIMEOUT_MS = 2500
 
-/** The cluster is partitioned, and Alice writes two seconds later. */
+/** Simulates a cluster that replicates by `scheme`, such as Raft. It is partitioned, and then Alice writes. */
 export const simulatePartitionedWrite = (
   { nodes, sides, coordinator, scheme }: PartitionedWriteSetup,
   seed: number,
@@ -157,10 +162,14 @@ export const simulatePartitionedWrite = (
     id: 'generated/who-accepts',
     title: 'A cut',
     nodes: { [`n1..n${nodes.length}`]: { role: 'store' }, alice: { role: 'client', at: coordinator } },
-    roles: { client: { protocol: 'client', config: { stick: true, timeoutMs: 2500 } }, store: scheme.role },
+    roles: {
+      client: { protocol: 'client', config: { stick: true, timeoutMs: CLIENT_TIMEOUT_MS } },
+      store: scheme.role,
+    },
     network: { latencyMs: { uniform: { min: 10, max: 25 } }, fifo: true },
-    untilMs: 5600,
-    deadlineMs: 2400,
+    // The write's outcome counts as unknown just before Alice's timeout, and the run ends just after it.
+    deadlineMs: CLIENT_TIMEOUT_MS - 100,
+    untilMs: WRITE_MS + CLIENT_TIMEOUT_MS + 100,
   })
   const cut = sides.map(side => side.join(',')).join('|')
   return runQuestionScript(lab, `cut(${cut})@${CUT_MS} write(alice x)@${WRITE_MS}`, seed)
@@ -211,4 +220,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "Can this side accept the write?", about a partitioned cluster. The simulator supplies the answer. */
-export const partitionedWriteQuestionGenerator: QuestionGenerator = { name: 'who-accepts', generate: generateQuestion }
+export const partitionedWriteQuestionGenerator: QuestionGenerator = { kind: 'who-accepts', generate: generateQuestion }

@@ -14,7 +14,7 @@ import { SeededRandom } from './seeded-random.ts'
 
 type Option = GeneratedQuestion['options'][number]
 
-/** The names of the writes in the question's logs, where a write reads like "picks soup". */
+/** The question presents the four writes as people choosing a meal, so a phone's log shows a write as "picks soup". */
 const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
 
 /**
@@ -70,6 +70,7 @@ const delayOption = (end: SpaceTimeEvent, nameOf: NameOf): Option => ({
 const generateQuestion = (seed: number): GeneratedQuestion => {
   const random = new SeededRandom(seed, 'log')
   // What the phones' logs will not reveal: the order of two writes, whether a message arrived, or how long one took.
+  // 'order' is listed twice to make it twice as likely.
   const unknowable = random.choose(['order', 'order', 'arrival', 'delay'] as const)
   const lab = createConversationLab(random, unknowable === 'arrival' ? 0.3 : 0)
   for (;;) {
@@ -102,4 +103,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
  * Generates "What does this log not tell you?", which shows the logs of three phones that exchange messages. Three of
  * the options can be worked out from the logs. The right option is the one that cannot.
  */
-export const phoneLogQuestionGenerator: QuestionGenerator = { name: 'log', generate: generateQuestion }
+export const phoneLogQuestionGenerator: QuestionGenerator = { kind: 'log', generate: generateQuestion }

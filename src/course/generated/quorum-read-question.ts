@@ -9,8 +9,8 @@ import { SeededRandom } from './seeded-random.ts'
 const WRITE_MS = 1000
 /**
  * The minimum gap between two arrivals whose order decides the answer. These are either two replies at the coordinator,
- * or the write and the read at a replica. The question's text omits the latency between client and server, and this gap
- * ensures that the omitted latency cannot change the order.
+ * or the write and the read at a replica. The question's text omits the latency between client and server, so the gap
+ * must be well above that latency. The exact number is a rough choice.
  */
 const MIN_ARRIVAL_GAP_MS = 12
 
@@ -36,11 +36,13 @@ export interface QuorumReadSetup {
 export const expectedReadValue = (setup: QuorumReadSetup): 1 | 2 | null => {
   const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
   const toOtherReplicaMs = setup.coordinator === 'n2' ? setup.n1ToN3Ms : setup.n1ToN2Ms
-  // The entries are for Bob's coordinator, n1 (where Alice writes) and the third replica. `writeLeadMs` is positive if
-  // the write reaches the replica before the read request does.
+  // `writeLeadMs` is positive if the write reaches the replica before the read request does.
   const replies = [
+    // Bob's coordinator.
     { roundTripMs: 0, writeLeadMs: setup.readAfterWriteMs - toCoordinatorMs },
+    // n1, where Alice writes.
     { roundTripMs: 2 * toCoordinatorMs, writeLeadMs: setup.readAfterWriteMs + toCoordinatorMs },
+    // The third replica.
     {
       roundTripMs: 2 * setup.n2ToN3Ms,
       writeLeadMs: setup.readAfterWriteMs + setup.n2ToN3Ms - toOtherReplicaMs,
@@ -53,14 +55,16 @@ export const expectedReadValue = (setup: QuorumReadSetup): 1 | 2 | null => {
   return quorum.some(({ writeLeadMs }) => writeLeadMs > 0) ? 2 : 1
 }
 
+const RANDOM_SEQUENCE_NAME = 'what reads'
+
 /**
- * A random setup whose timing gives a clear answer. The seed first decides whether the read should return the old value
- * 1 or the new value 2, so that both answers are common.
+ * A random setup in which the answer does not depend on a near tie between two messages. The seed first decides whether
+ * the read should return the old value 1 or the new value 2, so that both answers are common.
  */
 export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
-  const wantedValue = new SeededRandom(seed, 'what reads').next() < 0.5 ? 1 : 2
+  const targetValue = new SeededRandom(seed, RANDOM_SEQUENCE_NAME).next() < 0.5 ? 1 : 2
   for (let round = 0; ; round++) {
-    const random = new SeededRandom(seed, `what reads ${round}`)
+    const random = new SeededRandom(seed, `${RANDOM_SEQUENCE_NAME} ${round}`)
     const ms = (): number => random.choose([20, 40, 60, 90, 120, 160, 200, 250])
     const setup: QuorumReadSetup = {
       n1ToN2Ms: ms(),
@@ -70,9 +74,9 @@ export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
       coordinator: random.choose(['n2', 'n3'] as const),
       readAfterWriteMs: random.between(1, 15) * 20,
     }
-    // A read with R = 3 is never stale. That is worth learning, so accept R = 3 even if the old value was wanted.
+    // A read with R = 3 is never stale. That is worth learning, so such a setup is accepted whatever `targetValue` is.
     const expected = expectedReadValue(setup)
-    if (expected !== null && (expected === wantedValue || setup.r === 3)) return setup
+    if (expected !== null && (expected === targetValue || setup.r === 3)) return setup
   }
 }
 
@@ -110,7 +114,7 @@ export const simulateQuorumRead = (setup: QuorumReadSetup, seed: number): RunVie
   )
 }
 
-/** The value that Bob read in the run, and an explanation with the time of the read and the write's travel time. */
+/** The value that Bob read in the run. `reason` explains it by when he read, and how long Alice's write travelled. */
 const describeRead = (run: RunView, setup: QuorumReadSetup): { readonly value: Json; readonly reason: string } => {
   const read = run.history.find(op => op.client === 'bob')
   if (read?.outcome !== 'ok' || read.returnedUs === null) throw new Error('the read of a question was not answered')
@@ -175,4 +179,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "What will this read return?" The simulator supplies the answer. */
-export const quorumReadQuestionGenerator: QuestionGenerator = { name: 'what-reads', generate: generateQuestion }
+export const quorumReadQuestionGenerator: QuestionGenerator = { kind: 'what-reads', generate: generateQuestion }

@@ -4,17 +4,18 @@ import type { Operation } from '../../kernel/operation.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 import { NOTE_TEXTS, REPLY_PREFIXES, SILENT_NODES_REASON_PREFIX } from '../../kernel/trace-texts.ts'
 import { filterToMetricsWindow, type IncidentSimulation, METRICS_WINDOW_MS } from './incident-simulation.ts'
-import { RESTART_LOG_TEXT, type TelemetryEntry } from './telemetry.ts'
+import { CUSTOMER_SYMPTOMS, RESTART_LOG_TEXT, type TelemetryEntry } from './telemetry.ts'
 
 /**
  * A table of logs, metrics, a request trace or recent changes, which the learner opens to diagnose an incident. Keep
- * its rows within 46 columns, so that they fit on the stage; a test checks this.
+ * its rows within 46 columns, the width of the stage in an 80-column terminal; a test checks this.
  */
 export interface IncidentEvidence {
   readonly title: string
   readonly headerRow?: string
   /** The table's rows, already formatted. `isAnomalous` marks those that a monitoring tool would highlight. */
   readonly rows: readonly { readonly text: string; readonly isAnomalous?: boolean }[]
+  /** A sentence or two below the table on how to read it. */
   readonly legend: string
 }
 
@@ -39,6 +40,9 @@ const LOG_MESSAGES: { readonly [note: string]: (peer: string) => string } = {
   [NOTE_TEXTS.duplicateRecognised]: () => 'duplicate payment',
 }
 
+/** Whether this node is one of the shop's two simulated customers. */
+const isCustomer = (node: string): boolean => node === 'shopper' || node === 'buyer'
+
 const logLine = (entry: TelemetryEntry): string | undefined => {
   if (entry.kind !== 'note') {
     const { label } = entry.message.info
@@ -46,8 +50,9 @@ const logLine = (entry: TelemetryEntry): string | undefined => {
     if (entry.kind !== 'sent' || !label.startsWith(prefix)) return undefined
     return LOG_MESSAGES[NOTE_TEXTS.gaveUp]?.(label.slice(prefix.length))
   }
-  if (['shopper', 'buyer'].includes(entry.node)) return undefined
-  // The notes of `pay` name no peer, and the bank is the only machine that it calls.
+  // A shop cannot read its customers' logs.
+  if (isCustomer(entry.node)) return undefined
+  // The payment service `pay` does not record whom it was waiting for, but the bank is the only machine that it calls.
   const peer = entry.node === 'pay' ? 'bank' : entry.peer
   return LOG_MESSAGES[entry.text]?.(peer)
 }
@@ -96,7 +101,10 @@ const machineMetrics = ({ incident, telemetry, nowMs, run }: IncidentSimulation)
     'Each machine measures itself, from getting a request to sending the answer. On a good day the bank takes 200 ms.',
 })
 
-/** Messages younger than this may still be in flight, so the network metrics do not count them. */
+/**
+ * Messages younger than this may still be in flight, so the network metrics do not count them. It is as long as the
+ * shop's web server waits for a database.
+ */
 const IN_FLIGHT_GRACE_MS = 600
 
 const networkMetrics = ({ incident: { dbs }, telemetry, nowMs }: IncidentSimulation): IncidentEvidence => {
@@ -133,7 +141,7 @@ const traceLine = (entry: TelemetryEntry): string | undefined => {
     return entry.text === NOTE_TEXTS.asksAgain || entry.text === NOTE_TEXTS.lateAnswer ? undefined : logLine(entry)
   }
   const { from, to, info } = entry.message
-  if ([from, to].some(node => node === 'shopper' || node === 'buyer')) return logLine(entry)
+  if ([from, to].some(isCustomer)) return logLine(entry)
   if (info.purpose === 'request') return entry.kind === 'sent' ? `asks ${to}` : 'gets the request'
   if (info.purpose !== 'reply' || entry.node === 'bank') return undefined
   return entry.kind === 'sent' ? `answers ${info.label.replace(REPLY_PREFIXES.ok, 'version ')}` : 'gets the answer'
@@ -167,6 +175,7 @@ const traceEvidence = ({ requests, telemetry, nowMs }: IncidentSimulation, trace
   const good = requests.findLast(({ symptoms, operation }) => symptoms.length === 0 && operation.client === client)
   const samples = [...bad.slice(0, 3), good]
   const { operation, missedWrite, symptoms = [] } = samples[traceIndex % samples.length] ?? {}
+  // A stale read makes sense only beside the write that it missed, so that write's trace comes first.
   const rows = [missedWrite, operation].flatMap(op => (op === undefined ? [] : traceOf(op, telemetry)))
   return {
     title: `Trace ${(traceIndex % samples.length) + 1} of ${samples.length}: ${symptoms.join(', ') || 'a good request'}`,
@@ -199,10 +208,12 @@ export const EVIDENCE_KINDS: readonly {
 ]
 
 const SYMPTOM_PHRASES = {
-  failed: 'failed',
-  slow: 'were slow',
-  outdated: 'got an old cart',
-  again: 'were charged again',
+  'cart failed': 'failed',
+  'cart slow': 'were slow',
+  'cart outdated': 'got an old cart',
+  'payment failed': 'failed',
+  'payment slow': 'were slow',
+  'charged again': 'were charged again',
 }
 
 /** The text of the alert: how many requests are affected and how, but not why. */
@@ -211,9 +222,8 @@ export const describeAlert = ({ requests, nowMs }: IncidentSimulation): string =
   const parts = Object.entries({ shopper: 'cart requests', buyer: 'payments' }).flatMap(([client, name]) => {
     const clientRequests = all.filter(({ operation }) => operation.client === client)
     const bad = clientRequests.filter(({ symptoms }) => symptoms.length > 0)
-    const phrases = Object.entries(SYMPTOM_PHRASES).flatMap(([ending, phrase]) =>
-      bad.some(({ symptoms }) => symptoms.some(symptom => symptom.endsWith(ending))) ? [phrase] : [],
-    )
+    const seen = CUSTOMER_SYMPTOMS.filter(symptom => bad.some(({ symptoms }) => symptoms.includes(symptom)))
+    const phrases = seen.map(symptom => SYMPTOM_PHRASES[symptom])
     return bad.length === 0
       ? []
       : [`${bad.length} of the last ${clientRequests.length} ${name} ${joinWithOr(phrases)}.`]

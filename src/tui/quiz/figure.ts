@@ -59,7 +59,7 @@ const drawLines = (lines: readonly string[], width: number): readonly Line[] => 
  */
 export const figurePanel = (figure: QuestionFigure, width: number): Panel => {
   if (figure.kind === 'history') return historyPanel(figure.history)
-  if (figure.kind !== 'lanes') return rowsPanel(drawLines(figure.lines, width))
+  if (figure.kind === 'lines') return rowsPanel(drawLines(figure.lines, width))
   // The learner cannot scroll the diagram during a question, so the panel makes room for all its events.
   const rows = figure.events.length + 2
   return { ...spaceTimePanel(figure), heightRange: () => ({ min: rows, max: rows }) }

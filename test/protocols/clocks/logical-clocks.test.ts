@@ -22,7 +22,7 @@ it.each([
   ['hybrid', '(10s,0) (11s,0) (11s,1) (11s,2) (12s,0)'],
 ])('the %s clock stamps a write, a send, a receipt and two more writes', (clock, stamps) => {
   const commands = 'write(alice x)@1000 write(alice to bob)@2000 write(bob x)@4000 write(bob x)@12000'
-  const { trace } = runQuestionScript(phones(clock), commands, 1, true)
+  const { trace } = runQuestionScript(phones(clock), commands, 1, { keepTrace: true })
   expect(spaceTimeEventsOf(trace).map(({ stamp }) => stamp)).toEqual(stamps.split(' '))
 })
 
@@ -47,7 +47,8 @@ describe('when messages are lost, doubled and reordered, and a clock jumps back'
       })
       return causalRelationsBetweenWrites(
         spaceTimeEventsOf(
-          runQuestionScript(lab, `${commands.join(' ')} clock(alice stepMs=-8000)@4100`, seed, true).trace,
+          runQuestionScript(lab, `${commands.join(' ')} clock(alice stepMs=-8000)@4100`, seed, { keepTrace: true })
+            .trace,
         ),
       )
     }).flat()
