@@ -137,7 +137,7 @@ async function* searchExhaustively(
     if (nowMs - lastProgressMs >= PROGRESS_INTERVAL_MS) {
       const { states, phase } = next.value('')
       if (phase === 'replaying') yield inProgress('Checking that the lab can reproduce the steps found')
-      else if (phase === 'fault-free') yield inProgress('Trying runs in which nothing breaks')
+      else if (phase === 'trying-seeds') yield inProgress('Trying runs in which nothing breaks')
       else yield inProgress(`All runs of the lab: ${formatWithCommas(states)} states so far`)
       lastProgressMs = nowMs
     }

@@ -6,8 +6,9 @@ import type { PuzzleDefinition } from './task-schema.ts'
 import type { Puzzle, PuzzleExplanation, PuzzleScenario, ResolvedRunDefinition } from './tasks.ts'
 
 /**
- * Rejects commands that a learner could not enter on the screen. Only key presses are allowed, with fixed times in
- * ascending order.
+ * Rejects commands that a learner could not enter on the screen. A learner can only press keys, each at a moment of
+ * their choice. So each command must be a key press at a fixed time, not one that waits for a condition, and the times
+ * must ascend.
  */
 const validatePresses = (commands: readonly ScheduledCommand[], openAtMs: number, path: DefinitionPath): void => {
   let lastUs = openAtMs * 1000
@@ -39,7 +40,7 @@ const resolveExplanation = (
     )
   return {
     ...texts,
-    // `day` is the lab file's word for a scenario, and counts from 1.
+    // `day` numbers the scenarios from 1. It is 0 only if the puzzle has none.
     scenarioIndex: Math.max(0, day - 1),
     decisiveMoment: at === undefined ? null : parseConditionAtPath(at, names, ['puzzle', 'why', 'at']),
   }
@@ -57,9 +58,11 @@ export const resolvePuzzle = (
   context: RunDefinitionContext,
   openAtMs: number,
 ): Puzzle => {
+  // A goal's `why` is one text, but a puzzle's is an object, which `resolveExplanation` handles.
   const { why: _, ...asGoal } = definition
   const goal = resolveGoal({ ...asGoal, id: 'puzzle' }, context, ['puzzle'])
   const scenarioNames = Object.keys(definition.days ?? {})
+  // Each of the `steps` is one condition of the goal, and its `on` names the scenarios in which it must hold.
   for (const [index, { on = [] }] of definition.steps.entries()) {
     const unknown = on.find(name => !scenarioNames.includes(name))
     if (unknown !== undefined)

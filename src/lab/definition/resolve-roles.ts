@@ -53,13 +53,16 @@ export const resolveProtocolOption = (
     throw new LabError(path, `${names} has no option "${option}"; ${formatSuggestion(option, known)}`)
   }
   for (const { options } of declaring) {
-    const fault = options.validate({ [option]: value })
-    if (fault !== null) throw new LabError(path, fault.message)
+    const problem = options.validate({ [option]: value })
+    if (problem !== null) throw new LabError(path, problem.message)
   }
   return value
 }
 
-/** Validates every option of a config, and returns the config with node ranges expanded. Defaults are not filled in. */
+/**
+ * Validates every option of a config against `protocols`, all those that a knob can make the node run. Returns the
+ * config with ranges such as `n1..n3` expanded to lists of nodes. Defaults are not filled in.
+ */
 export const resolveProtocolConfig = (
   config: ProtocolConfig | undefined,
   protocols: readonly ProtocolWithOptions[],

@@ -31,12 +31,18 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
 }
 
 /**
- * The values for one variant of a claim's run. An entry named after a knob sets that knob. Any other entry fills a
- * placeholder: `{who: 'bob'}` replaces `$who` in the commands with `bob`.
+ * A claim can repeat its run with different values, and each repetition is a variant. These are the values of one
+ * variant, such as `{machines: 'three', who: 'bob'}`.
  */
 type VariantValues = { readonly [knobOrPlaceholder: string]: string }
 
-/** Turns a run as written in a lab file into one that can be simulated. Throws LabError. */
+/**
+ * Turns a run as written in a lab file into one that can be simulated. Throws LabError.
+ *
+ * A claim that repeats its run with different values passes those of one repetition as `variantValues`. An entry named
+ * after a knob sets that knob. Any other fills a placeholder: `{who: 'bob'}` replaces `$who` in the commands with
+ * `bob`.
+ */
 export const resolveRunDefinition = (
   run: RunDefinition,
   { names, seed, untilUs }: RunDefinitionContext,
@@ -94,7 +100,12 @@ const resolvePrediction = (
   })),
 })
 
-/** Parses a goal. Its solution and its wrong attempts inherit its knob settings. Throws LabError. */
+/**
+ * Parses a goal. Its solution and its wrong attempts inherit its knob settings. Throws LabError.
+ *
+ * The keys of a lab file are terse, and must stay as they are because people's files use them. The fields of `Goal`
+ * spell out what the keys mean, so many of the names differ.
+ */
 export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
   const requiredSettings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
   const runOf = (run: RunDefinition, ...subPath: DefinitionPath): ResolvedRunDefinition =>
@@ -113,6 +124,8 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
   return {
     id: definition.id,
     description: definition.say,
+    // These two do not affect play. They ask `lesson check` to test that the goal cannot be reached without changing
+    // certain knobs, or by simply turning everything on.
     knobsThatMustChange: definition.needs ?? [],
     mustResistShortcuts: definition.tradeoff ?? false,
     successExplanation: definition.why ?? null,
@@ -121,7 +134,9 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
       definition.when === undefined
         ? { type: 'all', of: parts.map(part => part.when) }
         : parseConditionAtPath(definition.when, context.names, [...path, 'when']),
+    // The goal counts as reached only while the knobs have these values.
     requiredSettings,
+    // `lost` lists the conditions under which the learner has lost, so that the attempt ends.
     deadEnds: (definition.lost ?? []).map(({ when, because }, index) => ({
       when: parseConditionAtPath(when, context.names, [...path, 'lost', index, 'when']),
       because,

@@ -64,7 +64,7 @@ const deadEnds = z
   .exactOptional()
   .describe('Dead ends at which the run stops. A count that has passed its limit stops it without an entry here.')
 
-/** An entry of a lab file's `goals`. */
+/** An entry of a lab file's `goals`: something that the learner has to make happen in a run. */
 export const goalSchema = z
   .strictObject({
     id,
@@ -125,7 +125,9 @@ const attempt = {
  * scenarios. The file calls a scenario a "day", as in "the day the link fails": each is a separate scripted run.
  */
 export const puzzleSchema = z.strictObject({
+  // The text must not give away which keys to press.
   say: text.describe('The outcome to achieve. It names no key.'),
+  // Despite the name, the steps have no order. Without `days`, one moment at which all of them hold is enough.
   steps: z
     .array(
       step.extend({
@@ -140,6 +142,7 @@ export const puzzleSchema = z.strictObject({
     .refine(days => [2, 3, 4].includes(Object.keys(days).length), 'a puzzle has two to four days')
     .exactOptional()
     .describe('For "make it hold": the runs on which the chosen switches are tried, by name.'),
+  // The conditions under which the learner has lost, so that the attempt ends.
   lost: deadEnds,
   tips: z
     .array(text)
@@ -173,7 +176,10 @@ export const puzzleSchema = z.strictObject({
 
 const share = z.number().min(0).max(1)
 
-/** An entry of a lab file's `claims`: a statement that simulation verifies. The lesson can quote the results. */
+/**
+ * An entry of a lab file's `claims`: a statement that simulation verifies, such as "reads are sometimes stale". The
+ * numbers that result are the claim's figures, which a lesson can quote: `{{ID.percent}}`.
+ */
 export const claimSchema = z
   .strictObject({
     id: id.describe('Names it where a page quotes its figures: `{{ID.percent}}`.'),
@@ -193,6 +199,7 @@ export const claimSchema = z
       .min(1)
       .exactOptional()
       .describe("How many seeds to try, starting with the run's own (default 1)."),
+    // A lesson quotes how many runs were tried as `{{ID.seeds}}`, even if they were orders of requests and not seeds.
     orders: z
       .boolean()
       .exactOptional()
@@ -219,10 +226,7 @@ export type PuzzleDefinition = DeepReadonly<z.infer<typeof puzzleSchema>>
 /** A statement to verify by simulation, as written in a lab file, with its commands and conditions still unparsed. */
 export type ClaimDefinition = DeepReadonly<z.infer<typeof claimSchema>>
 /**
- * A run as a lab file writes it, before `resolveRunDefinition` parses it into a `ResolvedRunDefinition`. The type is
- * taken from a claim's run, which has every field that other runs have.
- *
- * Only a claim's run may also have `over`, and then it resolves to several runs. For example, `over: {who: [alice,
- * bob]}` runs once with `alice` and once with `bob` as `$who`.
+ * One run as a lab file writes it, with its commands still as text. A claim's `run` has these fields plus `over`, which
+ * asks for several runs.
  */
-export type RunDefinition = ClaimDefinition['run']
+export type RunDefinition = Omit<ClaimDefinition['run'], 'over'>

@@ -2,7 +2,10 @@ import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { nodeIndexOfTransition } from './transitions.ts'
 
-/** `netsplit explore --count` prints this as JSON, so the fields must keep their names. */
+/**
+ * In how many distinct orders a lab's requests and messages can happen. `netsplit explore --count` prints this as JSON,
+ * so the fields must keep their names.
+ */
 export interface InterleavingCounts {
   readonly total: number
   /** How many of the interleavings end with the finding. */
@@ -23,26 +26,32 @@ interface PathEntry {
 const MAX_PATH_LENGTH = 500
 
 /**
- * Counts the distinct interleavings of all runs that continue until no transition is enabled, and how many of them end
- * with the finding of `space`. Returns null if counting takes more than `maxTransitions`, or if a run does not end.
+ * Counts the distinct orders of events with which a run can reach its end, where no transition is enabled. Also counts
+ * how many of them end with the finding that `space` watches for, such as a lost update. Returns null if counting takes
+ * more than `maxTransitions`, or if a run does not end.
  *
  * Runs in which each node sees the same sequence of events count as one, because no node can tell them apart
- * (Mazurkiewicz, "Trace Theory", 1987). Of such equivalent runs, only the canonical one is followed. In the canonical
- * run, independent transitions are sorted by node index.
+ * (Mazurkiewicz, "Trace Theory", 1987). Of such equivalent runs, only the canonical one is followed: wherever two
+ * transitions could swap places, the one at the lower node index goes first.
  */
 export const countInterleavings = (space: StateSpace, maxTransitions: number): InterleavingCounts | null => {
-  let [total, withFinding, transitions] = [0, 0, 0]
+  let [total, withFinding, transitionsTaken] = [0, 0, 0]
   const path: PathEntry[] = []
+  // Whether `path` stays canonical if `transition` is appended. It does not if `transition` could have gone ahead of an
+  // earlier one at a higher node index.
   const isCanonical = (transition: number, node: number): boolean => {
     for (let index = path.length - 1; index >= 0; index--) {
       const earlier = path[index] as PathEntry
-      if (earlier.node === node || !earlier.enabled.has(transition)) return true
+      // A transition cannot overtake one at its own node, or move to a point at which it was not yet possible.
+      const canOvertake = earlier.node !== node && earlier.enabled.has(transition)
+      if (!canOvertake) return true
       if (earlier.node > node) return false
     }
     return true
   }
-  const visit = (state: Int32Array): boolean => {
-    if (++transitions > maxTransitions || path.length > MAX_PATH_LENGTH) return false
+  // Counts the runs that continue from `state`. Returns false if it had to give up at a limit.
+  const countFrom = (state: Int32Array): boolean => {
+    if (++transitionsTaken > maxTransitions || path.length > MAX_PATH_LENGTH) return false
     const successors: [transition: number, state: Int32Array][] = []
     space.expand(state, (transition, after, length) => successors.push([transition, after.slice(0, length)]))
     if (successors.length === 0) {
@@ -54,11 +63,11 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
       const node = nodeIndexOfTransition(transition, space.tables)
       if (!isCanonical(transition, node)) continue
       path.push({ transition, node, enabled })
-      const isWithinLimits = visit(after)
+      const isWithinLimits = countFrom(after)
       path.pop()
       if (!isWithinLimits) return false
     }
     return true
   }
-  return visit(space.start) ? { total, withFinding } : null
+  return countFrom(space.start) ? { total, withFinding } : null
 }

@@ -8,11 +8,12 @@
  * **Transitions.** A message arrives, a timer fires, a client makes its next request, or one of the chosen faults
  * happens (state-space.ts). Messages can be delayed arbitrarily, unless the option `deliversBeforeTimers` is set.
  *
- * **Time** passes only when a timer fires. A timer set for 150 to 300 ms can fire at any time in that range, at the
- * rate of its node's clock, but never after another timer's latest time. The search takes the earliest possible time,
- * so it can miss a run that needs a timer to fire late. A protocol that sets timers but does not depend on its clock's
- * reading can declare `ignoresClock`. Its clock then stands still, which leaves fewer distinct states. For all other
- * protocols, such as leases, the clock advances.
+ * **Time** passes only when a timer fires. A timer has a range of delays, such as 150 to 300 ms on its node's clock. It
+ * can be next unless its range starts after another timer's has ended. The search tries each timer that can be next,
+ * but only at its earliest time. So even a complete search misses a run that needs a timer to fire late.
+ *
+ * A protocol that sets timers but does not depend on its clock's reading can declare `ignoresClock`. Its clock then
+ * stands still, which leaves fewer distinct states. For all other protocols, such as leases, the clock advances.
  *
  * **Two searches** alternate (state-space-search.ts). The exhaustive search is breadth-first, so it finds the shortest
  * counterexample. The delay-bounded search prefers runs with few delays and faults, and gets deeper (Emmi, Qadeer and
@@ -73,38 +74,42 @@ export interface ExploreOptions {
   readonly limits: SearchLimits
 }
 
-/** The result of a model checker's search for a counterexample, or its result so far. */
+/**
+ * What `explore` has found, either in the end or so far. It looks for a counterexample: a run that shows the finding.
+ */
 export interface ExplorationResult {
+  /** The counterexample, as the inputs that reproduce it. Null if there is none so far. */
+  readonly found: RunInputs | null
   /**
-   * The number of states that the exhaustive and the delay-bounded search have stored. A state that both have reached
-   * counts twice.
+   * Whether the result is conclusive. A counterexample is then a shortest one. If there is none, then none exists
+   * within the bounds of the search.
    */
-  readonly states: number
+  readonly complete: boolean
+  /** Why the result is not conclusive. Null if the search is complete. */
+  readonly incompleteReason: string | null
   /**
-   * The number of transitions in the counterexample or, without one, in the exhaustive search's longest path. It is 0
-   * if `findRunByTryingSeeds` found the counterexample before the search began.
-   */
-  readonly depth: number
-  /**
-   * - `fault-free`: `findRunByTryingSeeds` simulates runs without faults, in case one already shows the finding.
+   * What `explore` is busy with, for a progress display. A final result always has `searching`.
+   * - `trying-seeds`: the simulator makes ordinary runs, in case one already shows the finding.
    * - `searching`: the model checker visits states.
    * - `replaying`: the simulator confirms a suspected counterexample.
    */
-  readonly phase: 'fault-free' | 'searching' | 'replaying'
-  /** Whether the result is conclusive: within the bounds, no counterexample exists, or none shorter than `found`. */
-  readonly complete: boolean
-  /** The inputs that reproduce the counterexample, or null if there is none so far. */
-  readonly found: RunInputs | null
-  /** Why the result is not conclusive. Null if the search is complete. */
-  readonly incompleteReason: string | null
-  /** The memory that the two searches' tables of states take up. */
+  readonly phase: 'trying-seeds' | 'searching' | 'replaying'
+  /**
+   * The number of transitions in the counterexample or, without one, in the longest path of the breadth-first search.
+   * It is 0 if trying seeds gave the counterexample.
+   */
+  readonly depth: number
+  /** How many states are stored. `explore` runs two searches, and a state that both have reached counts twice. */
+  readonly states: number
+  /** The memory that the stored states take up. */
   readonly bytes: number
 }
 
-/** The search gives up after this many counterexamples that the simulator could not reproduce. */
+/** The search gives up after this many counterexamples that the simulator could not reproduce. A rough choice. */
 const MAX_FAILED_REPLAYS = 30
 const NOT_REPRODUCED = 'the search suspected some runs that the simulator could not reproduce'
 
+/** Splits a request by several clients into one for each client, and gives a value to each write that has none. */
 const toSingleClientRequestsWithValues = ({
   lab,
   requests,
@@ -153,16 +158,17 @@ function* reproduce(
       yield
       if (commands === null) continue
       wasReplayed = true
-      // A finding with a grace period, such as a lost write, needs a run that outlasts that period.
-      // `shrinkIfReproduced` derives a run's end from its last command, so also try the run with a late read.
+      // Some findings count only after a while, as a write is lost only if it stays missing. The run must last that
+      // long, and `shrinkIfReproduced` derives its end from its last command. So also try with an extra read, much
+      // later, just to lengthen the run. The read borrows its client and key from the first request.
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shrinkIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
         if (found !== null) return yield* tryRemovingMessageHolds(options, found)
       }
     }
-    // Further seeds help only if the simulator could not follow `path`. Here it did follow the path, but saw no
-    // finding. Any other seed would have to repeat the same sequence of events, so give up.
+    // The simulator followed `path` but saw no finding. The commands force the same order of events with any seed, so
+    // give up.
     if (wasReplayed) return null
   }
   return null
@@ -172,8 +178,8 @@ function* reproduce(
 const STATES_PER_TURN = 20_000
 
 /**
- * Alternates between the exhaustive and the delay-bounded search, and yields what either finds. Ends when the
- * exhaustive search ends.
+ * Alternates between the exhaustive and the delay-bounded search. Yields a search together with the path that it has
+ * found, or with null if it only gives the caller a chance to pause. Ends when the exhaustive search ends.
  */
 function* alternateSearches(
   exhaustive: StateSpaceSearch,
@@ -198,8 +204,14 @@ function* alternateSearches(
 }
 
 /**
- * Runs the model checker, which searches for a run that shows the finding. The top of this file describes how. If the
- * result is `complete`, no run with fewer transitions shows the finding.
+ * Runs the model checker, which searches for a run that shows the finding.
+ *
+ * It first simulates ordinary runs with different seeds. If none shows the finding, two searches of the state space
+ * take turns. The exhaustive one finds a shortest run, or proves that there is none within the bounds. The
+ * delay-bounded one tries only few delays and faults at first, and so reaches longer runs. A run that either finds
+ * counts only if the simulator reproduces it.
+ *
+ * Now and then the generator yields a function that builds the result so far, so that the caller can stop.
  */
 export function* explore(options: ExploreOptions): InterruptibleWork<ExplorationResult> {
   const { lab, inputs, atUs, limits } = options
@@ -212,9 +224,9 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
     found: RunInputs | null = null,
     depth = exhaustive.depth,
   ): ExplorationResult => {
-    // A search stores the initial state from the outset, so count the delay-bounded search only once it has stored
-    // more.
-    const states = exhaustive.visited.size + (delayBounded.visited.size > 1 ? delayBounded.visited.size : 0)
+    // A search holds the initial state even before its first turn. That must not add 1 to the count.
+    const hasDelayBoundedStarted = delayBounded.visited.size > 1
+    const states = exhaustive.visited.size + (hasDelayBoundedStarted ? delayBounded.visited.size : 0)
     return {
       states,
       depth,
@@ -225,19 +237,17 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
       bytes: exhaustive.visited.bytes + delayBounded.visited.bytes,
     }
   }
-  const plain = yield* runNestedWork(findRunByTryingSeeds(options, requests), incompleteReason => ({
+  const resultSoFar = (phase: ExplorationResult['phase']) => (incompleteReason: string) => ({
     ...resultOf(incompleteReason),
-    phase: 'fault-free',
-  }))
-  if (plain !== null) return resultOf('there may be a shorter run', plain, 0)
+    phase,
+  })
+  const foundBySeed = yield* runNestedWork(findRunByTryingSeeds(options, requests), resultSoFar('trying-seeds'))
+  if (foundBySeed !== null) return resultOf('there may be a shorter run', foundBySeed, 0)
   let failedReplays = 0
   for (const [search, path] of alternateSearches(exhaustive, delayBounded)) {
     yield resultOf
     if (path === null) continue
-    const found = yield* runNestedWork(reproduce(options, requests, path), incompleteReason => ({
-      ...resultOf(incompleteReason),
-      phase: 'replaying',
-    }))
+    const found = yield* runNestedWork(reproduce(options, requests, path), resultSoFar('replaying'))
     if (found !== null) return resultOf(search === exhaustive ? null : 'there may be a shorter run', found, path.length)
     failedReplays++
     if (failedReplays >= MAX_FAILED_REPLAYS) return resultOf(NOT_REPRODUCED)
@@ -247,30 +257,21 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
 }
 
 /**
- * Wraps `shrinkCommandsWithProgress` as an `ExplorationResult` of one run, so that callers can report it like the
- * result of `explore`. It is `complete` unless the caller stops the work, and `found` is null if the run does not
- * reproduce the finding.
+ * Removes the commands that a run does not need to show the finding. `shrunk` is null if the run does not show it at
+ * all. Each yield is a function that returns the shortest run so far, for a caller that wants to stop early.
  */
 export function* shrinkCommandsAsExploration(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,
-): InterruptibleWork<ExplorationResult> {
-  const resultOf = (found: RunInputs | null, incompleteReason: string | null = null): ExplorationResult => ({
-    states: 1,
-    depth: 0,
-    phase: 'replaying',
-    complete: incompleteReason === null,
-    incompleteReason,
-    found,
-    bytes: 0,
-  })
-  if (!reproducesFinding(lab, inputs, finding)) return resultOf(null)
+): InterruptibleWork<{ readonly shrunk: RunInputs | null; readonly hasFinished: boolean }> {
+  if (!reproducesFinding(lab, inputs, finding)) return { shrunk: null, hasFinished: true }
   const work = shrinkCommandsWithProgress(lab, inputs, finding)
   for (;;) {
     const { done, value: commands } = work.next()
-    if (done) return resultOf({ ...inputs, commands })
-    yield incompleteReason => resultOf({ ...inputs, commands }, incompleteReason)
+    const shrunk = { ...inputs, commands }
+    if (done) return { shrunk, hasFinished: true }
+    yield () => ({ shrunk, hasFinished: false })
   }
 }
 
@@ -278,9 +279,9 @@ export function* shrinkCommandsAsExploration(
 const MAX_COUNTED_TRANSITIONS = 500_000
 
 /**
- * Counts the distinct interleavings of the requests and their messages, and how many of them show `finding`.
- * `countInterleavings` defines which are distinct. No faults are injected, and messages arrive before any timer fires.
- * Returns null if there are too many interleavings, or if a run never ends.
+ * Counts the orders in which the requests and their messages can happen, and how many of them show `finding`. Orders
+ * that no node can tell apart count as one. No faults are injected, and messages arrive before any timer fires. Returns
+ * null if counting takes more than `MAX_COUNTED_TRANSITIONS`, or if a run never ends.
  */
 export const countLabInterleavings = (
   options: Pick<ExploreOptions, 'lab' | 'inputs' | 'atUs' | 'finding' | 'requests'>,

@@ -4,6 +4,7 @@ import { allDetectors } from '../../check/findings/detectors.ts'
 import { type History, isAwaitingReply, type Operation } from '../../kernel/operation.ts'
 import type { TraceCause, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import type { Lab } from '../definition/lab.ts'
 import { Interner } from './interner.ts'
 import type { LocalTransition } from './local-transition-cache.ts'
 import type { SearchOrigin } from './search-origin.ts'
@@ -11,19 +12,24 @@ import type { SearchOrigin } from './search-origin.ts'
 /** What `FindingMonitor` remembers about one path through the state space. */
 interface MonitorState {
   readonly history: History
-  /** A counter that only clients' invocations and responses can advance (see `#nextLogicalTime`). */
+  /**
+   * Stands in for the clock. It advances only when a client invokes an operation or gets a response, so that paths that
+   * differ only in the servers' own events can share a state.
+   */
   readonly logicalTime: number
   readonly detectorState: unknown
   readonly isFound: boolean
 }
 
 /**
- * Detectors order events by timestamp. Logical time t becomes 2t for an invocation or response, and 2t + 1 for other
- * events, so that the two kinds never tie.
+ * Detectors expect timestamps in µs, but the monitor has only its logical time, a counter that advances with the
+ * clients' invocations and responses. Each tick becomes 2 µs: one for the client's event, and one for the events that
+ * follow it. A detector can then tell that a crash, say, came after an invocation.
  */
 const US_PER_LOGICAL_TIME = 2
 /** The timestamp of an invocation or a response. */
 const clientEventUs = (logicalTime: number): number => US_PER_LOGICAL_TIME * logicalTime
+/** The timestamp of any other event, such as a crash: just after the latest invocation or response. */
 const otherEventUs = (logicalTime: number): number => clientEventUs(logicalTime) + 1
 
 const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
@@ -51,45 +57,50 @@ const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
 ]
 
 /**
- * How long, and under which conditions, an anomaly must persist before it is reported as a finding. For example, a
- * missing write counts as lost only after the cluster has had time to recover.
+ * The time for which an anomaly must persist before it counts as a finding, and the conditions during that time. For
+ * example, a missing write counts as lost only after the cluster has had time to recover.
  */
 export interface FindingGracePeriod {
-  /**
-   * The field of `Lab` that holds the grace period's length. `settlingUs` is the time that the cluster gets to recover
-   * from a fault. `deadlineUs` is the time that a client waits for a reply.
-   */
-  readonly durationField: 'settlingUs' | 'deadlineUs'
+  /** The length of the period, which each lab can set. */
+  readonly durationUsOf: (lab: Lab) => number
   /** Only time without an active fault counts towards the grace period. */
   readonly requiresNoFaults?: true
   /** The grace period restarts whenever servers exchange anything but heartbeats. */
   readonly requiresQuietNetwork?: true
   /**
-   * Set if the detector may report the finding before the period is over. For example, replicas with conflicting writes
-   * have certainly diverged.
+   * Set if only some cases of the finding need the period. For example, a replica that merely lags gets time to catch
+   * up, but the detector reports replicas with conflicting writes as diverged at once.
    */
-  readonly canBeReportedAtOnce?: true
+  readonly hasImmediateCases?: true
 }
 
+const recoveryTimeUs = (lab: Lab): number => lab.settlingUs
+const clientTimeoutUs = (lab: Lab): number => lab.deadlineUs
+
 /**
- * The grace period of each finding that has one. In the model checker, a detector learns only the order of events and
- * cannot measure a period. `stateShowsFinding` therefore simulates the period before it counts the finding.
+ * The findings that count only once the anomaly has lasted for a while, their grace period. For example, a missing
+ * write is lost only if it is still missing when the cluster has had time to recover.
+ *
+ * In the model checker, a detector sees only the order of events, so it cannot time the period. Instead,
+ * `stateShowsFinding` delivers messages and fires timers until their delays add up to the period, and then asks the
+ * detector again. `hasImmediateCases` marks a finding whose clear-cut cases need no such wait.
  */
 export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
-  'acked-write-lost': { durationField: 'settlingUs', requiresNoFaults: true },
-  'dirty-read': { durationField: 'settlingUs', requiresNoFaults: true },
+  'acked-write-lost': { durationUsOf: recoveryTimeUs, requiresNoFaults: true },
+  'dirty-read': { durationUsOf: recoveryTimeUs, requiresNoFaults: true },
   diverged: {
-    durationField: 'settlingUs',
+    durationUsOf: recoveryTimeUs,
     requiresNoFaults: true,
     requiresQuietNetwork: true,
-    canBeReportedAtOnce: true,
+    hasImmediateCases: true,
   },
-  'unacked-but-kept': { durationField: 'deadlineUs', requiresNoFaults: true },
-  'refused-at-live-node': { durationField: 'deadlineUs', canBeReportedAtOnce: true },
+  'unacked-but-kept': { durationUsOf: clientTimeoutUs, requiresNoFaults: true },
+  'refused-at-live-node': { durationUsOf: clientTimeoutUs, hasImmediateCases: true },
 }
 
 /**
- * The texts of the notes (`out.note`) that make a transition relevant to a detector. kernel/protocol.ts documents them.
+ * The texts of the notes (`out.note`) that detectors read. To save time, a transition with none of these, and nothing
+ * else of interest, is never shown to the detector.
  */
 const DETECTOR_NOTES: readonly string[] = [
   NOTE_TEXTS.applied,
@@ -112,22 +123,31 @@ export class FindingMonitor {
   readonly #states = new Interner<MonitorState>()
   /** The memoised results of `advance`: `nextStateIds[stateId].get(localTransition.id)`. */
   readonly #nextStateIds: Map<number, number>[] = []
-  readonly #parts = new Interner<unknown>()
-  readonly #partIds = new WeakMap<object, number>()
-  readonly #texts = new WeakMap<object, string>()
-  readonly #relevance: boolean[] = []
+  /** Numbers the operations and detector states, so that a monitor state's key can be a short list of numbers. */
+  readonly #keyParts = new Interner<unknown>()
+  /** Caches those numbers by object identity. */
+  readonly #keyPartIds = new WeakMap<object, number>()
+  /** The memoised results of `#textOf`. */
+  readonly #canonicalTexts = new WeakMap<object, string>()
+  /** The memoised results of `isRelevant`: whether a transition can affect the detector. */
+  readonly #isRelevantByTransitionId: boolean[] = []
   readonly initialStateId: number
   /**
-   * Whether the finding depends on the cluster's state, and not just on events. If so, `advance` cannot be memoised.
+   * Whether the finding depends on the cluster's state, and not just on events. If so, `advance` cannot be memoised,
+   * because the same transition can give different results in different states of the cluster.
    */
   readonly readsClusterState: boolean
-  /** Undefined if the finding is reported as soon as it occurs. */
+  /**
+   * How long the anomaly must persist to count, measured by the delays of the timers that fire. Undefined for a finding
+   * that counts as soon as it occurs, such as a stale read.
+   */
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
-   * Whether each invocation and response gets its own logical time (see `#nextLogicalTime`). A detector needs that to
-   * place another event, such as an election, between two invocations.
+   * Normally, consecutive invocations share one logical time, as do consecutive responses, which leaves fewer distinct
+   * states. If this is set, each gets a time of its own. A detector needs that to place another event, such as an
+   * election, between two invocations.
    */
-  readonly #keepsExactOrder: boolean
+  readonly #ticksOnEveryClientEvent: boolean
 
   constructor(finding: FindingName, { run, world }: SearchOrigin) {
     const detector = allDetectors.find(({ name }) => name === finding)
@@ -135,10 +155,11 @@ export class FindingMonitor {
     this.#detector = detector
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
-    this.#keepsExactOrder = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
+    // These detectors look at more than the clients' history: at the cluster's state, or at who is leader when.
+    this.#ticksOnEveryClientEvent = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
     const state = run.detectorStates[run.constants.detectors.indexOf(detector)]
-    // The detector's state may hold timestamps up to `nowUs`, so logical time starts later. It starts at an even
-    // number, because `#nextLogicalTime` reserves odd ones for responses.
+    // Logical time is turned into timestamps for the detector. These must come after the real ones that it saw before
+    // the search began. Start at an even number, because `#nextLogicalTime` reserves odd ones for responses.
     const logicalTime = roundUpToEven(world.nowUs / US_PER_LOGICAL_TIME) + 2
     this.initialStateId = this.#intern({ history: world.history, logicalTime, detectorState: state, isFound: false })
   }
@@ -150,8 +171,8 @@ export class FindingMonitor {
 
   /** Whether a node's handling of one input can affect the detector. */
   isRelevant(localTransition: LocalTransition): boolean {
-    this.#relevance[localTransition.id] ??= this.#couldMatter(localTransition)
-    return this.#relevance[localTransition.id] as boolean
+    this.#isRelevantByTransitionId[localTransition.id] ??= this.#couldMatter(localTransition)
+    return this.#isRelevantByTransitionId[localTransition.id] as boolean
   }
 
   #couldMatter({ cause, effects, changesAuthority }: LocalTransition): boolean {
@@ -198,12 +219,12 @@ export class FindingMonitor {
     { cause, effects, completions }: LocalTransition,
     cluster: DetectorClusterView,
   ): number {
-    const { history: past, logicalTime: earlier, detectorState } = this.#states.at(stateId)
+    const { history: past, logicalTime: previousTime, detectorState } = this.#states.at(stateId)
     const isInvocation = cause.type === 'invoke'
     const advancesTime = isInvocation || completions.length > 0
     const logicalTime = advancesTime
-      ? this.#nextLogicalTime(earlier, isInvocation && completions.length === 0)
-      : earlier
+      ? this.#nextLogicalTime(previousTime, isInvocation && completions.length === 0)
+      : previousTime
     const atUs = advancesTime ? clientEventUs(logicalTime) : otherEventUs(logicalTime)
     let history = past
     if (isInvocation) history = withOperation(history, openOperation(cause, atUs))
@@ -224,42 +245,42 @@ export class FindingMonitor {
   }
 
   /**
-   * The logical time of the next invocation or response. Unless `keepsExactOrder` is set, invocations get even times
-   * and responses get odd times. Consecutive invocations thus share a time, as do consecutive responses.
+   * The logical time of the next invocation or response. Unless `#ticksOnEveryClientEvent` is set, invocations get even
+   * times and responses get odd times. Consecutive invocations thus share a time, as do consecutive responses.
    *
    * For example, if Alice and Bob both invoke an operation, the monitor reaches the same state whoever goes first. This
    * is safe because their operations overlap either way.
    */
-  #nextLogicalTime(earlier: number, isInvocation: boolean): number {
-    if (this.#keepsExactOrder) return earlier + 1
-    return (earlier % 2 === 0) === isInvocation ? earlier : earlier + 1
+  #nextLogicalTime(previousTime: number, isInvocation: boolean): number {
+    if (this.#ticksOnEveryClientEvent) return previousTime + 1
+    return (previousTime % 2 === 0) === isInvocation ? previousTime : previousTime + 1
   }
 
   #intern(state: MonitorState): number {
-    const parts = [state.logicalTime, this.#internPart(state.detectorState)]
-    for (const op of state.history) parts.push(this.#internPart(op))
+    const parts = [state.logicalTime, this.#internKeyPart(state.detectorState)]
+    for (const op of state.history) parts.push(this.#internKeyPart(op))
     return this.#states.intern(parts.join(), () => state)
   }
 
   /**
    * Returns a short id for part of a `MonitorState` (an operation, or `detectorState`), for use in that state's key.
    */
-  #internPart(value: unknown): number {
+  #internKeyPart(value: unknown): number {
     const isObject = typeof value === 'object' && value !== null
-    const known = isObject ? this.#partIds.get(value) : undefined
+    const known = isObject ? this.#keyPartIds.get(value) : undefined
     if (known !== undefined) return known
-    const id = this.#parts.intern(this.#textOf(value), () => value)
-    if (isObject) this.#partIds.set(value, id)
+    const id = this.#keyParts.intern(this.#textOf(value), () => value)
+    if (isObject) this.#keyPartIds.set(value, id)
     return id
   }
 
   /** A canonical text for any detector state. The states are immutable, so each object is serialised only once. */
   #textOf(value: unknown): string {
     if (typeof value !== 'object' || value === null) return typeof value === 'string' ? `"${value}"` : String(value)
-    const known = this.#texts.get(value)
+    const known = this.#canonicalTexts.get(value)
     if (known !== undefined) return known
     const text = this.#serialise(value)
-    this.#texts.set(value, text)
+    this.#canonicalTexts.set(value, text)
     return text
   }
 
@@ -288,8 +309,8 @@ const openOperation = ({ node, request }: Extract<TraceCause, { type: 'invoke' }
 })
 
 /**
- * Inserts an operation into the history. Simultaneous operations are sorted by id, so that equal histories look the
- * same.
+ * Inserts an operation into the history. Simultaneous operations are sorted by id, so that paths that invoke them in
+ * different orders share one monitor state.
  */
 const withOperation = (history: History, operation: Operation): History => {
   const index = history.findIndex(op => op.invokedUs === operation.invokedUs && op.id > operation.id)

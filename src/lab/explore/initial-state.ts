@@ -20,16 +20,20 @@ interface StateEncoding {
   readonly initialMonitorStateId: number
 }
 
-/** Encodes the stopped simulator run at which the search starts. */
+/**
+ * Builds the model checker's first state from a simulated run that is paused where the search begins. The result is a
+ * vector of integers that holds each node's state, the time left on each timer, and the messages in flight.
+ */
 export const initialStateVectorOf = (
   { spec, run, world, timerRanges }: SearchOrigin,
   { localTransitions, codec, clients, isTimed, initialMonitorStateId }: StateEncoding,
 ): Int32Array => {
   const localStates: number[] = []
-  const timerRangesUs: number[] = []
+  const timeLeftOnTimersUs: number[] = []
   for (const [index, { id }] of spec.nodes.entries()) {
     const node = world.nodes[id]
     if (node === undefined) continue
+    // The model checker has no event for the end of a disk sync, so each unfinished sync becomes a timer.
     const syncs = pendingSyncs(world, id)
     const timers = [...node.timers.map(({ name }) => name), ...syncs.map(({ timer }) => timer)].sort()
     const { state: protocolState, durable = null, sealCount } = node
@@ -43,11 +47,14 @@ export const initialStateVectorOf = (
       }),
     )
     for (const name of timers) {
+      // A sync has no recorded range, so it is given a delay of 0 from the time at which it ends. Any other timer
+      // without a range is due now.
       const dueUs = syncs.find(({ timer }) => timer === name)?.doneUs ?? world.nowUs
-      const { setUs, ...range } = timerRanges.get(`${id} ${name}`) ?? { minUs: 0, maxUs: 0, setUs: dueUs }
-      const { minUs, maxUs } = toSimulationTimeRange(range, node.clock.ratePpm)
-      const isNever = minUs > run.constants.lab.untilUs - setUs
-      for (const us of [minUs, maxUs]) timerRangesUs.push(isNever ? NEVER_US : Math.max(0, us + setUs - world.nowUs))
+      const { setUs, ...delays } = timerRanges.get(`${id} ${name}`) ?? { setUs: dueUs, minUs: 0, maxUs: 0 }
+      const { minUs, maxUs } = toSimulationTimeRange(delays, node.clock.ratePpm)
+      const outlastsRun = setUs + minUs > run.constants.lab.untilUs
+      for (const delayUs of [minUs, maxUs])
+        timeLeftOnTimersUs.push(outlastsRun ? NEVER_US : Math.max(0, setUs + delayUs - world.nowUs))
     }
   }
   const waiting = clients.map(client => (world.history.some(op => op.client === client && isAwaitingReply(op)) ? 1 : 0))
@@ -57,5 +64,5 @@ export const initialStateVectorOf = (
   const messages = envelopesInFlight(world).flatMap(
     ({ envelope: { record, content } }) => localTransitions.internMessage(record.from, record.to, content) ?? [],
   )
-  return codec.withMessages([...head, ...waiting, ...localStates, ...timerRangesUs], messages)
+  return codec.withMessages([...head, ...waiting, ...localStates, ...timeLeftOnTimersUs], messages)
 }

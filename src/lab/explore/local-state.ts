@@ -1,5 +1,5 @@
 import type { Json } from '../../kernel/json.ts'
-import type { ProtocolState } from '../../kernel/protocol.ts'
+import type { ProtocolState, TimerRange } from '../../kernel/protocol.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 
 /**
@@ -8,8 +8,8 @@ import type { MessageRecord } from '../../kernel/trace.ts'
  */
 export interface ModelCheckerMessage {
   /**
-   * The message as detectors see it. The model checker does not track individual sends, so the id and the sending time
-   * (`sentUs`, `sentAt`) are placeholders.
+   * The message as detectors see it. The model checker does not track individual sends, so the record's id, and the
+   * fields that say when it was sent, are placeholders.
    */
   readonly record: MessageRecord
   readonly content: Json
@@ -36,3 +36,12 @@ export interface NodeLocalState {
   /** How many payloads the node has encrypted (`Outbox.seal`). The count makes each ciphertext unique, like a nonce. */
   readonly sealCount: number
 }
+
+/** A timer that a node has left running: its position in the `NodeLocalState.timers` from before the transition. */
+type RunningTimerIndex = number
+
+/**
+ * A timer that is pending after a transition. If the node has just set it, this is its range of delays, corrected for
+ * clock drift. Otherwise it is an index, by which the search looks up the time that the timer has left.
+ */
+export type PendingTimer = TimerRange | RunningTimerIndex

@@ -2,7 +2,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson, copyJson, type Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { ClientRequest, OperationCompletion } from '../../kernel/operation.ts'
-import type { NodeEvent, ProtocolState, TimerRange } from '../../kernel/protocol.ts'
+import type { NodeEvent, ProtocolState } from '../../kernel/protocol.ts'
 import type { MessageRecord, TraceCause, TraceEffect } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { wallClockUs } from '../../sim/clock.ts'
@@ -10,7 +10,7 @@ import { type CompiledNode, compileSpec } from '../../sim/compiled-spec.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { World } from '../../sim/world.ts'
 import { Interner } from './interner.ts'
-import type { ModelCheckerMessage, NodeLocalState } from './local-state.ts'
+import type { ModelCheckerMessage, NodeLocalState, PendingTimer } from './local-state.ts'
 import { RecordingOutbox } from './recording-outbox.ts'
 import { OLDEST_DISK_SYNC_TIMER_NAME } from './sync-timers.ts'
 
@@ -29,19 +29,15 @@ export interface LocalTransition {
   readonly id: number
   /** The interned id of the node's `NodeLocalState` after it has handled the input. */
   readonly nextLocalStateId: number
-  /**
-   * The node's pending timers after the transition, sorted by name. A timer that keeps running is given as its index in
-   * the previous `NodeLocalState.timers`. A timer that was just set is given as its range of delays, corrected for
-   * clock drift.
-   */
-  readonly timers: readonly (number | TimerRange)[]
+  /** When each pending timer is due. Their names are in the next local state's `timers`, in the same order. */
+  readonly timers: readonly PendingTimer[]
   /** The interned ids of the messages that the node sends to other nodes. */
   readonly sends: readonly number[]
   /** The event that the node handles, as the simulator's trace would record it. */
   readonly cause: TraceCause
   readonly effects: readonly TraceEffect[]
   readonly completions: readonly { readonly op: RequestId; readonly result: OperationCompletion }[]
-  /** Whether `NodeView.authority` changed, as when the node becomes leader. Detectors watch for this. */
+  /** Whether the node changed its mind about being a leader or lock holder, or began a new term as one. */
   readonly changesAuthority: boolean
 }
 
@@ -63,11 +59,15 @@ export class LocalTransitionCache {
   #transitionCount = 0
   readonly #views: (NodeView | undefined)[][]
   /**
-   * Transitions with the clock at the search's start, by node, local state id and input id. A node that ignores its
-   * clock always uses this table, which is faster than the string-keyed `#transitionsAtLaterTimes`.
+   * The cached transitions for which no time has passed since the search began, by node, local state id and input id.
+   * This case is common, because the clock of a node that ignores it stands still. So it gets its own table, which is
+   * faster than one with string keys.
    */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
-  /** The cached transitions for times after the search's start. The key includes the time. */
+  /**
+   * The cached transitions of nodes that read their clock, once a timer has moved the time on. Such a node may react
+   * differently at different times, so the key includes the time.
+   */
   readonly #transitionsAtLaterTimes: Map<string, LocalTransition> = new Map()
   readonly #nodeIndexes: ReadonlyMap<string, number>
   readonly #spec: SimSpec
@@ -157,16 +157,16 @@ export class LocalTransitionCache {
    * for all times.
    */
   transitionOf(node: number, localStateId: number, inputId: number, nowUs: number): LocalTransition {
-    const isTimed = nowUs !== this.#world.nowUs
-    const key = isTimed ? `${node} ${localStateId} ${inputId} ${nowUs}` : ''
+    const isLater = nowUs !== this.#world.nowUs
+    const key = isLater ? `${node} ${localStateId} ${inputId} ${nowUs}` : ''
     const cases = this.#transitionsAtStartTime[node] as Map<number, LocalTransition>[]
-    const cached = isTimed ? this.#transitionsAtLaterTimes.get(key) : cases[localStateId]?.get(inputId)
+    const cached = isLater ? this.#transitionsAtLaterTimes.get(key) : cases[localStateId]?.get(inputId)
     if (cached !== undefined) return cached
     const result = this.#compute(node, this.localState(node, localStateId), this.inputs.at(inputId), nowUs)
     const [before, after] = [localStateId, result.nextLocalStateId].map(id => this.view(node, id).authority)
     const changesAuthority = before?.over !== after?.over || before?.term !== after?.term
     const transition = { ...result, id: this.#transitionCount++, changesAuthority }
-    if (isTimed) this.#transitionsAtLaterTimes.set(key, transition)
+    if (isLater) this.#transitionsAtLaterTimes.set(key, transition)
     else {
       cases[localStateId] ??= new Map()
       cases[localStateId].set(inputId, transition)
@@ -221,11 +221,17 @@ export class LocalTransitionCache {
     }
     const nextDurable = instantDisk ? null : (syncedDisk ?? (input.type === 'start' ? disk : before.durable))
     const timers = [...out.timers.keys()].sort()
-    const local: NodeLocalState = { state, durable: nextDurable, timers, syncs: out.syncs, sealCount: out.sealCount }
+    const local: NodeLocalState = {
+      state,
+      durable: nextDurable,
+      timers,
+      syncs: out.syncingSnapshots,
+      sealCount: out.sealCount,
+    }
     return {
       nextLocalStateId: this.internLocalState(node, local),
       timers: timers.map(name => out.timers.get(name) ?? 0),
-      sends: out.sends,
+      sends: out.sentMessageIds,
       cause: this.#causeOf(id, input),
       effects: out.effects,
       completions: out.completions,

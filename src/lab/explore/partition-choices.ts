@@ -17,7 +17,7 @@ export interface PartitionChoice {
  * search only isolates single servers.
  */
 const MAX_SERVERS_FOR_ALL_PARTITIONS = 5
-/** In a larger cluster, the search tries isolating only this many servers, one at a time. */
+/** When the search only isolates single servers, it tries the first this many. A rough limit on the work. */
 const MAX_ISOLATED_SERVERS = 16
 
 const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[])[] => {
@@ -34,7 +34,8 @@ const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[]
 /**
  * Lists the ways to split the servers in two, with the smaller side named first. A client stays with its home server.
  *
- * In a large cluster, each split isolates one of the first `MAX_ISOLATED_SERVERS` servers.
+ * With more than `MAX_SERVERS_FOR_ALL_PARTITIONS` servers there would be too many ways. Each split then isolates a
+ * single server, and there are at most `MAX_ISOLATED_SERVERS` splits.
  */
 export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] => {
   const { servers } = run.constants

@@ -9,7 +9,7 @@ import { distributionQuantileMs } from '../../sim/distribution.ts'
 import { openSealed, sealPayload, signPayload, verifySignature } from '../../sim/seal.ts'
 import type { NodeSpec } from '../../sim/spec.ts'
 import { toSimulationTimeRange } from '../../sim/timers.ts'
-import type { ModelCheckerMessage, NodeLocalState } from './local-state.ts'
+import type { ModelCheckerMessage, NodeLocalState, PendingTimer } from './local-state.ts'
 import { diskSyncTimerName } from './sync-timers.ts'
 
 type WithoutNow<Event> = Event extends unknown ? Omit<Event, 'now'> : never
@@ -24,20 +24,16 @@ interface MessageRegistry {
  * does on one input, for `LocalTransitionCache`.
  */
 export class RecordingOutbox implements Outbox<Json, string> {
-  /** The ids of the messages sent to other nodes. */
-  readonly sends: number[] = []
+  /** The messages to other nodes, as interned by `LocalTransitionCache`. */
+  readonly sentMessageIds: number[] = []
   readonly effects: TraceEffect[] = []
   readonly completions: { readonly op: RequestId; readonly result: OperationCompletion }[] = []
-  /**
-   * The node's pending timers, by name. A timer that was just set maps to its range of delays, corrected for clock
-   * drift. A timer that was already running maps to its index in the node's previous `NodeLocalState.timers`. The
-   * search uses that index to look up the timer's remaining time.
-   */
-  readonly timers: Map<string, number | TimerRange>
+  /** The node's pending timers, by name: those that it has just set, and those that it has left running. */
+  readonly timers: Map<string, PendingTimer>
   /** Events that the node handles immediately: messages to itself, and syncs that take no time. */
   readonly immediateEvents: WithoutNow<NodeEvent<Json, string, Json>>[] = []
   /** A snapshot of the disk for each unfinished sync (fsync), oldest first. */
-  readonly syncs: Json[]
+  readonly syncingSnapshots: Json[]
   // Whether the protocol has asked to sync its disk. `LocalTransitionCache` starts the sync after the event.
   wantsSync = false
   // How many payloads the node has ever encrypted (`seal`). The count makes each ciphertext unique.
@@ -45,16 +41,16 @@ export class RecordingOutbox implements Outbox<Json, string> {
   readonly #registry: MessageRegistry
   readonly #seed: number
   readonly #self: NodeId
-  readonly #ratePpm: number
+  readonly #clockDriftPpm: number
 
-  constructor(registry: MessageRegistry, seed: number, self: NodeId, before: NodeLocalState, ratePpm: number) {
+  constructor(registry: MessageRegistry, seed: number, self: NodeId, before: NodeLocalState, clockDriftPpm: number) {
     this.#registry = registry
     this.#seed = seed
     this.#self = self
     this.timers = new Map(before.timers.map((name, index) => [name, index]))
     this.sealCount = before.sealCount
-    this.syncs = [...before.syncs]
-    this.#ratePpm = ratePpm
+    this.syncingSnapshots = [...before.syncs]
+    this.#clockDriftPpm = clockDriftPpm
   }
 
   send(to: NodeId, message: Json): void {
@@ -64,7 +60,7 @@ export class RecordingOutbox implements Outbox<Json, string> {
     this.effects.push({ type: 'sent', message: record })
     if (record.to === this.#self)
       this.immediateEvents.push({ type: 'message', from: this.#self, message: copyJson(message) })
-    else this.sends.push(id)
+    else this.sentMessageIds.push(id)
   }
 
   complete(op: RequestId, completion: OperationCompletion): void {
@@ -75,7 +71,7 @@ export class RecordingOutbox implements Outbox<Json, string> {
   }
 
   setTimer(timer: string, range: TimerRange): void {
-    this.timers.set(timer, toSimulationTimeRange(range, this.#ratePpm))
+    this.timers.set(timer, toSimulationTimeRange(range, this.#clockDriftPpm))
   }
 
   cancelTimer(timer: string): void {
@@ -96,21 +92,21 @@ export class RecordingOutbox implements Outbox<Json, string> {
       minUs: msToUs(distributionQuantileMs(syncMs, 1e-9)),
       maxUs: msToUs(distributionQuantileMs(syncMs, 1 - 1e-9)),
     }
-    this.timers.set(diskSyncTimerName(this.syncs.length), range)
-    this.syncs.push(copyJson(disk))
+    this.timers.set(diskSyncTimerName(this.syncingSnapshots.length), range)
+    this.syncingSnapshots.push(copyJson(disk))
   }
 
   /**
-   * Ends the oldest disk sync and returns the disk as it was when that sync began. Sync timers are named by queue
-   * position, so the remaining ones are renumbered.
+   * Ends the oldest disk sync and returns the disk as it was when that sync began. The remaining syncs' timers are
+   * renumbered from 0. Numbering them by position lets two states be equal, however many syncs came before.
    */
   finishSync(): Json | undefined {
-    for (const position of this.syncs.keys()) {
+    for (const position of this.syncingSnapshots.keys()) {
       const next = this.timers.get(diskSyncTimerName(position + 1))
       if (next === undefined) this.timers.delete(diskSyncTimerName(position))
       else this.timers.set(diskSyncTimerName(position), next)
     }
-    return this.syncs.shift()
+    return this.syncingSnapshots.shift()
   }
 
   note(text: string, data: Json = null): void {

@@ -22,26 +22,27 @@ type DeliveryTiming = 'natural' | 'at once'
 
 /**
  * Turns a path that the model checker found into simulator commands, which hold and release messages to force the
- * path's order. The path branches off `baseRun` at the time `atUs`, so the result begins with the commands of
- * `baseRun`. A client's n-th `request` transition becomes that client's n-th command in `requests`.
+ * path's order. The path branches off the run of `baseInputs` at the time `atUs`, so the result begins with that run's
+ * commands. A client's n-th `request` transition becomes that client's n-th command in `requests`. `deliveryTiming`
+ * says whether a message whose turn has come waits out its latency or arrives at once.
  *
  * Returns null if the simulator cannot follow the path, as when a randomly sampled timer fires out of order. Another
  * seed may then work.
  */
 export const commandsForPath = (
   lab: Lab,
-  baseRun: RunInputs,
+  baseInputs: RunInputs,
   atUs: number,
   path: readonly SearchTransition[],
   requests: readonly RequestCommand[],
   deliveryTiming: DeliveryTiming,
 ): readonly ScheduledCommand[] | null => {
-  const run = startRun(lab, baseRun, { findings: [], tracksGoalsAndLinearizability: false })
+  const run = startRun(lab, baseInputs, { findings: [], tracksGoalsAndLinearizability: false })
   while (advanceRunByOneEvent(run, atUs) !== undefined);
   advanceClockAndEndIfDue(run, atUs)
   const replayer = new PathReplayer(run, requests, deliveryTiming)
   return path.every(transition => replayer.replay(transition)) && replayer.releaseAll()
-    ? [...(baseRun.commands ?? []), ...replayer.commands]
+    ? [...(baseInputs.commands ?? []), ...replayer.commands]
     : null
 }
 
@@ -105,9 +106,9 @@ class PathReplayer {
   }
 
   /**
-   * The checkers order events by time, so a request should not tie with a response or a restart that has just happened.
-   * This moves the clock on by 1 µs to break the tie. If an event is due by then, the tie stays, because the clock
-   * cannot skip that event.
+   * If a response or a restart has just happened, moves the clock on by 1 µs. The checkers go by timestamps, and could
+   * not otherwise tell that the next request came later. If an event is due by then, the clock stays, because it cannot
+   * skip that event.
    */
   #waitBeforeRequest(): void {
     const { world } = this.#run

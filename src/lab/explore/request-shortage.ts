@@ -6,7 +6,10 @@ import type { ExploreOptions } from './explore.ts'
 
 type Request = Pick<Operation, 'kind'>
 
-/** The fewest reads and writes that a finding needs. No shortage is ever reported for a finding that is not listed. */
+/**
+ * The fewest reads and writes with which a finding can occur. With fewer, `netsplit explore` tells the user so instead
+ * of searching. For any other finding, it always searches.
+ */
 const MIN_REQUESTS: { readonly [name in FindingName]?: { readonly reads: number; readonly writes: number } } = {
   'stale-read': { reads: 1, writes: 1 },
   'dirty-read': { reads: 1, writes: 1 },
@@ -22,23 +25,23 @@ const describeShortage = (verb: 'read' | 'write', needed: number, { length }: re
 }
 
 /**
- * Checks whether the run and `requests` together have too few reads or writes for the finding to occur. If so, returns
- * a reason such as "nobody reads". Returns null if no shortage is apparent, which does not prove that the finding can
- * occur.
+ * Says why the finding cannot occur, such as "nobody reads", if the clients make too few reads or writes for it. It
+ * counts the requests of the run that the search starts from, those of the lab's script, and the `requests` that the
+ * search adds. Returns null if there seem to be enough, which does not prove that the finding can occur.
  */
 export const describeRequestShortage = ({ lab, inputs, finding, requests }: ExploreOptions): string | null => {
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
   // Gather every request that might happen. A scripted request may be counted twice, once from the history and once
-  // from the script. Counting too many can only hide a shortage, so at worst the caller runs a search that finds
-  // nothing.
+  // from the script. That is safe: at worst the caller runs a search that finds nothing.
   const all: readonly Request[] = [
     ...runLab(lab, inputs, { findings: [], tracksGoalsAndLinearizability: false }).history,
     ...[...scripted, ...requests].flatMap(command =>
       command.verb === 'request' ? command.clients.map(() => command) : [],
     ),
   ]
+  // A compare-and-set or a transaction can both read and write, so it counts as both.
   const reads = all.filter(request => isRead(request) || request.kind === 'cas' || request.kind === 'txn')
   const writes = all.filter(request => !isRead(request))
   return describeShortage('read', needs.reads, reads) ?? describeShortage('write', needs.writes, writes)

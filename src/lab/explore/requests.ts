@@ -7,9 +7,12 @@ export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
 
 const isRequest = ({ do: command }: ScheduledCommand): boolean => command.verb === 'request'
 
+/** A command without an `@…` has the default timing, `soon`. */
+const hasExplicitTiming = ({ when }: ScheduledCommand): boolean => when.type !== 'soon'
+
 /**
  * The client requests for the model checker to interleave: those in `commands`, with key presses expanded. If
- * `commands` is empty, they come from every lab key that is bound only to requests.
+ * `commands` is empty, they come from the lab's keyboard keys, leaving out any key that does more than make requests.
  *
  * Returns null if a command has a timing (`@…`) or is not a request. The commands then describe one particular run, and
  * leave nothing to search.
@@ -18,13 +21,13 @@ export const requestsToInterleave = (
   lab: Lab,
   commands: readonly ScheduledCommand[],
 ): readonly RequestCommand[] | null => {
-  if (commands.some(({ when }) => when.type !== 'soon')) return null
-  const keys = lab.keys
-    .map(({ commands: keyCommands }) => keyCommands)
-    .filter(keyCommands => keyCommands.every(isRequest))
-  const parts = commands.length === 0 ? keys.flat() : commands.flatMap(command => expandKeyPress(lab, command.do))
-  return parts.every(isRequest)
-    ? parts.flatMap(({ do: command }) => (command.verb === 'request' ? [command] : []))
+  if (commands.some(hasExplicitTiming)) return null
+  const expanded =
+    commands.length === 0
+      ? lab.keys.filter(key => key.commands.every(isRequest)).flatMap(key => key.commands)
+      : commands.flatMap(command => expandKeyPress(lab, command.do))
+  return expanded.every(isRequest)
+    ? expanded.flatMap(({ do: command }) => (command.verb === 'request' ? [command] : []))
     : null
 }
 

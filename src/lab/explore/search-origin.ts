@@ -21,7 +21,12 @@ export interface SearchOrigin {
   readonly timerRanges: ReadonlyMap<string, TimerRange & { readonly setUs: number }>
 }
 
-/** Simulates the lab up to `atUs`, and returns the stopped run as the model checker's starting point. */
+/**
+ * Simulates the lab up to `atUs`, and returns the paused run as the model checker's starting point.
+ *
+ * The search needs each timer's whole range of delays, but the simulator keeps only the delay that it sampled. So
+ * during this simulation each protocol is wrapped, to record the ranges that it asks for.
+ */
 export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): SearchOrigin => {
   const start = startRun(lab, inputs, { tracksGoalsAndLinearizability: false })
   const { constants, world } = start
@@ -43,7 +48,7 @@ export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): S
   }
   while (advanceRunByOneEvent(run, atUs) !== undefined);
   advanceClockAndEndIfDue(run, atUs)
-  // The search gets the original protocols, which do not write to `timerRanges`.
+  // The wrappers have done their job. Put back the run's own `constants`, which hold the protocols without them.
   return { run: { ...run, constants }, spec, world, timerRanges }
 }
 

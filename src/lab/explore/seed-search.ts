@@ -5,24 +5,31 @@ import type { RunInputs } from '../run/run-state.ts'
 import { reproducesFinding, shrinkCommandsWithProgress } from '../session/shrink-commands.ts'
 import type { RequestCommand } from './requests.ts'
 
-/** How many seeds are tried to make the simulator show a finding. The seed decides latencies and timeouts. */
+/**
+ * How many seeds are tried to make the simulator show a finding. The seed decides latencies and timeouts. The number is
+ * a rough choice.
+ */
 export const MAX_SEED_ATTEMPTS = 300
 
-/** The pauses between one client request and the next. Each seed is tried with one of these, in rotation. */
+/**
+ * The pauses between one client request and the next. Each seed is tried with one of these, in rotation. The values and
+ * their order are a rough choice.
+ */
 const REQUEST_GAPS_MS = [10, 100, 0, 1000]
 
 type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly finding: FindingName }
 
 /**
- * A time by which the cluster has recovered from `commands`, allowing twice as long as the detectors do. Commands
- * without a fixed time are ignored.
+ * A time by which the cluster has recovered from `commands`. The detectors wait `settlingUs` for that, and twice as
+ * much leaves a margin. Commands without a fixed time are ignored.
  */
 const settledUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs
 
 /**
- * Appends a read of the given request's key, by the same clients. The read comes after earlier requests have timed out
- * and the cluster has recovered. This lengthens a run that would otherwise end too early to show a lost write.
+ * Appends a read that comes after earlier requests have timed out and the cluster has recovered. The read borrows its
+ * `clients` and `key` from the given command. It lengthens the run, because a write counts as lost only once it has
+ * been missing for a while.
  */
 export const withLateRead = (
   lab: Lab,
@@ -93,20 +100,22 @@ export const findRunByTryingSeeds = (
     return [...(target.inputs.commands ?? []), ...scheduled]
   })
 
-const holdsBack = ({ do: command }: ScheduledCommand): boolean =>
+/** Whether the command holds a message back, or lets a held one go. */
+const isHoldCommand = ({ do: command }: ScheduledCommand): boolean =>
   command.verb === 'message' && ['hold', 'release', 'deliver'].includes(command.do)
 
 /**
- * Searches for a seed with which the network's own delays produce the finding, so that the commands that hold messages
- * back can be removed from `found`. Returns the run with that seed, or `found` unchanged if the search fails. The
- * generator yields between attempts, so that the caller can pause.
+ * A counterexample from the model checker forces its order of events with commands that hold messages back. This tries
+ * the run without those commands, with one seed after another, until the network's own delays produce the finding.
+ * Returns that more realistic run, or `counterexample` unchanged if no seed works. The generator yields between
+ * attempts, so that the caller can pause.
  */
 export function* tryRemovingMessageHolds(
   { lab, finding }: Omit<SearchTarget, 'inputs'>,
-  found: RunInputs,
+  counterexample: RunInputs,
 ): Generator<void, RunInputs, void> {
-  const commands = found.commands ?? []
-  const remaining = commands.filter(command => !holdsBack(command))
-  if (remaining.length === commands.length) return found
-  return (yield* searchSeeds({ lab, inputs: found, finding }, () => remaining)) ?? found
+  const commands = counterexample.commands ?? []
+  const remaining = commands.filter(command => !isHoldCommand(command))
+  if (remaining.length === commands.length) return counterexample
+  return (yield* searchSeeds({ lab, inputs: counterexample, finding }, () => remaining)) ?? counterexample
 }

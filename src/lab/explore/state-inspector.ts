@@ -38,8 +38,7 @@ export class StateInspector {
       view: id => this.#localTransitions.view(indexOf(id), this.#codec.localStateId(state, indexOf(id))),
       status: id => (this.#codec.isDown(state, indexOf(id)) ? 'down' : 'up'),
       faulty: this.hasActiveFault(state),
-      // The detectors only ask whether this count is 0, so 1 stands for any positive number. Heartbeats are not
-      // counted.
+      // The detectors only ask whether this count is 0, so 1 stands for any positive number.
       serverMessagesInFlight: this.isQuiet(state) ? 0 : 1,
       initial: this.#lab.initial,
       invariants: this.#lab.invariants,
@@ -47,8 +46,8 @@ export class StateInspector {
   }
 
   /**
-   * Whether a server is down or any link is blocked. A link is blocked by a partition, or because the search is
-   * withholding all messages of one server.
+   * Whether a server is down or any link is blocked. A link is blocked by a partition, or because the search is trying
+   * out what happens if all messages of one server are very slow.
    */
   hasActiveFault(state: Int32Array): boolean {
     return (

@@ -1,4 +1,4 @@
-import { stateShowsFinding } from './state-shows-finding.ts'
+import { isFindingAlreadyReported, stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { decodeTransition, type SearchTransition, typeOfTransition } from './transitions.ts'
 import { VisitedStates } from './visited-states.ts'
@@ -12,24 +12,42 @@ export interface SearchLimits {
 }
 
 /**
- * The cost of a transition (in its integer form) in the delay-bounded search. Deliveries are free. Withholding one
- * message costs 1, and so does isolating a server, however many messages that withholds.
- *
- * The other weights are a heuristic. A request or a fault costs 1 and a timer costs 2, so that paths with few timeouts
- * come first.
+ * The cost of an encoded transition in the delay-bounded search, which tries cheap paths first. Delivering a message is
+ * free. Holding one back costs 1, as does a request or a fault. A timer costs 2, so that paths with few timeouts come
+ * first. The weights are a heuristic.
  */
 const transitionCost = (transition: number): number => {
-  const type = typeOfTransition(transition)
-  if (type === 'deliver' || type === 'withhold-isolated' || type === 'end-isolation') return 0
-  return type === 'timer' ? 2 : 1
+  switch (typeOfTransition(transition)) {
+    case 'deliver':
+      return 0
+    // `isolate` pays once for holding back all messages of a server, so the transitions that follow from it are free.
+    case 'withhold-isolated':
+    case 'end-isolation':
+      return 0
+    case 'timer':
+      return 2
+    default:
+      return 1
+  }
 }
+
+/** A search yields after expanding this many states, so that its caller can pause. A rough choice. */
+const EXPANSIONS_PER_YIELD = 256
+
+/** The initial state has no parent, and no transition leads to it. */
+const NO_PARENT = -1
+const NO_TRANSITION = 0
 
 /**
  * Visits the states of a state space, cheapest path first.
  *
- * An `exhaustive` search is breadth-first, so its first counterexample is a shortest one. In a `delay-bounded` search,
- * delivering a message is free, while a fault, a timeout or withholding a message for good each have a cost. Paths with
- * few disturbances thus come first, however long they are.
+ * An `exhaustive` search tries every transition, and each costs 1. It is thus breadth-first, and its first
+ * counterexample is a shortest one.
+ *
+ * A `delay-bounded` search skips most orders of delivery: a message either arrives promptly, which is free, or is
+ * delayed to the end of the path, which has a cost. Faults and timeouts have a cost too. The search tries all paths
+ * within a bound on the total cost, and then raises the bound. It reaches long paths early, but may miss a
+ * counterexample.
  */
 export class StateSpaceSearch {
   /** Every state reached so far, expanded or not. */
@@ -43,24 +61,27 @@ export class StateSpaceSearch {
   readonly #isDelayBounded: boolean
   readonly #costs: number[] = [0]
   readonly #depths: number[] = [0]
-  /** The indexes of the states that await expansion. `frontier[cost]` holds those whose path has that total cost. */
+  /**
+   * The indexes of the states that await expansion. `frontier[cost]` holds those that are reached by transitions whose
+   * costs add up to `cost`.
+   */
   readonly #frontier: number[][]
 
   constructor(space: StateSpace, limits: SearchLimits, order: 'exhaustive' | 'delay-bounded') {
     this.#space = space
     this.#limits = limits
     this.#isDelayBounded = order === 'delay-bounded'
-    this.#frontier = [[this.visited.intern(space.start, space.start.length, -1, 0)]]
+    this.#frontier = [[this.visited.intern(space.start, space.start.length, NO_PARENT, NO_TRANSITION)]]
   }
 
   /**
    * Yields each path to a state that shows the finding, and null at intervals so that the caller can pause. A path is
-   * only a candidate until the simulator has replayed it, because the search ignores latencies and lets a timer fire
-   * anywhere in its range.
+   * only a candidate until the simulator has replayed it, because the search ignores latencies, and tries orders of
+   * timers that the simulator's random timeouts may never produce.
    */
   *counterexamples(): Generator<readonly SearchTransition[] | null, void, void> {
     const { visited } = this
-    let count = 0
+    let expansions = 0
     for (let cost = 0; cost < this.#frontier.length; cost++) {
       for (const index of this.#frontier[cost] ?? []) {
         // Skip a state that has since been reached by a cheaper path.
@@ -68,14 +89,14 @@ export class StateSpaceSearch {
         const state = visited.stateAt(index)
         const depth = this.#depths[index] as number
         this.depth = Math.max(this.depth, depth)
-        if (stateShowsFinding(this.#space, state, this.#isDelayBounded)) {
+        if (this.#showsFinding(state)) {
           yield visited.pathTo(index).map(transition => decodeTransition(transition, this.#space.tables))
           // Do not expand this state. Every path through it would begin with the counterexample that was just yielded.
           continue
         }
         if (depth >= this.#limits.depth) continue
         if (visited.size >= this.#limits.states) return
-        if (count++ % 256 === 0) yield null
+        if (expansions++ % EXPANSIONS_PER_YIELD === 0) yield null
         const visit = (transition: number, next: Int32Array, size: number): void =>
           this.#enqueue(
             index,
@@ -91,6 +112,14 @@ export class StateSpaceSearch {
       this.#frontier[cost] = []
     }
     this.isDone = true
+  }
+
+  #showsFinding(state: Int32Array): boolean {
+    const space = this.#space
+    // `stateShowsFinding` waits to see whether the cluster repairs an anomaly. That proves nothing if the search may
+    // have withheld the very message that would repair it.
+    if (this.#isDelayBounded && space.mayWithholdMessages) return isFindingAlreadyReported(space, state)
+    return stateShowsFinding(space, state)
   }
 
   // Adds a state to the frontier, unless it has already been reached by a path of the same or a lower total cost.

@@ -21,10 +21,10 @@ import { isBlockedDiskSyncTimer } from './sync-timers.ts'
 import { encodeTransition, KIND, type StateSpaceOptions, type TransitionTables } from './transitions.ts'
 
 /**
- * Receives a transition, encoded as an integer (see transitions.ts), and the state that it leads to. `state` is a
- * shared buffer, which the next transition overwrites.
+ * Receives a transition, encoded as an integer, and the state that it leads to. That state is the first `length`
+ * elements of `buffer`, which the next transition overwrites.
  */
-type SuccessorVisitor = (transition: number, state: Int32Array, length: number) => void
+type SuccessorVisitor = (transition: number, buffer: Int32Array, length: number) => void
 
 /**
  * A timer that can fire next. A timer may fire at any time within a range, and `earliestInUs` is the time from now
@@ -36,25 +36,29 @@ interface EnabledTimer {
   readonly earliestInUs: number
 }
 
-/** The state space of a lab from one starting point: its initial state, and the transitions out of any state. */
+/**
+ * The state space of a lab from one starting point: its initial state, and the transitions out of any state. A state is
+ * a vector of integers, whose layout state-vectors.ts defines.
+ */
 export class StateSpace {
   readonly localTransitions: LocalTransitionCache
+  /** Watches each path for the finding that is searched for. */
   readonly monitor: FindingMonitor
-  /** The initial state, as a vector (see state-vectors.ts). */
   readonly start: Int32Array
-  readonly #bounds: StateSpaceOptions
+  readonly #options: StateSpaceOptions
   readonly #codec: StateVectorCodec
+  /** Reads facts out of a state, such as whether a server is down. */
   readonly inspector: StateInspector
   readonly #partitions: readonly PartitionChoice[]
   /**
-   * Every set of links that a state can block. The list starts with one set for each of `partitions`. Then comes one
-   * set for each node, which cuts that node off from all servers. The delay-bounded search uses those to withhold all
-   * of a node's messages.
+   * Every set of links that a state can block. The list starts with one set for each of `#partitions`. Then comes one
+   * set for each node, which cuts that node off from all servers. `expandDelayBounded` uses those to hold back all of a
+   * node's messages.
    *
-   * A state's `BLOCKED_LINKS_SLOT` holds 1 plus an index into this list, or 0 if no link is blocked.
+   * A state vector refers to a set by 1 plus its index in this list, or holds 0 if no link is blocked.
    */
   readonly #blockedLinkSets: readonly ReadonlySet<string>[]
-  readonly #ids: readonly NodeId[]
+  readonly #nodeIds: readonly NodeId[]
   readonly #servers: readonly NodeId[]
   readonly #isServer: readonly boolean[]
   readonly #usesClock: readonly boolean[]
@@ -70,25 +74,25 @@ export class StateSpace {
   readonly #restartInputId: number
   readonly #emptyRestartInputId: number
 
-  constructor(origin: SearchOrigin, bounds: StateSpaceOptions) {
+  constructor(origin: SearchOrigin, options: StateSpaceOptions) {
     const { spec, world, run } = origin
-    this.#bounds = bounds
+    this.#options = options
     this.localTransitions = new LocalTransitionCache(spec, world)
-    this.#ids = spec.nodes.map(({ id }) => id)
+    this.#nodeIds = spec.nodes.map(({ id }) => id)
     this.#servers = run.constants.servers
-    this.#isServer = this.#ids.map(id => this.#servers.includes(id))
-    this.#usesClock = this.#ids.map((_, index) => this.localTransitions.usesClock(index))
+    this.#isServer = this.#nodeIds.map(id => this.#servers.includes(id))
+    this.#usesClock = this.#nodeIds.map((_, index) => this.localTransitions.usesClock(index))
     this.#startUs = world.nowUs
     this.lab = run.constants.lab
     this.#partitions = partitionChoicesOf(run)
     this.#blockedLinkSets = [
       ...this.#partitions.map(({ links }) => links),
-      ...this.#ids.map(id => linksToAndFrom(id, this.#servers)),
+      ...this.#nodeIds.map(id => linksToAndFrom(id, this.#servers)),
     ]
-    const clientIds = [...new Set(bounds.requests.map(({ client }) => client))]
+    const clientIds = [...new Set(options.requests.map(({ client }) => client))]
     this.#clients = clientIds.map(client => ({
-      node: this.#ids.indexOf(client),
-      inputIds: bounds.requests
+      node: this.#nodeIds.indexOf(client),
+      inputIds: options.requests
         .filter(entry => entry.client === client)
         .map(({ request }, index) => {
           const id = createRequestId(client, (world.nodes[client]?.invocationCount ?? 0) + index + 1)
@@ -98,14 +102,14 @@ export class StateSpace {
     this.#crashInputId = this.localTransitions.internInput({ type: 'crash' })
     this.#restartInputId = this.localTransitions.internInput({ type: 'start', disk: 'kept' })
     this.#emptyRestartInputId = this.localTransitions.internInput({ type: 'start', disk: 'lost' })
-    this.monitor = new FindingMonitor(bounds.finding, origin)
+    this.monitor = new FindingMonitor(options.finding, origin)
     const isTimed = this.#usesClock.includes(true)
     this.#codec = new StateVectorCodec({
       localTransitions: this.localTransitions,
       clientCount: clientIds.length,
       isTimed,
-      isFifo: this.#ids.flatMap(a => this.#ids.map(b => linkSpecOf(spec, a, b).fifo)),
-      keepsMessages: bounds.keepsMessages === true,
+      isFifo: this.#nodeIds.flatMap(a => this.#nodeIds.map(b => linkSpecOf(spec, a, b).fifo)),
+      keepsMessages: options.keepsMessages === true,
       timeLeftUs: run.constants.lab.untilUs - world.nowUs,
     })
     this.inspector = new StateInspector(this.localTransitions, this.#codec, run.constants.lab)
@@ -123,7 +127,7 @@ export class StateSpace {
     for (let index = firstMessage; index < state.length; index++)
       if (state[index - 1] !== state[index] || index === firstMessage)
         this.#expandMessage(state, firstMessage, index, visit)
-    if (!this.#bounds.deliversBeforeTimers || firstMessage === state.length)
+    if (!this.#options.deliversBeforeTimers || firstMessage === state.length)
       this.#expandTimers(state, firstMessage, visit)
     this.#expandRequests(state, visit)
     this.#expandFaults(state, visit)
@@ -133,7 +137,8 @@ export class StateSpace {
     for (let index = 0; index < this.#clients.length; index++) {
       const { node, inputIds } = this.#clients[index]!
       const progress = state[FIRST_CLIENT_SLOT + index] as number
-      // The client's slot holds `2 * requestsMade`, plus 1 while the client waits. Only an idle client sends.
+      // The client's slot holds twice the number of requests that it has sent, plus 1 while it waits for the answer to
+      // the last of them. Only an idle client sends.
       const inputId = progress % 2 === 0 ? inputIds[progress / 2] : undefined
       if (inputId !== undefined)
         this.#applyInput(state, node, inputId, encodeTransition(KIND.request, index), visit, {
@@ -146,8 +151,9 @@ export class StateSpace {
    * Like `expand`, but visits fewer successors, so that the search gets deeper. Timers fire and clients make requests
    * only when no message is in flight, so each message either arrives promptly or is withheld.
    *
-   * A withheld message leaves the state for good. It models a very slow message, the "delay" of delay-bounded search,
-   * so unlike a drop it is no fault. It raises the path's `transitionCost`, so that the path is explored later.
+   * To withhold a message is to delay it until after the end of the path, so it is simply removed from the state.
+   * Unlike a dropped message, it does not count towards `maxFaults`, and it still arrives when the simulator replays
+   * the path. Withholding makes a path cost more, so that the path is explored later.
    *
    * Deliveries to different nodes are independent, so they are tried in one order only. The next node to receive is
    * always the receiver of the first message in `state`.
@@ -179,9 +185,11 @@ export class StateSpace {
         localTransitions.messages.at(state[index] as number).to === to
       )
         this.#expandMessage(state, firstMessage, index, visit)
-    // Withhold only the first message in `state`. Any other can be withheld later, once those before it are gone.
     if (this.mayWithholdMessages) {
+      // Delay the message that the state vector lists first until after the end of the path. The other messages get the
+      // same chance when they have moved up to first place.
       this.#visitSuccessor(state, encodeTransition(KIND.withhold), visit, { removedMessageSlot: firstMessage })
+      // Or cut off its sender, to delay all of that server's messages. A state can block only one set of links.
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
         this.#visitSuccessor(state, encodeTransition(KIND.isolate), visit, {
           blockedLinksId: this.#blockedLinksIdIsolating(from),
@@ -201,8 +209,8 @@ export class StateSpace {
 
   #expandMessage(state: Int32Array, firstMessage: number, index: number, visit: SuccessorVisitor): void {
     if (this.#codec.isQueuedBehindAnother(state, firstMessage, index)) return
-    this.#deliver(state, index, this.#bounds.keepsMessages ? {} : { removedMessageSlot: index }, visit)
-    if (this.#bounds.faults.includes('drop') && (state[FAULT_COUNT_SLOT] as number) < this.#bounds.maxFaults)
+    this.#deliver(state, index, this.#options.keepsMessages ? {} : { removedMessageSlot: index }, visit)
+    if (this.#options.faults.includes('drop') && (state[FAULT_COUNT_SLOT] as number) < this.#options.maxFaults)
       this.#visitSuccessor(state, encodeTransition(KIND.drop, state[index] as number), visit, {
         removedMessageSlot: index,
         injectedFaults: 1,
@@ -232,7 +240,7 @@ export class StateSpace {
       latest = Math.min(latest, state[index + 1] as number)
     const enabled: EnabledTimer[] = []
     let index = this.#codec.firstTimerSlot
-    for (let node = 0; node < this.#ids.length; node++) {
+    for (let node = 0; node < this.#nodeIds.length; node++) {
       for (const name of this.#codec.timersOf(state, node)) {
         const earliestInUs = state[index] as number
         index += 2
@@ -245,7 +253,7 @@ export class StateSpace {
 
   #fire(state: Int32Array, { node, name, earliestInUs }: EnabledTimer, visit: SuccessorVisitor): void {
     const timerId = this.#timerIdOf(name)
-    const transition = encodeTransition(KIND.timer, timerId * this.#ids.length + node)
+    const transition = encodeTransition(KIND.timer, timerId * this.#nodeIds.length + node)
     this.#applyInput(state, node, this.#timerInputIds[timerId] as number, transition, visit, {
       elapsedUs: earliestInUs,
     })
@@ -261,9 +269,12 @@ export class StateSpace {
     return timerId
   }
 
-  /** Visits partitions, heals, crashes and restarts. If `onlyNodeIndex` is set, no other node crashes or restarts. */
+  /**
+   * Visits the states that follow from a partition, a heal, a crash or a restart. If `onlyNodeIndex` is set, no other
+   * node crashes or restarts.
+   */
   #expandFaults(state: Int32Array, visit: SuccessorVisitor, onlyNodeIndex?: number): void {
-    const { faults: allowed, maxFaults } = this.#bounds
+    const { faults: allowed, maxFaults } = this.#options
     const mayAddFault = (state[FAULT_COUNT_SLOT] as number) < maxFaults
     const isCut = state[BLOCKED_LINKS_SLOT] !== 0
     if (isCut) this.#visitSuccessor(state, encodeTransition(KIND.heal), visit, { blockedLinksId: 0 }, 'heal')
@@ -278,7 +289,7 @@ export class StateSpace {
         )
     if (!allowed.includes('crash') && !allowed.includes('disk')) return
     for (const server of this.#servers) {
-      const node = this.#ids.indexOf(server)
+      const node = this.#nodeIds.indexOf(server)
       if (onlyNodeIndex !== undefined && node !== onlyNodeIndex) continue
       if (!this.#codec.isDown(state, node)) {
         if (mayAddFault)
@@ -364,15 +375,19 @@ export class StateSpace {
   }
 
   /**
-   * Whether the search may withhold messages. It may not if the finding needs its whole grace period, as a lost write
-   * does: the simulator's replay delivers a withheld message after all, which might repair the anomaly in time.
+   * Whether `expandDelayBounded` may delay a message until after the end of the path. It may not if the anomaly always
+   * has to last for a while to count, as a missing write does. The simulator's replay releases all delayed messages
+   * when the path ends, so they would arrive in the meantime and might repair the anomaly.
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor
-    return gracePeriod === undefined || gracePeriod.canBeReportedAtOnce === true
+    return gracePeriod === undefined || gracePeriod.hasImmediateCases === true
   }
 
-  /** The state after the first message in the state vector has arrived. Undefined if none is in flight. */
+  /**
+   * Delivers the message that the state vector lists first, which need not be the oldest, and returns the resulting
+   * state. Undefined if no message is in flight.
+   */
   deliverFirst(state: Int32Array): Int32Array | undefined {
     const firstMessage = this.#codec.firstMessageSlot(state)
     if (firstMessage === state.length) return undefined
@@ -394,7 +409,7 @@ export class StateSpace {
   get tables(): TransitionTables {
     const { localTransitions } = this
     return {
-      nodeIds: this.#ids,
+      nodeIds: this.#nodeIds,
       messages: localTransitions.messages,
       timerNames: this.#timerNames,
       clients: this.#clients,
@@ -406,10 +421,10 @@ export class StateSpace {
 const linksToAndFrom = (node: NodeId, peers: readonly NodeId[]): ReadonlySet<string> =>
   new Set(peers.flatMap(peer => [`${node}>${peer}`, `${peer}>${node}`]))
 
-/** Returns a copy of the successor that the callback `expand` visits. The callback must visit exactly one. */
-const onlySuccessor = (expand: (visit: SuccessorVisitor) => void): Int32Array => {
+/** Returns a copy of the state that `takeTransition` passes to its visitor. It must pass exactly one. */
+const onlySuccessor = (takeTransition: (visit: SuccessorVisitor) => void): Int32Array => {
   let successor = new Int32Array()
-  expand((_, next, length) => {
+  takeTransition((_, next, length) => {
     successor = next.slice(0, length)
   })
   return successor

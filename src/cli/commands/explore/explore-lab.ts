@@ -149,10 +149,10 @@ export const prepareExploration = (
     requireOneOf<ModelCheckerFaultKind>(fault, MODEL_CHECKER_FAULT_KINDS, 'kind of fault'),
   )
   if (requests === null)
-    return mapInterruptibleWork(shrinkCommandsAsExploration(lab, inputs, finding), ({ found, complete }) => ({
+    return mapInterruptibleWork(shrinkCommandsAsExploration(lab, inputs, finding), ({ shrunk, hasFinished }) => ({
       kind: 'shrunk',
-      found: found && replayCounterexample(lab, found, finding),
-      hasFinished: complete,
+      found: shrunk && replayCounterexample(lab, shrunk, finding),
+      hasFinished,
     }))
   const search = {
     lab,
