@@ -6,8 +6,9 @@ import type { Json } from '../kernel/json.ts'
 import type { AnyProtocol, Protocol } from '../kernel/protocol.ts'
 
 /**
- * Declares one option of a protocol, or one property of a link. An option that holds a duration has the unit in its
- * name, as in `heartbeatMs`. A protocol measures durations on its node's own clock.
+ * Declares one option of a protocol. A lab sets the properties of network links in the same way, so they use this type
+ * too. An option that holds a duration has the unit in its name, as in `heartbeatMs`. A protocol measures durations on
+ * its node's own clock.
  */
 export interface OptionDeclaration<Value extends Json> {
   readonly default: Value
@@ -17,8 +18,9 @@ export interface OptionDeclaration<Value extends Json> {
   readonly expects: string
   accepts(value: Json): boolean
   /**
-   * Extracts the node or address that `text` names, such as `n1` from `pay=n1`, so that labs can be checked for unknown
-   * nodes. Returns '' if there is none. `text` is the option's value, or one element of a list.
+   * For an option that refers to nodes, extracts the node's name from the value or from one element of a list, so that
+   * labs can be checked for unknown nodes. For example, `pay=n1` maps the service `pay` to a node, and gives `n1`.
+   * Returns '' if `text` names no node.
    */
   nodeIn?(text: string): string
   /**
@@ -40,9 +42,9 @@ export interface ConfigProblem {
 }
 
 /** The options of a protocol, declared once. Labs are checked against them, and the documentation lists them. */
-export interface ProtocolOptions<Config, Members extends OptionTable = OptionTable> {
+export interface ProtocolOptions<Config, Table extends OptionTable = OptionTable> {
   /** Each option by name, as it was passed to `defineOptions`. */
-  readonly declared: Members
+  readonly declared: Table
   readonly defaults: Config
   /** Fills in the default of every option that is not set. */
   withDefaults(config: Partial<Config> | null | undefined): Config
@@ -189,14 +191,17 @@ export const textListOption = <Text extends string = string>(spec: {
   accepts: value => Array.isArray(value) && value.every(item => typeof item === 'string'),
 })
 
+/** Extracts the node's name from a text that consists of nothing else. */
+const wholeTextAsNodeName = (text: string): string => text
+
 /**
- * Declares an option that names a node or a virtual address. If the default is empty, the option may be left empty to
- * name no node.
+ * Declares an option that names a node, either by its id or by an alias from the lab's `addresses`. If the default is
+ * empty, the option may be left empty to name no node.
  */
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>
   readonly doc: string
-}): OptionDeclaration<NoInfer<Name>> => ({ ...textOption<Name>(spec), nodeIn: text => text, links: 'each' })
+}): OptionDeclaration<NoInfer<Name>> => ({ ...textOption<Name>(spec), nodeIn: wholeTextAsNodeName, links: 'each' })
 
 /** Declares an option that is a list of nodes or addresses. It is empty by default. */
 export const nodeListOption = <Name extends string = NodeId>(spec: {
@@ -204,7 +209,7 @@ export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly links?: 'path'
 }): OptionDeclaration<readonly NoInfer<Name>[]> => ({
   ...textListOption<Name>(spec),
-  nodeIn: text => text,
+  nodeIn: wholeTextAsNodeName,
   links: spec.links ?? 'each',
 })
 

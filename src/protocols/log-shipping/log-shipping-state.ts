@@ -3,7 +3,12 @@ import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, nu
 import type { LogShippingMessage } from './messages.ts'
 import type { LogRecord, ReceivedSeqs } from './records.ts'
 
-/** The options of all three roles. `to` and `reportTo` also select the node's role: see `logShippingRoleOf`. */
+/**
+ * The options of a log-shipping node. Where the node sends its messages determines its role:
+ * - A sender ships log records to the archive `to`.
+ * - An archive stores them. It has no `to`, and sends heartbeats to the monitor `reportTo`.
+ * - The monitor watches both, and has neither option.
+ */
 export const logShippingOptions = defineOptions({
   to: nodeOption({
     default: '',
@@ -11,15 +16,15 @@ export const logShippingOptions = defineOptions({
   }),
   reportTo: nodeOption({
     default: '',
-    doc: 'The monitor. An archive sends it heartbeats; a sender tells the monitor and the archive how many records it has sent. A node with only `reportTo` is an archive, and one with neither `to` nor `reportTo` is the monitor.',
+    doc: 'The monitor, which receives heartbeats from an archive and a count of sent records from a sender. A sender with a monitor also gives that count to its archive. A node with only `reportTo` is an archive, and one with neither `to` nor `reportTo` is the monitor.',
   }),
   checksums: booleanOption({ default: false, doc: 'The archive drops records whose checksum does not match.' }),
   sequence: enumOption(['ignore', 'watch', 'ask'], {
     doc: 'What the archive does with sequence numbers: `ignore` them, `watch` for gaps and show them, or also `ask` the sender for what is missing.',
   }),
-  acknowledge: booleanOption({ default: false, doc: 'The archive acknowledges each record that it has.' }),
+  acknowledge: booleanOption({ default: false, doc: 'The archive acknowledges each record to its sender.' }),
   confirm: enumOption(['sent', 'acknowledged'], {
-    doc: 'When the sender reports a write as done: when it has sent the record, or when the archive has acknowledged it.',
+    doc: 'When the sender tells its client that a write is done: when it has sent the record, or when the archive has acknowledged it.',
   }),
   retransmitMs: numberOption({
     min: 0,
@@ -53,10 +58,10 @@ export type LogShippingMemory = {
   config: LogShippingConfig
   /** For an archive: the senders that it is about to ask for missing records. */
   resendRequestScheduled: { [sender: string]: true }
-  /** For a monitor: whether it has recently had a heartbeat from each archive. */
+  /** For the monitor, the node that watches the archives: whether each has recently sent a heartbeat. */
   liveness: { [node: string]: 'up' | 'silent' }
-  // For a monitor: `sent` is how many records the sender says it has sent, and `kept` is how many the archive says it
-  // has stored.
+  // For the monitor, which compares the two counts to reveal lost records. `sent` is the highest count that a sender
+  // has reported. `kept` is the count of stored records in the latest heartbeat from any archive.
   reportedCounts: { sent: number; kept: number }
 }
 /**
@@ -72,8 +77,11 @@ export type LogShippingState = ProtocolState<LogShippingDisk, LogShippingMemory>
 export type LogShippingOutbox = Outbox<LogShippingMessage, LogShippingTimer>
 
 /**
- * Infers a node's role from its options. A sender of records has `to`. An archive, which stores the records, has only
- * `reportTo`. The monitor, which watches both, has neither.
+ * A node's role, which follows from where it sends its messages. A sender ships log records to an archive. An archive
+ * stores them, and only reports to the monitor. The monitor watches both, and sends nothing.
  */
-export const logShippingRoleOf = ({ to, reportTo }: LogShippingConfig): 'sender' | 'archive' | 'monitor' =>
-  to !== '' ? 'sender' : reportTo !== '' ? 'archive' : 'monitor'
+export const logShippingRoleOf = (config: LogShippingConfig): 'sender' | 'archive' | 'monitor' => {
+  const { to: archive, reportTo: monitor } = config
+  if (archive !== '') return 'sender'
+  return monitor !== '' ? 'archive' : 'monitor'
+}

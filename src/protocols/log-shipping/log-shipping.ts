@@ -7,16 +7,16 @@
  * - A heartbeat shows that a process can send.
  * - A checksum shows that a record arrived unchanged. It says nothing about a record that did not arrive.
  * - Sequence numbers show which records are missing, once a later number has arrived. A gap at the very end shows only
- *   when the sender reports how many records it has sent.
+ *   when the sender reports how many records it has sent. The archive can ask for any missing record by number
+ *   (selective repeat with negative acknowledgements).
  * - An acknowledgement tells the sender that one record has arrived. If none comes, the sender retransmits, so the
  *   record may arrive twice and the archive has to remember sequence numbers.
  *
  * All of these work end to end, because only the endpoints know what should have arrived: Saltzer, Reed and Clark,
- * "End-to-End Arguments in System Design", ACM TOCS 2(4), 1984, section 2. Requesting individual records is selective
- * repeat with negative acknowledgements. Syslog over RELP and Kafka's idempotent producer also use per-sender sequence
- * numbers and retransmission.
+ * "End-to-End Arguments in System Design", ACM TOCS 2(4), 1984, section 2. Syslog over RELP and Kafka's idempotent
+ * producer also use per-sender sequence numbers and retransmission.
  *
- * `sender.ts` and `archive.ts` have those two roles. This file has the monitor, and hands each event to its role.
+ * This file implements the monitor, and passes the other roles' events to `sender.ts` and `archive.ts`.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -106,7 +106,7 @@ const onTimer = (state: LogShippingState, timer: LogShippingTimer, out: LogShipp
     const record = disk.unacknowledged[subject]
     if (record === undefined || memory.config.retransmitMs === 0) return
     out.note('resends', { op: record.op })
-    shipRecord(memory, record, true, out)
+    shipRecord(memory, record, { isRetransmission: true }, out)
   }
 }
 

@@ -3,21 +3,25 @@ import type { RequestId } from '../../kernel/ids.ts'
 // Log records, and the checksums and sequence numbers by which their receiver (the archive) detects corrupt, lost and
 // duplicate records.
 
-/**
- * One line, `body`, of the log named `key`, written by the client operation `op`. `seq` is its sequence number at the
- * sender, from 1. `sum` is the checksum that the sender computed.
- */
+/** One line of a log, as a sender ships it to the archive. */
 export type LogRecord = {
+  /** The record's sequence number at its sender, from 1. */
   readonly seq: number
+  /** The client operation that wrote the line. */
   readonly op: RequestId
+  /** The name of the log. */
   readonly key: string
   readonly body: string
+  /** The checksum that the sender computed. */
   readonly sum: number
 }
 
 const BODY_PREFIX = 'line '
 
-/** Record 7 is always sent with the body `line 7`, so any other body is damaged. */
+/**
+ * The body that a sender gives to a record, such as `line 7` for the seventh. A record that arrives with any other body
+ * has been damaged.
+ */
 export const intactRecordBody = (seq: number): string => `${BODY_PREFIX}${seq}`
 
 /** The sequence number in a record's body: `7` for `line 7`. It stays text, because the body may be damaged. */

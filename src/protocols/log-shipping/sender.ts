@@ -11,16 +11,20 @@ const MAX_RECENT_RECORDS = 64
 /** How often a sender tells the archive and the monitor how many records it has sent. */
 export const SENT_COUNT_REPORT_INTERVAL_MS = 250
 
-/** Sends a record to the archive. If the `retransmitMs` option is set, also starts the timer for sending it again. */
+/**
+ * Sends a record to the sender's archive, if it has one. If the `retransmitMs` option is set, also starts the timer for
+ * sending the record again.
+ */
 export const shipRecord = (
   { config }: LogShippingMemory,
   record: LogRecord,
-  isRetransmission: boolean,
+  { isRetransmission }: { readonly isRetransmission: boolean },
   out: LogShippingOutbox,
 ): void => {
-  if (config.to === '') return
-  out.send(config.to, { t: 'record', record, again: isRetransmission })
-  if (config.retransmitMs > 0) out.setTimer(`again:${record.seq}`, msToDelay(config.retransmitMs))
+  const { to: archive, retransmitMs } = config
+  if (archive === '') return
+  out.send(archive, { t: 'record', record, again: isRetransmission })
+  if (retransmitMs > 0) out.setTimer(`again:${record.seq}`, msToDelay(retransmitMs))
 }
 
 /**
@@ -32,8 +36,8 @@ export const createAndShipRecord = (
   { id: op, key }: ClientRequest,
   out: LogShippingOutbox,
 ): void => {
-  const { to, confirm, retransmitMs } = memory.config
-  if (to === '') {
+  const { to: archive, confirm, retransmitMs } = memory.config
+  if (archive === '') {
     out.complete(op, { outcome: 'fail', reason: 'it has no archive' })
     return
   }
@@ -43,7 +47,7 @@ export const createAndShipRecord = (
   disk.recentRecords = [...disk.recentRecords, record].slice(-MAX_RECENT_RECORDS)
   if (confirm === 'acknowledged' || retransmitMs > 0) disk.unacknowledged[seq] = record
   out.sync()
-  shipRecord(memory, record, false, out)
+  shipRecord(memory, record, { isRetransmission: false }, out)
   // Report success although the record has only been handed to the network and may never arrive.
   if (confirm === 'sent') out.complete(op, { outcome: 'ok', output: null })
 }
@@ -65,17 +69,17 @@ export const resendRecords = (
 ): void => {
   for (const seq of seqs) {
     const record = disk.unacknowledged[seq] ?? disk.recentRecords.find(recent => recent.seq === seq)
-    if (record !== undefined) shipRecord(memory, record, true, out)
+    if (record !== undefined) shipRecord(memory, record, { isRetransmission: true }, out)
   }
 }
 
 /**
  * Tells the archive and the monitor how many records this sender has sent, so that they can notice lost ones. Also
- * schedules the next report. Does nothing unless both `to` and `reportTo` are set.
+ * schedules the next report. A lab turns these reports on by giving the sender a monitor.
  */
 export const reportSentCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
-  const { to, reportTo } = memory.config
-  if (to === '' || reportTo === '') return
-  for (const node of [to, reportTo]) out.send(node, { t: 'sent', count: disk.sentCount })
+  const { to: archive, reportTo: monitor } = memory.config
+  if (archive === '' || monitor === '') return
+  for (const node of [archive, monitor]) out.send(node, { t: 'sent', count: disk.sentCount })
   out.setTimer('count', msToDelay(SENT_COUNT_REPORT_INTERVAL_MS))
 }

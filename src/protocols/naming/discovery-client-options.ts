@@ -9,11 +9,15 @@ import {
   textOption,
 } from '../options.ts'
 
+/**
+ * The options of a client that finds a service by name. A registry is the node that knows each service's addresses.
+ * Released lab files call it the `directory`, so that option keeps its name.
+ */
 export const discoveryClientOptions = defineOptions({
   discovery: enumOption(['fixed', 'lookup', 'subscription'], {
     doc: 'How the client finds the service: by fixed addresses, by asking a registry and caching the answer, or by a list that a registry keeps up to date.',
   }),
-  name: textOption({ default: '', doc: 'The service that the client calls.' }),
+  name: textOption({ default: '', doc: 'The name of the service that the client calls.' }),
   addresses: nodeListOption({ doc: 'The fixed addresses.' }),
   directory: nodeOption({ default: '', doc: 'The registry in which the client looks up addresses.' }),
   verify: booleanOption({ default: false, doc: 'The client calls only nodes that prove that they serve the name.' }),

@@ -10,20 +10,22 @@ import type { Address, DiscoveryMessage } from './messages.ts'
 
 export type DiscoveryClientConfig = ConfigOf<typeof discoveryClientOptions>
 /**
- * An unfinished call to the service. `id` is the operation's id, or `<operation id>@<incoming connection id>` if this
- * node is forwarding the call for another node.
+ * An unfinished call to the service. The node makes the call either for itself, or for another node that uses it as a
+ * load balancer.
  */
 export type PendingDiscoveryClientCall = {
+  /** The operation's id. A forwarded call has `@` and the id of its incoming connection appended. */
   readonly id: string
-  /** The operation to perform, which is sent in a `use` message. */
+  /** The operation that the service is asked to perform. Every attempt sends it unchanged. */
   readonly call: ClientRequest
-  /** If this node is forwarding the call as a load balancer, the caller and its connection; otherwise null. */
+  /** For a forwarded call, the node that it came from and the incoming connection. Null for this node's own call. */
   readonly origin: { readonly from: NodeId; readonly conn: string } | null
   attempts: number
   connectionResets: number
   phase: 'looking up' | 'opening' | 'calling'
+  /** The id of the outgoing connection that the current attempt uses, or null if there is none. */
   conn: string | null
-  /** Whether any attempt of the call has been sent, so that the call may have been executed. */
+  /** Whether any attempt has sent the operation to a server. If one has, the operation may have been executed. */
   sent: boolean
 }
 type Connection = { readonly address: Address; readonly nonce: number; open: boolean }
@@ -53,8 +55,8 @@ export type DiscoveryClientMemory = {
   pendingCalls: { [id: string]: PendingDiscoveryClientCall }
   connections: { [conn: string]: Connection }
   /**
-   * The ids of the connections that other nodes have opened to this one. Besides making its own calls, this node can
-   * serve as a load balancer, which forwards incoming calls to an instance of the service.
+   * The ids of the connections that other nodes have opened to this one, to use it as a load balancer. A load balancer
+   * has to find instances of the service just as a client does, so the two share this protocol.
    */
   inbound: string[]
   roundRobinCounter: number
@@ -103,8 +105,8 @@ export const discoveryClientView = ({ memory }: DiscoveryClientState): NodeView 
 }
 
 /**
- * Describes the result of the client's latest lookup and its time to live, for display. Fixed addresses and those from
- * a subscription are left out.
+ * Describes the result of the client's latest lookup and its time to live, for display. Only a lookup's result has a
+ * time to live, so there is no entry for fixed addresses or for those from a subscription.
  */
 export const discoveryClientDetails = ({ memory: { config, cache } }: DiscoveryClientState): NodeDetails => {
   if (cache?.ttlUs === undefined) return { ttlEntries: [] }

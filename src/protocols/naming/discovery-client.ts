@@ -6,8 +6,8 @@
  * 9525).
  *
  * If the client gives up on a call that it has never sent, the operation has certainly failed. If the call was sent,
- * its outcome is unknown. When a server resets a connection, it has not executed the call, so the client retries at
- * once.
+ * its outcome is unknown. A server that does not know the connection sends a reset instead of executing the call, and
+ * the client then retries at once.
  *
  * The same protocol also acts as a load balancer: it forwards incoming calls to an instance that it finds, and relays
  * the replies.
@@ -123,8 +123,9 @@ const openConnection = (
 }
 
 /**
- * Checks the proof of identity with which a server accepts a connection, then sends the call. The signature and the
- * nonce are always checked. The service's name and the signer are checked only with the `verify` option.
+ * Checks the proof of identity with which a server accepts a connection, then sends the call. With the `verify` option,
+ * the proof must name the wanted service and come from a trusted signer. Without it, any freshly signed proof passes,
+ * so the client may call the wrong service.
  */
 const receiveOpened = (
   state: DiscoveryClientState,
@@ -139,8 +140,8 @@ const receiveOpened = (
   const { address, nonce } = connection
   const { name, trust, verify } = config
   const trusted = valuesPairedWithName(trust, name)
-  const keys = trusted.length > 0 ? trusted : [name]
-  const proofError = whyIdentityProofIsInvalid(proof, { name, nonce, trustedSigners: verify ? keys : null }, out)
+  const signers = trusted.length > 0 ? trusted : [name]
+  const proofError = whyIdentityProofIsInvalid(proof, { name, nonce, trustedSigners: verify ? signers : null }, out)
   if (proofError === null) {
     connection.open = true
     sendCall(state.memory, pending, conn, out)

@@ -2,10 +2,13 @@
 
 import { msToUs } from '../../kernel/time.ts'
 import { msToDelay } from '../shared/timer.ts'
-import type { DiscoveryClientMemory, DiscoveryClientOutbox } from './discovery-client-state.ts'
+import type { DiscoveryClientConfig, DiscoveryClientMemory, DiscoveryClientOutbox } from './discovery-client-state.ts'
 import type { Address, DiscoveryMessageOf } from './messages.ts'
 
 const SUBSCRIPTION_RENEWAL_MS = 10_000
+
+/** The node that knows the service's addresses, or '' if none is configured. YAML: `directory`. */
+const registryOf = (config: DiscoveryClientConfig): Address | '' => config.directory
 
 /**
  * The service's addresses as the client currently knows them. Undefined if they first have to be fetched from the
@@ -20,16 +23,18 @@ export const currentAddresses = (
 }
 
 /**
- * Asks the registry for the service's addresses. Does nothing if a query is outstanding or `discovery` is not `lookup`.
- * The client stops waiting for the reply after half of `timeoutMs`, so that a retried call can send a new query. If no
- * registry is configured, the query just times out.
+ * Starts a lookup: asks the registry for the service's addresses. Does nothing if a lookup is under way, or if the
+ * client is configured to get its addresses in another way.
  */
 export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
-  const { discovery, directory: registry, name, timeoutMs } = memory.config
+  const { discovery, name, timeoutMs } = memory.config
+  const registry = registryOf(memory.config)
   if (memory.isQueryPending || discovery !== 'lookup') return
   memory.isQueryPending = true
   memory.lastQueryId += 1
+  // A lab may leave the client without a registry. The lookup then times out, as if the registry were down.
   if (registry !== '') out.send(registry, { t: 'query', id: memory.lastQueryId, name })
+  // Give up before the call's attempt times out, so that the next attempt can start a new lookup.
   out.setTimer('lookup', msToDelay(timeoutMs / 2))
 }
 
@@ -38,7 +43,8 @@ export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClien
  * option is `subscription`.
  */
 export const subscribeAtRegistry = ({ config }: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
-  const { discovery, directory: registry, name } = config
+  const { discovery, name } = config
+  const registry = registryOf(config)
   if (discovery !== 'subscription' || registry === '') return
   out.send(registry, { t: 'watch', name })
   out.setTimer('renew', msToDelay(SUBSCRIPTION_RENEWAL_MS))
@@ -67,6 +73,7 @@ export const tryAcceptLookupReply = (
   out.cancelTimer('lookup')
   const untilUs = now + Math.max(1, msToUs(ttlMs))
   noteIfServiceMoved(memory, addresses, out)
+  // Only the lists that the registry pushes to subscribers have versions, so this one gets the lowest.
   memory.cache = { addresses, untilUs, ttlUs: untilUs - now, version: 0 }
   return true
 }

@@ -22,6 +22,10 @@ import { msToDelay } from '../shared/timer.ts'
 import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import { type DiscoveryMessage, type DiscoveryMessageOf, describeDiscoveryMessage } from './messages.ts'
 
+/**
+ * The options of one instance of a service. `registers` is a verb: `registers: n1` in a lab file means that the
+ * instance registers with the registry n1.
+ */
 export const serviceInstanceOptions = defineOptions({
   name: textOption({
     default: '',

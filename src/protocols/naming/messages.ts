@@ -13,11 +13,13 @@ import type { IdentityProofPayload } from '../shared/service-identity.ts'
  */
 export type Address = NodeId
 
-/**
- * An instance tells a registry that it serves the service `name` at `address`. `beat` is the instance's clock reading,
- * which tells a newer heartbeat from an older one.
- */
-export type InstanceHeartbeat = { readonly name: string; readonly address: Address; readonly beat: number }
+/** An instance tells a registry that it serves the service `name` at `address`. */
+export type InstanceHeartbeat = {
+  readonly name: string
+  readonly address: Address
+  /** The time of the heartbeat in µs, by the instance's clock. It tells a newer heartbeat from an older one. */
+  readonly beat: number
+}
 
 type RegistryMessage =
   /** A query and its reply, as in DNS (RFC 1034, section 3.7). */
@@ -37,7 +39,7 @@ type RegistryMessage =
   | ({ readonly t: 'register' } & InstanceHeartbeat)
   /** Passes on to another registry the latest heartbeat of each instance that the sender knows. */
   | { readonly t: 'gossip'; readonly reports: readonly InstanceHeartbeat[] }
-  /** A health check. The reply, `alive`, echoes `n` and `address`. */
+  /** A health check of `address`. `n` numbers the registry's rounds of checks. The reply, `alive`, echoes both. */
   | { readonly t: 'probe'; readonly n: number; readonly address: Address }
   | { readonly t: 'alive'; readonly n: number; readonly address: Address }
 
@@ -59,10 +61,11 @@ type ConnectionMessage =
       readonly op: RequestId
       readonly proof: Signed<IdentityProofPayload>
     }
-  /** A call over an open connection. The server replies with its result, or with a `reset` message. */
+  /** The client uses its open connection to make a call. The server replies with `used` or `reset`. */
   | { readonly t: 'use'; readonly conn: string; readonly call: ClientRequest }
-  /** The result of a call. */
+  /** The server's reply to the `use` message above. It carries the result of the client's call. */
   | { readonly t: 'used'; readonly conn: string; readonly op: RequestId; readonly result: InstanceCallResult }
+  /** The server does not know the connection, and has not executed the call. */
   | { readonly t: 'reset'; readonly conn: string; readonly op: RequestId }
 
 /** The messages of service discovery: finding a service's address in a registry, and then calling it there. */
@@ -78,8 +81,8 @@ type Records = {
 }
 
 /**
- * `fail` means that the call was certainly not executed. `unknown`, which a `CallReply` cannot say, means that it may
- * have been: a load balancer has forwarded the call and then given up on it.
+ * The result of a call. `fail` means that the call was certainly not executed. `unknown` means that it may have been: a
+ * load balancer has forwarded the call and then given up on it.
  */
 type InstanceCallResult =
   | { readonly outcome: 'ok'; readonly output: Json }
@@ -119,6 +122,7 @@ export const describeDiscoveryMessage = (m: DiscoveryMessage): MessageInfo => {
       return messageInfo(`open ${m.name}`, 'control', 0, m.op)
     case 'opened':
       return messageInfo(`here is ${m.proof.payload.name}`, 'control', 0, m.op)
+    // `use` carries a call over an open connection, and `used` brings back its result.
     case 'use':
       return messageInfo(formatCall(m.call), 'request', simulatedJsonBytes(m.call.input), m.call.id)
     case 'used': {

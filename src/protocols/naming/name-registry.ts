@@ -35,11 +35,12 @@ import {
   type InstanceHeartbeat,
 } from './messages.ts'
 
+/** The options of a registry, the node that keeps a list of each service's addresses and answers lookups from it. */
 export const nameRegistryOptions = defineOptions({
   keptBy: enumOption(['hand', 'heartbeats', 'health-checks'], {
-    doc: 'Who keeps the list: a person by hand, the heartbeats of instances, or health checks as well.',
+    doc: 'How the list of addresses is kept up to date. With `hand`, somebody writes it in `records`. With `heartbeats`, instances register themselves periodically. With `health-checks`, they register too, and the registry leaves out those that do not answer its probes.',
   }),
-  records: nodeMappingOption({ doc: 'The list that is kept by hand, as name=address.' }),
+  records: nodeMappingOption({ doc: 'With `keptBy: hand`: the addresses of the services, as name=address.' }),
   ttlMs: numberOption({ min: 0, default: 300_000, doc: 'How long an answer may be cached.' }),
   expireMs: numberOption({
     min: 1,
@@ -52,7 +53,7 @@ export const nameRegistryOptions = defineOptions({
     doc: 'How often the registry sends its list to another registry with the same role; 0 for never.',
   }),
   signOfLife: enumOption(['report', 'mention'], {
-    doc: 'What keeps a registration alive: with `report`, only a new heartbeat from the instance; with `mention`, also gossip from a registry that still has it.',
+    doc: 'Which gossip from another registry renews a registration. With `report`, the gossip must report a newer heartbeat from the instance. With `mention`, any mention of the instance is enough, even after it has died.',
   }),
 })
 
@@ -71,7 +72,7 @@ type Memory = {
    * registration has expired, so that stale gossip cannot bring the instance back.
    */
   latestHeartbeats: { [registration: string]: number }
-  /** When each registration was last renewed, by name and address. */
+  /** When each registration was last renewed. The key is the name and the address, such as `pay n1`. */
   renewedUs: { [registration: string]: number }
   /** The number of health checks sent to each address since its last reply. */
   unansweredHealthChecks: { [address: string]: number }
@@ -94,10 +95,10 @@ type Out = Outbox<DiscoveryMessage, Timer>
  */
 const CHECK_INTERVAL_MS = 4000
 /**
- * The number of unanswered health checks at which the registry stops giving an address to clients. A check that is
- * still in flight counts as unanswered.
+ * An instance counts as unhealthy once this many health checks in a row are unanswered, and clients are not given its
+ * address until it replies again. The check that has just been sent counts too, so one missed check is enough.
  */
-const MAX_UNANSWERED_HEALTH_CHECKS = 2
+const UNHEALTHY_THRESHOLD = 2
 /** How long clients may cache the reply that a name has no address. */
 const NEGATIVE_TTL_MS = 60_000
 /** A subscription expires if it is not renewed within this time. */
@@ -110,8 +111,7 @@ const addressesOf = ({ disk, memory }: Registry, name: string): readonly Address
     .filter(registration => registration.name === name)
     .map(({ address }) => address)
     .filter(
-      address =>
-        config.keptBy === 'heartbeats' || (lookup(unansweredHealthChecks, address) ?? 0) < MAX_UNANSWERED_HEALTH_CHECKS,
+      address => config.keptBy === 'heartbeats' || (lookup(unansweredHealthChecks, address) ?? 0) < UNHEALTHY_THRESHOLD,
     )
     .sort()
 }
@@ -298,7 +298,19 @@ const details = ({ disk, memory: { config, renewedUs } }: Registry): NodeDetails
   }),
 })
 
-/** A name server that knows which addresses serve a name. `nameRegistryOptions` describes how it keeps its list. */
+/**
+ * Orders the peers as a ring that starts after `self`: n2 gets n3, n4, n1. Each registry therefore sends its first
+ * gossip to a different peer.
+ */
+const inGossipOrder = (self: NodeId, peers: readonly NodeId[]): readonly NodeId[] => {
+  const sorted = [...peers].sort()
+  return [...sorted.filter(peer => peer > self), ...sorted.filter(peer => peer < self)]
+}
+
+/**
+ * A name server that knows each service's addresses, either from its config or because instances register. It answers
+ * lookups, pushes changes to subscribers, and can gossip with other registries.
+ */
 export const nameRegistryServer: Protocol<Disk, Memory, DiscoveryMessage, Timer, Config> = {
   name: 'name-registry',
   revision: 4,
@@ -307,8 +319,7 @@ export const nameRegistryServer: Protocol<Disk, Memory, DiscoveryMessage, Timer,
     disk: disk ?? { registrations: [], versions: {} },
     memory: {
       config,
-      // Start the list just after this node, so that each registry sends its first gossip to a different peer.
-      peers: [...peers.filter(peer => peer > self).sort(), ...peers.filter(peer => peer < self).sort()],
+      peers: inGossipOrder(self, peers),
       gossipRound: 0,
       latestHeartbeats: {},
       renewedUs: {},

@@ -12,7 +12,7 @@ import { msToDelay } from '../shared/timer.ts'
 import type { AdministrativeDomainOutbox, AdministrativeDomainState, InboundServiceCall } from './admin-domain-state.ts'
 import { type PresentedCertificate, type TlsAlert, validateCertificate } from './certificate.ts'
 import { caRotationPhases, recordPeerTlsRoots } from './certificate-rotation.ts'
-import { fictionalHoursSinceStart, US_PER_FICTIONAL_HOUR } from './local-time.ts'
+import { compressedHoursSinceStart, US_PER_COMPRESSED_HOUR } from './local-time.ts'
 import type { AdministrativeDomainMessage, AdministrativeDomainMessageOf } from './messages.ts'
 
 /** How long to wait for the reply to a forwarded call, counted from the start of its TLS handshake. */
@@ -60,8 +60,9 @@ const executeCall = (
 }
 
 /**
- * Whether a breaking change blocks this call. At the hour `newDefaultH`, the service's owner introduces a stricter
- * default setting, which refuses all writes until a customer's support ticket gets it reverted.
+ * Whether a breaking change blocks this call. A lab can script such a change: `newDefaultH` compressed hours into the
+ * run, the service starts to refuse all writes, as if its owner had made a default setting stricter. A customer's
+ * support ticket gets the change reverted.
  */
 const isRefusedByBreakingChange = (
   { memory }: AdministrativeDomainState,
@@ -73,13 +74,42 @@ const isRefusedByBreakingChange = (
     newDefaultH !== null &&
     !memory.isBreakingChangeReverted &&
     !isRead(call) &&
-    fictionalHoursSinceStart(now) >= newDefaultH
+    compressedHoursSinceStart(now) >= newDefaultH
   )
 }
 
 /**
+ * Refuses a write because of the owner's breaking change. The owner regards this as correct behaviour, so the refusal
+ * is left out of the error rate on the service's dashboard.
+ */
+const refuseWrite = (
+  state: AdministrativeDomainState,
+  pendingCall: InboundServiceCall,
+  out: AdministrativeDomainOutbox,
+): void => {
+  // The learner is told that the breaking change is a stricter default setting, so these texts blame "a default".
+  out.note('refused by default', { op: pendingCall.call.op })
+  reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${state.memory.self}` }, out)
+}
+
+/** Starts the TLS handshake over which a call will be forwarded to the service `next`. */
+const startHandshake = (
+  { disk, memory }: AdministrativeDomainState,
+  next: NodeId,
+  pendingCall: InboundServiceCall,
+  out: AdministrativeDomainOutbox,
+): void => {
+  const handshakeNumber = ++disk.lastHandshakeNumber
+  out.sync()
+  memory.pendingCalls[handshakeNumber] = pendingCall
+  const trustedRoots = caRotationPhases[disk.rotation.phase].accepts
+  out.send(next, { t: 'client-hello', n: handshakeNumber, op: pendingCall.call.op, accepts: trustedRoots })
+  out.setTimer(`wait:${handshakeNumber}`, msToDelay(DOWNSTREAM_TIMEOUT_MS))
+}
+
+/**
  * Executes a call if this service is the last in the chain, and otherwise starts a TLS handshake to forward it to the
- * `next` service. A lab can also make the service refuse writes, to simulate a breaking change by its owner.
+ * `next` service. If the lab has scripted a breaking change (the option `newDefaultH`), a write may be refused instead.
  */
 export const executeOrForwardCall = (
   state: AdministrativeDomainState,
@@ -87,21 +117,10 @@ export const executeOrForwardCall = (
   now: number,
   out: AdministrativeDomainOutbox,
 ): void => {
-  const { disk, memory } = state
-  const { next } = memory.config
-  const { op } = pendingCall.call
-  if (isRefusedByBreakingChange(state, pendingCall, now)) {
-    // The service's owner intends this refusal, so it must not count as an error: hence not `replyAndRecordOutcome`.
-    out.note('refused by default', { op })
-    reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${memory.self}` }, out)
-  } else if (next === '') executeCall(state, pendingCall, now, out)
-  else {
-    const n = ++disk.lastHandshakeNumber
-    out.sync()
-    memory.pendingCalls[n] = pendingCall
-    out.send(next, { t: 'client-hello', n, op, accepts: caRotationPhases[disk.rotation.phase].accepts })
-    out.setTimer(`wait:${n}`, msToDelay(DOWNSTREAM_TIMEOUT_MS))
-  }
+  const { next } = state.memory.config
+  if (isRefusedByBreakingChange(state, pendingCall, now)) refuseWrite(state, pendingCall, out)
+  else if (next === '') executeCall(state, pendingCall, now, out)
+  else startHandshake(state, next, pendingCall, out)
 }
 
 /**
@@ -129,7 +148,7 @@ const certificateFor = (
   out: AdministrativeDomainOutbox,
 ): Signed<PresentedCertificate> => {
   const root = caRotationPhases[disk.rotation.phase].presents
-  const notAfterUs = root === 'old' ? memory.config.oldEndsH * US_PER_FICTIONAL_HOUR : Number.MAX_SAFE_INTEGER
+  const notAfterUs = root === 'old' ? memory.config.oldEndsH * US_PER_COMPRESSED_HOUR : Number.MAX_SAFE_INTEGER
   return out.sign({ subject: memory.self, root, notAfterUs, to, n })
 }
 
@@ -219,8 +238,11 @@ const receiveRequest = (
   else out.send(from, { t: 'alert', n, op: call.op, alert })
 }
 
-/** Handles a message to one company's node: a client's call, TLS traffic from another service, or a support ticket. */
-export const receiveAtAdministrativeDomain = (
+/**
+ * Handles a client's call, TLS traffic from another service, or a support ticket. The receiving node simulates a whole
+ * company (an administrative domain), including its support desk.
+ */
+export const receiveAdministrativeDomainMessage = (
   state: AdministrativeDomainState,
   from: NodeId,
   m: AdministrativeDomainMessage,
@@ -242,15 +264,18 @@ export const receiveAtAdministrativeDomain = (
       receiveRequest(state, from, m, now, out)
       break
     case 'alert': {
-      // The peer has rejected this node's certificate. If this node is the caller, its call fails.
-      const pendingCall = removePendingCall(state, from, m.n, out)
-      const reason = `${from} refuses ${memory.self}: ${m.alert}`
+      // The peer has rejected this node's certificate. If this node was forwarding a call to the peer, that call fails.
+      // If the peer was the caller, there is no call to fail here, because it was never sent.
+      const { n: handshakeNumber, alert } = m
+      const pendingCall = removePendingCall(state, from, handshakeNumber, out)
+      const reason = `${from} refuses ${memory.self}: ${alert}`
       if (pendingCall !== undefined) replyAndRecordOutcome(state, pendingCall, { outcome: 'fail', reason }, now, out)
       break
     }
     case 'response': {
-      const pendingCall = removePendingCall(state, from, m.n, out)
-      if (pendingCall !== undefined) replyAndRecordOutcome(state, pendingCall, m.answer.result, now, out)
+      const { n: handshakeNumber, answer } = m
+      const pendingCall = removePendingCall(state, from, handshakeNumber, out)
+      if (pendingCall !== undefined) replyAndRecordOutcome(state, pendingCall, answer.result, now, out)
       break
     }
     case 'ticket':
@@ -265,8 +290,10 @@ export const receiveAtAdministrativeDomain = (
 }
 
 /**
- * Gives up on a forwarded call that has timed out. The number of its TLS handshake identifies the call. The next
- * service may have executed it, so the outcome is unknown and the original caller gets no reply.
+ * Gives up on a call that the next service has not answered in time, and counts it towards this service's error rate.
+ * Every forwarded call has a TLS handshake of its own, whose number identifies the call.
+ *
+ * The next service may have executed the call. A reply has no way to say "unknown", so the original caller gets none.
  */
 export const onDownstreamTimeout = (
   { memory }: AdministrativeDomainState,
@@ -278,5 +305,6 @@ export const onDownstreamTimeout = (
   if (pendingCall === undefined) return
   delete memory.pendingCalls[handshakeNumber]
   memory.results.push({ atUs: now, ok: false })
+  // Seen from the client, the next service is behind this one.
   out.note('no answer from behind', { op: pendingCall.call.op })
 }

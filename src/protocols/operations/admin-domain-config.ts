@@ -9,14 +9,17 @@ import {
 } from '../options.ts'
 
 /**
- * The options of an administrative domain (`domain` in lab files): one company's service, which forwards each call to
- * the next company's. The services share a root CA that expires, so they have to rotate to a new one. Options whose
- * names end in H are in hours. Points in time are counted from the start of the run, unless the option says otherwise.
+ * The options of an administrative domain (`domain` in lab files): one company, simulated as a single node. The company
+ * runs a service, which forwards each call to the next company's service over TLS. Their certificates come from a root
+ * certificate authority (CA) that expires, so they all have to rotate to a new one.
+ *
+ * Options whose names end in H are in compressed hours, each of which lasts one second of the run. Points in time are
+ * counted from the start of the run, unless the option says otherwise.
  */
 export const administrativeDomainOptions = defineOptions({
   next: nodeOption({
     default: '',
-    doc: 'The next organisation that a request passes through; empty for the last one.',
+    doc: 'The next service that a request passes through; empty for the last one.',
   }),
   zoneH: numberOption({
     min: -12,
@@ -38,7 +41,7 @@ export const administrativeDomainOptions = defineOptions({
   }),
 
   plan: enumOption(['none', 'moment', 'dates', 'evidence'], {
-    doc: 'How the service rotates from the old root CA to the new one: never, at an agreed `moment`, in steps on agreed `dates`, or in steps on `evidence` that its neighbours are ready.',
+    doc: 'The plan by which the service rotates from the old root CA to the new one: never, at an agreed `moment`, in steps on agreed `dates`, or in steps on `evidence` that its neighbours are ready.',
   }),
   momentH: numberOption({
     min: 0,
@@ -84,4 +87,8 @@ export const administrativeDomainOptions = defineOptions({
   }),
 })
 
+/**
+ * The settings of a node that simulates one company (an administrative domain) and how it operates its service: its
+ * time zone, its maintenance window, its plan for replacing TLS certificates, and the speed of its support desk.
+ */
 export type AdministrativeDomainConfig = ConfigOf<typeof administrativeDomainOptions>

@@ -18,20 +18,24 @@ import type { AdministrativeDomainMessage } from './messages.ts'
 export type InboundServiceCall = {
   readonly from: NodeId
   /**
-   * The number of the TLS handshake that the calling service made for this call. Null if the caller is a client,
-   * because clients use no TLS.
+   * The id of the TLS handshake over which this call arrived. The calling service numbers its handshakes 1, 2, 3 and so
+   * on. Null if the caller is a client, because clients use no TLS.
    */
   readonly handshakeNumber: number | null
   readonly call: Call
   isSentDownstream: boolean
 }
-/** What one company's service keeps on disk. */
+/** The disk of a node that simulates one administrative domain, that is, one company and the service that it runs. */
 export type AdministrativeDomainDisk = UnreplicatedStore & {
+  /** How far the service has got with replacing the root certificate authority (CA) of its TLS certificates. */
   rotation: CaRotationProgress
   /** Numbers the TLS handshakes that this node starts. It is on disk so that no number is reused after a crash. */
   lastHandshakeNumber: number
 }
-/** What one company's service and support desk keep in memory. */
+/**
+ * The memory of a node that simulates one administrative domain, that is, one company. The one node plays both the
+ * company's service, which handles calls over TLS, and its support desk, which handles tickets.
+ */
 export type AdministrativeDomainMemory = {
   readonly self: NodeId
   config: AdministrativeDomainConfig
@@ -49,17 +53,24 @@ export type AdministrativeDomainMemory = {
   peerRootCas: TlsRootsByPeer
   /** The outcomes of recent calls, from which the service's error rate is computed. */
   results: { atUs: number; ok: boolean }[]
-  // The open tickets in which customers ask the company's support to revert its breaking change.
+  /**
+   * The open support tickets. A lab can script a breaking change, after which the service refuses all writes. In a
+   * ticket, a customer asks the company to revert that change.
+   */
   tickets: { readonly from: NodeId; readonly sinceUs: number; workingHoursSpent: number }[]
-  /** Whether the company has reverted its breaking change, which made the service refuse all writes. */
+  /** Whether a support ticket has been resolved, so that the service accepts writes again. */
   isBreakingChangeReverted: boolean
 }
 /**
- * - `hour` fires once per simulated second, which stands for an hour. The company's staff then advance the root CA
- *   rotation and work on support tickets.
+ * The timers of a node that simulates one company (an administrative domain):
+ * - `hour` fires every second of the run, which stands for an hour. The node then takes any step of the root CA
+ *   rotation that is due, and works on support tickets.
  * - `wait:<n>` is the reply timeout of a forwarded call. `n` is the number of that call's TLS handshake.
  */
 export type AdministrativeDomainTimer = 'hour' | `wait:${string}`
 export type AdministrativeDomainState = ProtocolState<AdministrativeDomainDisk, AdministrativeDomainMemory>
-/** What one company's node uses to send messages and set timers. */
+/**
+ * The outbox of the `domain` protocol, in which each node is an administrative domain: a company that runs one service
+ * in a chain of services.
+ */
 export type AdministrativeDomainOutbox = Outbox<AdministrativeDomainMessage, AdministrativeDomainTimer>

@@ -17,8 +17,8 @@
  *
  * A company may also make a breaking change: from the hour `newDefaultH`, its service refuses writes, as if some
  * default had become stricter. It does not count these refusals as errors, and services downstream see nothing at all,
- * so its dashboard and theirs stay green. When a customer files a ticket, support eventually reverts the change for
- * everyone.
+ * so its dashboard and theirs stay green. When a customer files a ticket, support eventually reverts the change, and
+ * the service accepts writes again.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -28,7 +28,7 @@ import type { NodeView } from '../../kernel/view.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { timerSubject, usToDelay } from '../shared/timer.ts'
-import { executeOrForwardCall, onDownstreamTimeout, receiveAtAdministrativeDomain } from './admin-domain-calls.ts'
+import { executeOrForwardCall, onDownstreamTimeout, receiveAdministrativeDomainMessage } from './admin-domain-calls.ts'
 import type { AdministrativeDomainConfig } from './admin-domain-config.ts'
 import type {
   AdministrativeDomainDisk,
@@ -43,17 +43,12 @@ import {
   dueCaRotationPhase,
   isInMaintenanceWindow,
 } from './certificate-rotation.ts'
-import {
-  fictionalHoursSinceStart,
-  formatLocalTime,
-  isFictionalLocalHourBetween,
-  US_PER_FICTIONAL_HOUR,
-} from './local-time.ts'
+import { compressedHoursSinceStart, formatLocalTime, isLocalHourBetween, US_PER_COMPRESSED_HOUR } from './local-time.ts'
 import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage } from './messages.ts'
 
 /** The local hours between which the company's support team works on customers' tickets. */
 const [WORKDAY_START_H, WORKDAY_END_H] = [9, 17]
-const DASHBOARD_WINDOW_US = 6 * US_PER_FICTIONAL_HOUR
+const DASHBOARD_WINDOW_US = 6 * US_PER_COMPRESSED_HOUR
 
 const enterRotationPhase = (
   { disk }: AdministrativeDomainState,
@@ -74,9 +69,9 @@ const enterRotationPhase = (
  */
 const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: AdministrativeDomainOutbox): void => {
   const { zoneH, replyH } = memory.config
-  const middleOfLastHourUs = now - US_PER_FICTIONAL_HOUR / 2
-  if (!isFictionalLocalHourBetween(zoneH, middleOfLastHourUs, WORKDAY_START_H, WORKDAY_END_H)) return
-  for (const ticket of memory.tickets) if (now - ticket.sinceUs >= US_PER_FICTIONAL_HOUR) ticket.workingHoursSpent += 1
+  const middleOfLastHourUs = now - US_PER_COMPRESSED_HOUR / 2
+  if (!isLocalHourBetween(zoneH, middleOfLastHourUs, WORKDAY_START_H, WORKDAY_END_H)) return
+  for (const ticket of memory.tickets) if (now - ticket.sinceUs >= US_PER_COMPRESSED_HOUR) ticket.workingHoursSpent += 1
   for (const { from, workingHoursSpent } of memory.tickets) {
     if (workingHoursSpent < replyH) continue
     memory.isBreakingChangeReverted = true
@@ -85,12 +80,12 @@ const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: 
   memory.tickets = memory.tickets.filter(({ workingHoursSpent }) => workingHoursSpent < replyH)
 }
 
-/** Sets the `hour` timer for the next full hour by this node's clock. */
+/** Sets the `hour` timer for the next full second by this node's clock, because a second stands for an hour. */
 const scheduleNextHour = (now: number, out: AdministrativeDomainOutbox): void =>
   out.setTimer(
     'hour',
     usToDelay(
-      US_PER_FICTIONAL_HOUR - (((now % US_PER_FICTIONAL_HOUR) + US_PER_FICTIONAL_HOUR) % US_PER_FICTIONAL_HOUR),
+      US_PER_COMPRESSED_HOUR - (((now % US_PER_COMPRESSED_HOUR) + US_PER_COMPRESSED_HOUR) % US_PER_COMPRESSED_HOUR),
     ),
   )
 
@@ -107,7 +102,7 @@ const on = (
       scheduleNextHour(now, out)
       break
     case 'message':
-      receiveAtAdministrativeDomain(state, event.from, event.message, now, out)
+      receiveAdministrativeDomainMessage(state, event.from, event.message, now, out)
       break
     case 'request':
       executeOrForwardCall(
@@ -143,7 +138,7 @@ const view = ({ disk, memory }: AdministrativeDomainState): NodeView => {
   const { newDefaultH, zoneH } = config
   const { phase } = disk.rotation
   const failed = results.filter(({ ok }) => !ok).length
-  const hasMadeBreakingChange = newDefaultH !== null && fictionalHoursSinceStart(nowUs) >= newDefaultH
+  const hasMadeBreakingChange = newDefaultH !== null && compressedHoursSinceStart(nowUs) >= newDefaultH
   return {
     role: phase,
     values: displayedValuesOf(disk.values, ({ index }) => `#${index}`),
@@ -164,8 +159,9 @@ const view = ({ disk, memory }: AdministrativeDomainState): NodeView => {
 }
 
 /**
- * One company (an administrative domain), as a single node that is both its service and its support desk. It forwards
- * calls to the next company over mutual TLS, rotates its root CA on its own schedule, and resolves support tickets.
+ * One company (an administrative domain), as a single node that is both its service and its support desk. A client's
+ * call passes along a chain of such nodes over mutual TLS. Each company rotates its root CA on its own schedule. It may
+ * also make a breaking change that refuses all writes, until a customer's support ticket gets the change reverted.
  */
 export const administrativeDomainProtocol: Protocol<
   AdministrativeDomainDisk,

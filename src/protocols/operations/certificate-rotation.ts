@@ -3,10 +3,10 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { AdministrativeDomainConfig } from './admin-domain-config.ts'
 import type { RootCa } from './certificate.ts'
 import {
-  fictionalHoursSinceStart,
-  isFictionalLocalHourBetween,
-  localTimeInFictionalHours,
-  US_PER_FICTIONAL_HOUR,
+  compressedHoursSinceStart,
+  isLocalHourBetween,
+  localTimeInCompressedHours,
+  US_PER_COMPRESSED_HOUR,
 } from './local-time.ts'
 
 /**
@@ -68,8 +68,8 @@ export const recordPeerTlsRoots = (
  */
 export const isInMaintenanceWindow = (
   { zoneH, windowFromH, windowToH }: AdministrativeDomainConfig,
-  now: number,
-): boolean => isFictionalLocalHourBetween(zoneH, now, windowFromH, windowToH)
+  nowUs: number,
+): boolean => isLocalHourBetween(zoneH, nowUs, windowFromH, windowToH)
 
 /**
  * Returns the phase that a service should be in on a flag day (`plan: moment`). All services jump to the final phase at
@@ -82,7 +82,7 @@ const phaseInFlagDayCutover = (
   now: number,
 ): CaRotationPhase => {
   const { localTime, zoneH, momentH, onlyInWindow } = config
-  const hour = localTime ? localTimeInFictionalHours(zoneH, now) : fictionalHoursSinceStart(now)
+  const hour = localTime ? localTimeInCompressedHours(zoneH, now) : compressedHoursSinceStart(now)
   return hour >= momentH && (!onlyInWindow || isInMaintenanceWindow(config, now)) ? 'new' : phase
 }
 
@@ -101,11 +101,13 @@ const isOldRootUnused = ({ quietH }: AdministrativeDomainConfig, peers: TlsRoots
   Object.values(peers).every(
     ({ presentedRoot, oldRootLastSeenUs }) =>
       presentedRoot === 'new' &&
-      (oldRootLastSeenUs === null || now - oldRootLastSeenUs >= quietH * US_PER_FICTIONAL_HOUR),
+      (oldRootLastSeenUs === null || now - oldRootLastSeenUs >= quietH * US_PER_COMPRESSED_HOUR),
   )
 
 /**
- * Longer than a usual maintenance window and shorter than a day, so a service changes phase once per window at most.
+ * The shortest time between two steps of a gradual rotation of the root CA. Steps are taken in a daily maintenance
+ * window, which in the labs lasts two or three hours. Half a day rules out a second step in the same window, and allows
+ * one in the next day's.
  */
 const MIN_HOURS_BETWEEN_PHASES = 12
 
@@ -125,13 +127,13 @@ const phaseInGradualRotation = (
 ): CaRotationPhase => {
   const { phase, enteredUs } = rotation
   const hasWaitedSinceLastChange =
-    enteredUs === null || now - enteredUs >= MIN_HOURS_BETWEEN_PHASES * US_PER_FICTIONAL_HOUR
+    enteredUs === null || now - enteredUs >= MIN_HOURS_BETWEEN_PHASES * US_PER_COMPRESSED_HOUR
   if (phase === 'new' || !hasWaitedSinceLastChange || !isInMaintenanceWindow(config, now)) return phase
   const { plan, expandH, presentH, retireH } = config
   const dateH = { old: expandH, ready: presentH, moved: retireH }[phase]
   const isDue =
     phase === 'old' || plan === 'dates'
-      ? fictionalHoursSinceStart(now) >= dateH
+      ? compressedHoursSinceStart(now) >= dateH
       : allAcceptNewRoot(config, peers) && (phase === 'ready' || isOldRootUnused(config, peers, now))
   return isDue ? (phaseOrder[phaseOrder.indexOf(phase) + 1] as CaRotationPhase) : phase
 }

@@ -5,18 +5,21 @@ import type { Signed } from '../../kernel/signature.ts'
 export type RootCa = 'old' | 'new'
 
 /**
- * The certificate that each side presents in a TLS handshake (RFC 5280: subject, issuer, validity). The CA's signature
- * is not modelled: a root CA is assumed to issue certificates only to their true subjects.
+ * What each side presents in a TLS handshake: its certificate (RFC 5280), plus two fields that tie it to this
+ * handshake. The sender signs the whole record to prove that it holds the key, and those two fields keep the proof from
+ * being replayed elsewhere (CertificateVerify: RFC 8446, section 4.4.3).
  *
- * The sender signs the whole record to prove that it holds the key. The record names the receiver, `to`, and the
- * handshake's number, `n`, so the proof fits only one handshake (CertificateVerify: RFC 8446, section 4.4.3).
+ * The CA's signature is not modelled: a root CA is assumed to issue certificates only to their true subjects.
  */
 export type PresentedCertificate = {
   readonly subject: NodeId
+  /** The issuer. */
   readonly root: RootCa
   /** The last instant at which the certificate is valid. The validating node compares it with its own clock. */
   readonly notAfterUs: number
+  /** The peer to which the certificate is presented in this handshake. */
   readonly to: NodeId
+  /** The number that the caller gave this handshake. */
   readonly n: number
 }
 
@@ -25,18 +28,20 @@ export type TlsAlert = 'bad_certificate' | 'certificate_expired' | 'unknown_ca'
 
 /**
  * Validates a certificate that `from` presents to `self` in the handshake numbered `n`. Returns the alert to send, or
- * null if the certificate is valid.
+ * null if the certificate is valid. The signed payload names the receiver and the handshake, so that a replay is
+ * caught.
  */
 export const validateCertificate = (
   { signer, payload }: Signed<PresentedCertificate>,
   isSignatureValid: boolean,
   expected: { readonly from: NodeId; readonly self: NodeId; readonly n: number },
   trusted: readonly RootCa[],
-  now: number,
+  nowUs: number,
 ): TlsAlert | null => {
   const { subject, root, notAfterUs, to, n } = payload
-  const isBound = signer === expected.from && subject === expected.from && to === expected.self && n === expected.n
-  if (!isSignatureValid || !isBound) return 'bad_certificate'
+  const belongsToPeer = signer === expected.from && subject === expected.from
+  const isForThisHandshake = to === expected.self && n === expected.n
+  if (!isSignatureValid || !belongsToPeer || !isForThisHandshake) return 'bad_certificate'
   if (!trusted.includes(root)) return 'unknown_ca'
-  return now > notAfterUs ? 'certificate_expired' : null
+  return nowUs > notAfterUs ? 'certificate_expired' : null
 }

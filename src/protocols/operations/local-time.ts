@@ -1,34 +1,41 @@
-/** Labs whose events span days, such as those on certificate rotation, let one second of a run stand for an hour. */
-export const MS_PER_FICTIONAL_HOUR = 1000
-export const US_PER_FICTIONAL_HOUR = MS_PER_FICTIONAL_HOUR * 1000
+/**
+ * Labs whose events span days, such as those on certificate rotation, compress each hour into one second of the run.
+ */
+export const MS_PER_COMPRESSED_HOUR = 1000
+/** One second of a run, which stands for an hour in labs whose events span days. */
+export const US_PER_COMPRESSED_HOUR = MS_PER_COMPRESSED_HOUR * 1000
 
-/** Converts a node's clock reading to the hours since the run began, which is Saturday 00:00 UTC. */
-export const fictionalHoursSinceStart = (nowUs: number): number => nowUs / US_PER_FICTIONAL_HOUR
+/** Converts a node's clock reading to the hours since the run began. One second of the run stands for an hour. */
+export const compressedHoursSinceStart = (nowUs: number): number => nowUs / US_PER_COMPRESSED_HOUR
 
 /**
- * The local time, in hours from 00:00 on Saturday, the day on which every run starts. An hour lasts one second of the
- * run. West of Greenwich (a negative `utcOffsetH`), the run starts on Friday, and the result is negative until
- * midnight.
+ * The time in a time zone, as hours since its midnight on day 0. A run starts at 00:00 UTC on day 0, and each of its
+ * seconds stands for an hour. For example, 3 s into a run it is hour 4 at UTC+1, and hour -5 (the evening before) at
+ * UTC-8.
  */
-export const localTimeInFictionalHours = (utcOffsetH: number, nowUs: number): number =>
-  fictionalHoursSinceStart(nowUs) + utcOffsetH
+export const localTimeInCompressedHours = (utcOffsetH: number, nowUs: number): number =>
+  compressedHoursSinceStart(nowUs) + utcOffsetH
 
 const modulo = (value: number, divisor: number): number => ((value % divisor) + divisor) % divisor
 
-/** Whether the fictional time of day in a time zone is in [`fromH`, `toH`). The range may wrap around midnight. */
-export const isFictionalLocalHourBetween = (utcOffsetH: number, nowUs: number, fromH: number, toH: number): boolean => {
-  const hour = modulo(localTimeInFictionalHours(utcOffsetH, nowUs), 24)
+/**
+ * Whether the time of day in a time zone is in [`fromH`, `toH`). The range may wrap around midnight. A run starts at
+ * 00:00 UTC, and each of its seconds stands for an hour.
+ */
+export const isLocalHourBetween = (utcOffsetH: number, nowUs: number, fromH: number, toH: number): boolean => {
+  const hour = modulo(localTimeInCompressedHours(utcOffsetH, nowUs), 24)
   return fromH <= toH ? hour >= fromH && hour < toH : hour >= fromH || hour < toH
 }
 
+/** A run starts on Saturday in UTC, the day before the certificate change in the lesson on administrators. */
 const DAYS = ['Sat', 'Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri']
 
 /**
- * Formats the local time in a time zone, such as `Sun 2am`. Minutes are left out: `nowUs` is only updated when the node
- * handles an event, so they would be stale.
+ * Formats a node's clock reading as a day and an hour in a time zone, such as `Sun 2am`. Each second of the run stands
+ * for an hour. Minutes are left out: a node reads its clock only when it handles an event, so they would be stale.
  */
 export const formatLocalTime = (utcOffsetH: number, nowUs: number): string => {
-  const hours = Math.floor(localTimeInFictionalHours(utcOffsetH, nowUs))
+  const hours = Math.floor(localTimeInCompressedHours(utcOffsetH, nowUs))
   const day = DAYS[modulo(Math.floor(hours / 24), DAYS.length)]
   const hour = modulo(hours, 24)
   return `${day} ${hour % 12 === 0 ? 12 : hour % 12}${hour < 12 ? 'am' : 'pm'}`

@@ -41,7 +41,10 @@ type CallOverTls = {
 }
 type CallReplyOverTls = { readonly t: 'response'; readonly n: number; readonly answer: CallReply }
 
-/** The `AdministrativeDomainMessage` whose tag `t` is `Type`, such as the TLS `client-hello`. */
+/**
+ * Selects by its tag `t` one of the messages that companies (administrative domains) exchange. Their services call each
+ * other over TLS, and their customers file support tickets.
+ */
 export type AdministrativeDomainMessageOf<Type extends AdministrativeDomainMessage['t']> = Extract<
   AdministrativeDomainMessage,
   { t: Type }
@@ -50,6 +53,10 @@ export type AdministrativeDomainMessageOf<Type extends AdministrativeDomainMessa
 /** The assumed size of a certificate chain with its signature. */
 const CERTIFICATE_BYTES = 1500
 
+/**
+ * Gives a label, a purpose and a size to a message of a lab with several companies, each of which is an administrative
+ * domain. Their services call each other over TLS, and their customers file support tickets.
+ */
 export const describeAdministrativeDomainMessage = (m: AdministrativeDomainMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
@@ -69,6 +76,7 @@ export const describeAdministrativeDomainMessage = (m: AdministrativeDomainMessa
       return messageInfo(`alert ${m.alert}`, 'control', 0, m.op)
     case 'response':
       return describeCallOrReply(m.answer)
+    // A customer's support ticket, which reports an outage.
     case 'ticket':
       return messageInfo('ticket', 'control')
     case 'resolved':

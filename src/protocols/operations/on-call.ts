@@ -2,13 +2,13 @@
  * A node that plays the on-call team of an online service. Customers' requests pass through the services of other
  * companies, such as a content delivery network, and any of those can cause an outage.
  *
- * Every hour the team sends a probe, a small test call, to the node that the `probes` option names (black-box
- * monitoring: Beyer et al., "Site Reliability Engineering", 2016, chapter 6). That is either the service itself or the
- * first node on the customers' path to it.
+ * Every hour the team sends a probe, a small test call, to one node (black-box monitoring: Beyer et al., "Site
+ * Reliability Engineering", 2016, chapter 6). That node is either the service itself or the first node on the
+ * customers' path to it.
  *
- * Two failed probes in a row raise the alarm. The diagnosis is scripted: after `findH` hours the team files a support
- * ticket with the company that owns the failing service (the `owner` option). That company decides how soon the ticket
- * is resolved. A contract with a penalty turns hours of outage into money, but does not shorten the outage.
+ * Two failed probes in a row raise the alarm. The diagnosis is scripted: the lab says which company is at fault, and
+ * how many hours the team takes to find that out. The team then files a support ticket, and that company decides how
+ * soon it is resolved. A contract with a penalty turns hours of outage into money, but does not shorten the outage.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -19,22 +19,30 @@ import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { msToDelay } from '../shared/timer.ts'
-import { MS_PER_FICTIONAL_HOUR, US_PER_FICTIONAL_HOUR } from './local-time.ts'
+import { MS_PER_COMPRESSED_HOUR, US_PER_COMPRESSED_HOUR } from './local-time.ts'
 import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage } from './messages.ts'
 
-/** The options of the team that is on call for a service (`on-call` in lab files). */
+/**
+ * The options of a service's on-call team (`on-call` in lab files). For example,
+ * `{ probes: shop, owner: cdn, findH: 2 }` describes a team that probes the node `shop`. Two hours after an alarm, it
+ * finds that the failing service's owner is the company `cdn`.
+ */
 export const onCallTeamOptions = defineOptions({
   probes: nodeOption({ default: '', doc: 'The node to which the team sends its hourly probe; empty for no probes.' }),
   owner: nodeOption({
     default: '',
-    doc: 'The company at fault for the outage, with which the team files a ticket; empty for none.',
+    doc: 'The owner of the failing service: the company with which the team files a ticket; empty for none.',
   }),
   findH: numberOption({
     min: 0,
     default: 0,
-    doc: 'How many hours after the alarm the team finds out which company is at fault.',
+    doc: 'How many hours after the alarm the team takes to find the failing service.',
   }),
-  penaltyUsd: numberOption({ min: 0, default: 0, doc: 'What the contract pays for an hour of outage, in US dollars.' }),
+  penaltyUsd: numberOption({
+    min: 0,
+    default: 0,
+    doc: "What the owner of the failing service pays the team's company for each hour of outage, in US dollars.",
+  }),
 })
 
 type Config = ConfigOf<typeof onCallTeamOptions>
@@ -49,8 +57,8 @@ type Memory = {
   isAlarmOn: boolean
   ticket: 'none' | 'sent' | 'resolved'
   /**
-   * The total length of all finished outages, each rounded to whole hours. The company at fault owes the team
-   * `penaltyUsd` for each of these hours (an SLA credit).
+   * The total length of all finished outages, each rounded to whole hours. For each of these hours, the company at
+   * fault pays `penaltyUsd` to the company that runs the monitored service (an SLA credit).
    */
   outageH: number
 }
@@ -64,13 +72,18 @@ type Memory = {
 type Timer = 'probe' | 'timeout' | 'found'
 type Out = Outbox<AdministrativeDomainMessage, Timer>
 
+/**
+ * Services change their certificates and settings on the full hour, and a probe sent at that instant would race with
+ * the change. So the hourly probes start part-way through an hour. The fraction is a rough choice.
+ */
+const FIRST_PROBE_DELAY_MS = 0.6 * MS_PER_COMPRESSED_HOUR
 const PROBE_TIMEOUT_MS = 500
 const CONSECUTIVE_FAILURES_FOR_ALARM = 2
 
 const sendProbe = (memory: Memory, out: Out): void => {
   const { self } = memory
   const { probes: probeTarget } = memory.config
-  out.setTimer('probe', msToDelay(MS_PER_FICTIONAL_HOUR))
+  out.setTimer('probe', msToDelay(MS_PER_COMPRESSED_HOUR))
   if (probeTarget === '') return
   memory.probesSent += 1
   memory.isProbePending = true
@@ -87,13 +100,13 @@ const onProbeFailed = (memory: Memory, now: number, out: Out): void => {
   if (memory.consecutiveFailures < CONSECUTIVE_FAILURES_FOR_ALARM || memory.isAlarmOn) return
   memory.isAlarmOn = true
   out.note('alarm', { probe: probeTarget })
-  if (companyAtFault !== '') out.setTimer('found', msToDelay(diagnosisH * MS_PER_FICTIONAL_HOUR))
+  if (companyAtFault !== '') out.setTimer('found', msToDelay(diagnosisH * MS_PER_COMPRESSED_HOUR))
 }
 
 const onProbeSucceeded = (memory: Memory, now: number, out: Out): void => {
   memory.isProbePending = false
   memory.consecutiveFailures = 0
-  if (memory.outageStartUs !== null) memory.outageH += Math.round((now - memory.outageStartUs) / US_PER_FICTIONAL_HOUR)
+  if (memory.outageStartUs !== null) memory.outageH += Math.round((now - memory.outageStartUs) / US_PER_COMPRESSED_HOUR)
   if (memory.isAlarmOn) out.note('alarm over', { outageH: memory.outageH })
   memory.outageStartUs = null
   memory.isAlarmOn = false
@@ -128,8 +141,7 @@ const on = (
 ): void => {
   switch (event.type) {
     case 'started':
-      // Offset the hourly probes, because the monitored services change their certificates and settings on the hour.
-      out.setTimer('probe', msToDelay(0.6 * MS_PER_FICTIONAL_HOUR))
+      out.setTimer('probe', msToDelay(FIRST_PROBE_DELAY_MS))
       break
     case 'message':
       receive(memory, event.message, event.now, out)

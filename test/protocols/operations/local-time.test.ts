@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatLocalTime, isFictionalLocalHourBetween } from '../../../src/protocols/operations/local-time.ts'
+import { formatLocalTime, isLocalHourBetween } from '../../../src/protocols/operations/local-time.ts'
 
 test('an office clock shows its own zone, also before the first day', () => {
   expect(formatLocalTime(-8, 2_000_000)).toBe('Fri 6pm')
@@ -7,7 +7,7 @@ test('an office clock shows its own zone, also before the first day', () => {
 })
 
 test('the time between two hours of the day may include midnight', () => {
-  expect([21, 22, 23, 24, 25, 26].filter(hour => isFictionalLocalHourBetween(0, hour * 1_000_000, 22, 2))).toEqual([
+  expect([21, 22, 23, 24, 25, 26].filter(hour => isLocalHourBetween(0, hour * 1_000_000, 22, 2))).toEqual([
     22, 23, 24, 25,
   ])
 })
