@@ -3,13 +3,16 @@ import type { ProgressEvent } from '../learner/progress-event.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { mainPath, questionsOnPage } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
-import { displayedPageNumber, pagesCountedForNumbering } from './counted-pages.ts'
+import { displayedPageNumber } from './counted-pages.ts'
 import { median, minutesOnPages, WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
 /** A page, with the time that a workshop allows for it. */
 export interface TimedPage {
   readonly page: Page
-  /** The page's number on the participants' screens. Workshop files and `--page` use `page.number` instead. */
+  /**
+   * The page's number on the participants' screens. It can differ from `page.number`, for example because a shortened
+   * lesson numbers its remaining pages 1, 2, 3.
+   */
   readonly displayedNumber: number
   /** The whole minutes that a workshop allows for the page, at least 1. */
   readonly minutes: number
@@ -17,7 +20,10 @@ export interface TimedPage {
   readonly isMeasured: boolean
 }
 
-/** What the participants of an earlier workshop exported. Empty if there was no such workshop. */
+/**
+ * The progress events of an earlier workshop, one list for each participant. They show how long each page really takes.
+ * Empty if there was no such workshop.
+ */
 export type PastEventsByParticipant = readonly (readonly ProgressEvent[])[]
 
 /**
@@ -34,12 +40,15 @@ export const selfStudyMinutesOfPages = (lesson: Lesson, pages: readonly Page[]):
   return sum(pages.map(weight)) * (lesson.minutes / sum(mainPath(lesson.pages).map(weight)))
 }
 
-/** The minutes that a learner working alone needs for a lesson. If it `isExcerpt`, only the shown pages count. */
-export const selfStudyMinutes = (lesson: Lesson): number =>
-  lesson.isExcerpt ? Math.round(selfStudyMinutesOfPages(lesson, pagesCountedForNumbering(lesson))) : lesson.minutes
+/** The minutes that a learner working alone needs for a lesson. For an excerpt, only the pages that it shows count. */
+export const selfStudyMinutes = (lesson: Lesson): number => {
+  if (!lesson.isExcerpt) return lesson.minutes
+  const shownPages = lesson.pages.filter(({ skipped }) => !skipped)
+  return Math.round(selfStudyMinutesOfPages(lesson, shownPages))
+}
 
 /**
- * How long a workshop needs for each page that is neither optional nor skipped. This is the median time that the
+ * How long a workshop needs for each page that it shows, apart from optional pages. This is the median time that the
  * participants of `pastWorkshop` took, or an estimate if none of them finished the page. A prediction gets added time
  * for discussion, unless the measured time includes a discussion already.
  */
@@ -52,6 +61,7 @@ export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastEventsByParticipa
       event.kind === 'predicted' && event.lesson === lesson.id && event.vote === 2 ? event.prediction : [],
     ),
   }))
+  const { minGoalPage, minPuzzle } = WORKSHOP_PLANNING_MINUTES
   return mainPath(lesson.pages).flatMap((page): TimedPage | [] => {
     if (page.skipped) return []
     const { task } = page
@@ -63,7 +73,7 @@ export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastEventsByParticipa
         return minutes === undefined ? [] : minutes + discussion(discussed)
       }),
     )
-    const minMinutes = task.kind === 'goal' || task.kind === 'puzzle' ? WORKSHOP_PLANNING_MINUTES[task.kind] : 1
+    const minMinutes = task.kind === 'goal' ? minGoalPage : task.kind === 'puzzle' ? minPuzzle : 1
     const estimate = Math.max(minMinutes, selfStudyMinutesOfPages(lesson, [page])) + discussion([])
     return {
       page,

@@ -26,37 +26,39 @@ export interface WorkshopPlan {
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly schedule: readonly ScheduledActivity[]
   /**
-   * The activities that do not fit, including the second part of a lesson that `takeWhatFits` split. Pages that
-   * `selectActivitiesWithinBudget` dropped from a lesson are not listed; `selection` says which remain.
+   * The activities that do not fit. If time runs out in the middle of a lesson, the rest of that lesson is among them.
+   * A lesson that the plan shortens to a few chosen pages is not.
    */
   readonly leftOut: readonly WorkshopActivity[]
   readonly spareMinutes: number
   /**
-   * The lessons and pages that the plan keeps, in the syntax of `formatWorkshopSelection`. For example, `1c.3` means
-   * the core pages of lesson 1, and all of lesson 3. Set only if the planner chose pages to leave out.
+   * The lessons, pages and exercises that the plan keeps, as participants type them on the command line. For example,
+   * `1c` is the core pages of the course's first lesson. Set only if the planner chose pages to leave out.
    */
   readonly selection?: string
   /**
-   * How long the workshop would have to be to cover the core pages of every lesson, apart from `supplementary` lessons.
-   * Set only if the workshop is shorter than that.
+   * How long the workshop would have to be to cover the core pages of every lesson, except the lessons that their
+   * author marks as `supplementary`. Set only if the workshop is shorter than that.
    */
   readonly minutesToCoverAllLessons?: number
 }
 
+/** Activities, divided into those that fit into the time and those that do not. */
 interface ActivitySplit {
   readonly taken: readonly WorkshopActivity[]
   readonly leftOut: readonly WorkshopActivity[]
 }
 
-/** A workshop of at least this length has a break. */
+/** A shorter workshop has no break. */
 const MIN_MINUTES_FOR_BREAK = 60
-/** A workshop that is long enough for breaks gets one per full period of this length, and at least one. */
+/** A workshop gets a break for every 80 minutes of its length: two from 160 minutes, three from 240, and so on. */
 const MINUTES_PER_BREAK = 80
+/** In a workshop of at least this length, every break is a long one. */
 const MIN_MINUTES_FOR_LONG_BREAKS = 120
 
 /**
  * Splits a lesson after the last page that fits, but never between a prediction and its answer. Null if the first part
- * would be too short.
+ * would be shorter than `WORKSHOP_PLANNING_MINUTES.minLessonPart`.
  */
 const split = (
   activity: LessonOrPuzzleActivity,
@@ -97,7 +99,8 @@ const takeWhatFits = (candidates: readonly WorkshopActivity[], budgetMinutes: nu
 
 /**
  * Spreads the breaks evenly over `budgetMinutes`. Each break goes into the gap between activities that is nearest to
- * its ideal time, avoiding the gap before a puzzle. A break is dropped if the activities end before its ideal time.
+ * its ideal time, but does not separate a lesson from its puzzle if that can be avoided. A break is dropped if the
+ * activities end before its ideal time.
  */
 const withBreaks = (
   activities: readonly WorkshopActivity[],
@@ -135,7 +138,7 @@ const usableMinutes = (minutes: number): number =>
  * The length of the shortest workshop that lasts at least `minMinutes` and leaves `neededMinutes` for activities. Each
  * length is tried in turn, because a longer workshop may gain a break and so leave less time.
  */
-const shortestWorkshopFor = (neededMinutes: number, minMinutes: number): number => {
+const shortestWorkshopFor = (neededMinutes: number, minMinutes = 1): number => {
   let length = minMinutes
   while (usableMinutes(length) < neededMinutes) length++
   return length
@@ -146,7 +149,7 @@ const shortestWorkshopFor = (neededMinutes: number, minMinutes: number): number 
  * closing. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const workshopMinutesToCoverAll = (course: ChosenCourse, pastWorkshop: PastEventsByParticipant): number =>
-  shortestWorkshopFor(totalMinutes(candidateActivitiesOf(course, pastWorkshop)), 1)
+  shortestWorkshopFor(totalMinutes(candidateActivitiesOf(course, pastWorkshop)))
 
 const buildPlan = (
   minutes: number,
@@ -170,26 +173,30 @@ const buildPlan = (
 }
 
 /**
- * A key for comparing activities. An excerpt has the same key as the whole lesson. Incidents and breaks are
- * identified by their kind alone.
+ * A key for comparing activities. A lesson has the same key however many of its pages are included. Incidents and
+ * breaks are identified by their kind alone.
  */
 const keyOf = (activity: WorkshopActivity): string =>
   `${activity.kind} ${'pages' in activity ? activity.lesson.id : activity.kind === 'exercise' ? activity.exercise.id : ''}`
 
+const isAmong = (activity: WorkshopActivity, others: readonly WorkshopActivity[]): boolean =>
+  others.some(other => keyOf(activity) === keyOf(other))
+
 const without = (
   all: readonly WorkshopActivity[],
   excluded: readonly WorkshopActivity[],
-): readonly WorkshopActivity[] => all.filter(activity => !excluded.some(other => keyOf(activity) === keyOf(other)))
+): readonly WorkshopActivity[] => all.filter(activity => !isAmong(activity, excluded))
 
 const pageCount = (activities: readonly WorkshopActivity[]): number =>
   sum(activities.map(activity => ('pages' in activity ? activity.pages.length : 0)))
 
 /**
- * Plans as much of `course` as fits into `minutes`. If it `hasFixedContent`, its activities are taken in order.
- * Otherwise `selectActivitiesWithinBudget` chooses among them.
+ * Plans as much of `course` as fits into `minutes`. If the user has already chosen the pages, as with a route, the plan
+ * follows them until time runs out. Otherwise the planner shortens or drops lessons as needed. Unless it had to do
+ * that, it fills spare time with incidents, and with exercises on the lessons covered.
  *
- * A plan without a `selection` fills spare time with incidents, and with exercises on the lessons covered. `fullIndex`
- * lists every lesson, including those outside `course`.
+ * `fullIndex` lists every lesson, including those outside `course`. Page times measured in `pastWorkshop` replace the
+ * estimates.
  */
 export const planWorkshop = (
   course: ChosenCourse,
@@ -202,6 +209,7 @@ export const planWorkshop = (
   const planWithFillers = (activitySplit: ActivitySplit): WorkshopPlan => {
     const latest = activitySplit.taken.findLast((activity): activity is LessonOrPuzzleActivity => 'pages' in activity)
     const exercises = without(exerciseActivitiesBackFromLesson(latest?.lesson.id ?? '', course, fullIndex), candidates)
+    // If nothing of the course fits, the schedule stays empty, rather than consisting only of fillers.
     const minutesLeft = activitySplit.taken.length > 0 ? budgetMinutes - totalMinutes(activitySplit.taken) : 0
     return buildPlan(
       minutes,
@@ -214,15 +222,17 @@ export const planWorkshop = (
 
   const chosen = selectActivitiesWithinBudget(course, candidates, budgetMinutes, pastWorkshop)
   const selection = formatWorkshopSelection(chosen)
-  // Participants choose their pages by typing the `selection` string in a command. Build the plan by parsing the same
-  // string, so that their pages always match the plan.
+  // Participants will type `selection` in a command to get their pages. Build the plan by parsing the same string, so
+  // that their pages always match the plan.
   const taken =
     chosen.lessons.length === 0 ? [] : candidateActivitiesOf(narrowCourseToSelection(course, selection), pastWorkshop)
   const leftOut = without(candidates, taken)
-  const keepsAllPages = pageCount(taken) === pageCount(candidates)
-  // If all pages fit, the plan omits `selection` and participants open the whole course. The exercises in `taken` have
-  // the narrowed course's numbers, so use their counterparts in `candidates`.
-  if (keepsAllPages) return planWithFillers({ taken: without(candidates, leftOut), leftOut })
+  const dropsOnlyExercises = pageCount(taken) === pageCount(candidates)
+  if (dropsOnlyExercises) {
+    // Participants can open the whole course, without typing a selection. The plan must then number the exercises as
+    // the whole course does. `candidates` has those numbers, whereas `taken` counts only the selected exercises.
+    return planWithFillers({ taken: candidates.filter(activity => isAmong(activity, taken)), leftOut })
+  }
   const corePageMinutes = minutesForCorePages(course, pastWorkshop)
   return {
     ...buildPlan(minutes, { taken, leftOut }),

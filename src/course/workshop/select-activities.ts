@@ -22,9 +22,9 @@ const numberedLessons = (course: Course): readonly NumberedLesson[] =>
  * The lessons that a short workshop should cover, which are those not marked `supplementary`. If every lesson is
  * marked, returns them all.
  */
-const essentialLessons = (lessons: readonly NumberedLesson[]): readonly NumberedLesson[] => {
-  const essential = lessons.filter(({ lesson }) => !lesson.supplementary)
-  return essential.length > 0 ? essential : lessons
+const mainLessonsOf = (lessons: readonly NumberedLesson[]): readonly NumberedLesson[] => {
+  const mainLessons = lessons.filter(({ lesson }) => !lesson.supplementary)
+  return mainLessons.length > 0 ? mainLessons : lessons
 }
 
 const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastEventsByParticipant): number =>
@@ -36,7 +36,7 @@ const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: Pas
  */
 export const minutesForCorePages = (course: Course, pastWorkshop: PastEventsByParticipant): number =>
   sum(
-    essentialLessons(numberedLessons(course)).map(({ lesson, number }) =>
+    mainLessonsOf(numberedLessons(course)).map(({ lesson, number }) =>
       minutesFor(lesson, { number, withCorePages: true }, pastWorkshop),
     ),
   )
@@ -57,8 +57,8 @@ class WorkshopSelectionBuilder {
   }
 
   /**
-   * Replaces any earlier selection from a lesson. Returns false, and changes nothing, if the new selection would exceed
-   * the budget or add less than `minAddedMinutes`.
+   * Selects the pages of a lesson that `pageFilter` describes, in place of those selected from it so far. Returns
+   * false, and changes nothing, if that would exceed the budget or add less than `minAddedMinutes`.
    */
   #trySelect(
     { lesson, number }: NumberedLesson,
@@ -87,14 +87,15 @@ class WorkshopSelectionBuilder {
   }
 
   /**
-   * Selects the longest prefix of a lesson that the budget allows, plus its core pages if `withCorePages`. The
-   * prefix never includes the puzzle, and never ends between a prediction and its answer page.
+   * Selects as many of a lesson's first pages as the budget allows. They never include the puzzle, and never end
+   * between a prediction and its answer. With `withCorePages`, the core pages further on in the lesson are selected
+   * too.
    *
-   * Returns false, and changes nothing, if the lesson would grow by less than
-   * `WORKSHOP_PLANNING_MINUTES.minLessonPart` minutes.
+   * Returns false, and changes nothing, if this would add too few minutes to the workshop to be worth it.
    */
   trySelectFirstPages(entry: NumberedLesson, { withCorePages }: { readonly withCorePages: boolean }): boolean {
-    return corePageCandidates(entry.lesson.pages)
+    const pagesBeforePuzzle = corePageCandidates(entry.lesson.pages)
+    return pagesBeforePuzzle
       .toReversed()
       .some(
         ({ task, number }) =>
@@ -119,9 +120,11 @@ class WorkshopSelectionBuilder {
  * Chooses what to keep of a workshop's `candidates` if they exceed the time budget. It prefers a little of every
  * lesson to all of a few. In order of priority:
  * 1. the core pages (the author's short version) of each lesson that is not marked `supplementary`;
- * 2. one exercise;
+ * 2. the shortest exercise of those lessons;
  * 3. the core pages of the `supplementary` lessons;
  * 4. full lessons, with their puzzles and exercises.
+ *
+ * Page times measured in `pastWorkshop` replace the estimates.
  */
 export const selectActivitiesWithinBudget = (
   course: Course,
@@ -131,34 +134,35 @@ export const selectActivitiesWithinBudget = (
 ): WorkshopSelection => {
   const builder = new WorkshopSelectionBuilder(budgetMinutes, pastWorkshop)
   const lessons = numberedLessons(course)
-  const essential = essentialLessons(lessons)
+  const mainLessons = mainLessonsOf(lessons)
   const exercisesOf = ({ lesson }: NumberedLesson): readonly ExerciseActivity[] =>
     candidates.flatMap(activity =>
       activity.kind === 'exercise' && activity.afterLessonId === lesson.id ? activity : [],
     )
 
-  for (const entry of essential) {
+  for (const entry of mainLessons) {
     if (builder.trySelectCorePages(entry)) continue
-    // If not even the first lesson's core pages fit, take its first pages, so that the plan is not empty.
-    if (entry === essential[0]) builder.trySelectFirstPages(entry, { withCorePages: false })
+    // If not even the first lesson's core pages fit, take only its first pages instead, so that the plan is not empty.
+    if (entry === mainLessons[0]) builder.trySelectFirstPages(entry, { withCorePages: false })
     // Stop here, because later lessons build on this one.
     return builder.selection
   }
   // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages. If there is only
   // one lesson, its remaining pages get the time first.
-  const [shortest] = essential.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
+  const [shortest] = mainLessons.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
   if (shortest !== undefined && lessons.length > 1) builder.selectExerciseIfItFits(shortest)
 
   const included: NumberedLesson[] = []
-  for (const entry of lessons) if (essential.includes(entry) || builder.trySelectCorePages(entry)) included.push(entry)
+  for (const entry of lessons)
+    if (mainLessons.includes(entry) || builder.trySelectCorePages(entry)) included.push(entry)
 
-  const stillExcerpts: NumberedLesson[] = []
+  const withOnlyCorePages: NumberedLesson[] = []
   for (const entry of included) {
     const fitsInFull = builder.trySelectWhole(entry) || builder.trySelectWithoutPuzzle(entry)
     if (fitsInFull) for (const exercise of exercisesOf(entry)) builder.selectExerciseIfItFits(exercise)
-    else stillExcerpts.push(entry)
+    else withOnlyCorePages.push(entry)
   }
-  // Spend the remaining time on the first pages of one more lesson.
-  for (const entry of stillExcerpts) if (builder.trySelectFirstPages(entry, { withCorePages: true })) break
+  // Spend the remaining time on one of the lessons that have only their core pages, by adding its first pages.
+  for (const entry of withOnlyCorePages) if (builder.trySelectFirstPages(entry, { withCorePages: true })) break
   return builder.selection
 }

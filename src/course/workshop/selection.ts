@@ -8,23 +8,22 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * A lesson chosen for a workshop. It is included whole, with its puzzle, unless `withCorePages` or `upToPage` is set.
- * With both, it keeps every page up to `upToPage`, plus the core pages after it.
+ * A lesson chosen for a workshop. `withCorePages` and `upToPage` each name some pages, and the workshop shows the union
+ * of them. If neither is set, it shows the whole lesson, with its puzzle.
  */
 export interface SelectedLesson {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
   readonly number: number
+  /** Includes the core pages, which are the lesson's short version. */
   readonly withCorePages?: boolean
-  /**
-   * Includes the lesson's pages up to and including the one with this `Page.number`. The screen may show another
-   * number, because an excerpt is renumbered.
-   */
+  /** Includes all pages from the start of the lesson up to and including the one with this `Page.number`. */
   readonly upToPage?: number | undefined
 }
 
 /**
- * The lessons and exercises that a workshop takes from a track. They are listed explicitly, rather than derived from a
- * time budget, so that the command on a printed handout keeps its meaning if the time estimates change.
+ * The lessons and exercises that a workshop takes from a track. The handout prints them as part of a command, such as
+ * `netsplit learn fallacies:1-3`. They are listed explicitly, rather than derived from a time budget, so that a printed
+ * command keeps its meaning if the time estimates change.
  */
 export interface WorkshopSelection {
   readonly lessons: readonly SelectedLesson[]
@@ -38,9 +37,9 @@ const pageSuffixOf = ({ withCorePages, upToPage }: SelectedLesson): string =>
 /**
  * Formats a workshop's choice of lessons and exercises for the command line, without any character that a shell
  * interprets. Dots separate the parts, so `1.2c.3-5cp4.e3` means:
- * - `1`: all of lesson 1;
+ * - `1`: all of the course's first lesson;
  * - `2c`: the core pages (the short version) of lesson 2;
- * - `3-5cp4`: the core pages of lessons 3 to 5, each extended by its pages 1 to 4;
+ * - `3-5cp4`: from each of lessons 3 to 5, the core pages (`c`) and all pages up to page 4 (`p4`);
  * - `e3`: exercise 3.
  */
 export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelection): string => {
@@ -57,19 +56,22 @@ export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelectio
 }
 
 /**
- * The lesson with the selected pages renumbered, and the others and the puzzle skipped. The result `isExcerpt` unless
- * only the puzzle is skipped. A lesson that is selected whole is returned unchanged.
+ * Returns a copy of the lesson that shows only the selected pages, numbered 1, 2, 3. A lesson that is selected whole is
+ * returned unchanged, and only then does it keep its puzzle.
  */
 export const applyLessonSelection = (lesson: Lesson, { withCorePages, upToPage }: SelectedLesson): Lesson => {
   if (!withCorePages && upToPage === undefined) return lesson
-  const candidates = corePageCandidates(lesson.pages)
-  const firstPages = candidates.slice(0, candidates.findIndex(({ number }) => number === upToPage) + 1)
+  const pagesBeforePuzzle = corePageCandidates(lesson.pages)
+  const firstPages = pagesBeforePuzzle.slice(0, pagesBeforePuzzle.findIndex(({ number }) => number === upToPage) + 1)
   const corePages = withCorePages ? corePagesOf(lesson) : []
   const laterCorePages = corePages.filter(({ pageId }) => !firstPages.some(({ id }) => id === pageId))
-  // A core page among `firstPages` needs no `introduction`, because no page before it is skipped.
+  // A core page may have an introduction that makes up for the skipped pages before it. Nothing is skipped before one
+  // of `firstPages`, so those are selected by id alone.
   const kept = [...firstPages.map(({ id }) => toSelectedPage(id)), ...laterCorePages]
-  const skipsOnlyPuzzle = candidates.every(({ id }) => kept.some(({ pageId }) => pageId === id))
+  const skipsOnlyPuzzle = pagesBeforePuzzle.every(({ id }) => kept.some(({ pageId }) => pageId === id))
   if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
+  // Do not make this copy an excerpt. The learner reads every page but the puzzle, which should count as finishing the
+  // lesson, and reading an excerpt does not.
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))
   return { ...lesson, pages, isRenumbered: true }
 }
@@ -78,23 +80,23 @@ const LESSON_RANGE = /^(\d{1,3})(?:-(\d{1,3}))?(c)?(?:p(\d{1,3}))?$/
 const EXERCISE = /^e(\d{1,3})$/
 
 /**
- * Returns the lessons or excerpts, and the exercises, that a selection names. Dots separate its items, so `1.3-5c` is
- * lesson 1 and the core pages (`c`) of lessons 3 to 5. `formatWorkshopSelection` has the syntax.
+ * Parses a selection as `formatWorkshopSelection` writes it, such as the `1-3` of `fallacies:1-3`. Returns the
+ * exercises and lessons that it names, each lesson showing only its selected pages.
  *
- * Throws ContentError, quoting the whole command-line `argument`, if the selection does not match `course`.
+ * Throws ContentError if the selection does not match `course`. The error quotes `wholeArgument`, here `fallacies:1-3`.
  */
 export const resolveWorkshopSelection = (
-  text: string,
+  selectionText: string,
   course: Course,
-  argument: string,
+  wholeArgument: string,
 ): { readonly lessons: readonly Lesson[]; readonly exercises: readonly ExerciseSummary[] } => {
   const all = allLessons(course.index)
   const lessons: Lesson[] = []
   const exercises: ExerciseSummary[] = []
   let previousLesson = 0
-  for (const word of text.toLowerCase().split('.')) {
+  for (const word of selectionText.toLowerCase().split('.')) {
     const error = new ContentError(
-      { file: argument },
+      { file: wholeArgument },
       `"${word}" does not match these lessons; compare the command with the handout, or print that again with "netsplit teach"`,
     )
     const exercise = course.index.exercises[Number(EXERCISE.exec(word)?.[1]) - 1]

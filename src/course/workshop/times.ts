@@ -3,13 +3,13 @@ import type { ProgressEvent } from '../learner/progress-event.ts'
 /** The fixed durations, minimums and allowances that a workshop plan uses. */
 export const WORKSHOP_PLANNING_MINUTES = {
   welcome: 5,
-  // For discussing a prediction with a neighbour.
+  /** For discussing a prediction with a neighbour. */
   discussion: 2,
-  // The lowest estimate for a page with a goal, even if its share of the lesson's estimated time is less.
-  goal: 2,
-  // The lowest estimate for a page with a puzzle.
-  puzzle: 6,
-  // Added to each exercise, for discussing it afterwards.
+  /** The lowest estimate for a page with a goal, even if its share of the lesson's estimated time is less. */
+  minGoalPage: 2,
+  /** The lowest estimate for a page with a puzzle. */
+  minPuzzle: 6,
+  /** Added to each exercise, for discussing it afterwards. */
   debrief: 5,
   /** The shortest part of a lesson that is worth including when the whole lesson does not fit. */
   minLessonPart: 5,
