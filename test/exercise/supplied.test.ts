@@ -29,6 +29,15 @@ const printed = async (imports, code, seed = 1) => {
 const CASES = [
   [
     '',
+    `const { buffer } = new Uint8Array([1, 2, 3])
+    const copy = structuredClone({ buffer, view: new DataView(buffer, 1), error: new RangeError('far', { cause: [7] }) })
+    new Uint8Array(buffer).fill(0)
+    log([...new Uint8Array(copy.buffer)], copy.view.getUint8(0), copy.view.byteLength)
+    log(copy.error instanceof RangeError, copy.error.message, copy.error.cause, Object.keys(copy.error))`,
+    '[1,2,3] 2 2; true "far" [7] []',
+  ],
+  [
+    '',
     `const signal = AbortSignal.any([new AbortController().signal, AbortSignal.timeout(250)])
     signal.onabort = event => log(event.type, performance.now(), signal.reason.name, signal.reason instanceof Error)`,
     '"abort" 250 "TimeoutError" true',

@@ -32,8 +32,8 @@ export const installSimulatedTime = ({ currentRuntime, define }: RealmHost): voi
   })
 }
 
-/** Makes date formatting default to simulated time, and disables `Atomics.wait`, weak references and finalisers. */
-export const makeIntlAtomicsAndGcDeterministic = ({ currentRuntime, define }: RealmHost): void => {
+/** Makes `Intl.DateTimeFormat` format the simulated time, rather than the real time, when it is given no date. */
+export const installSimulatedDateFormat = ({ define }: RealmHost): void => {
   const formats = Intl.DateTimeFormat.prototype
   const { formatToParts } = formats
   const formatOf = Object.getOwnPropertyDescriptor(formats, 'format')!.get!
@@ -47,11 +47,20 @@ export const makeIntlAtomicsAndGcDeterministic = ({ currentRuntime, define }: Re
       return formatToParts.call(this, date)
     },
   })
+}
+
+/** Makes `Atomics.wait` end the run with advice for the learner, because it would wait in real time. */
+export const forbidAtomicsWait = ({ currentRuntime, define }: RealmHost): void => {
   const wait = (): never =>
     currentRuntime().halt('Atomics cannot wait in simulated time; use "await machine.sleep(ms)".')
   define(Atomics, { wait, waitAsync: wait })
-  // A real WeakRef would make a run depend on when garbage is collected. The language never guarantees collection, so
-  // this replacement may simply hold on to its target.
+}
+
+/**
+ * Keeps a run from depending on when garbage is collected: a `WeakRef` holds on to its target, and finalisers never
+ * run. The language allows both, because it never guarantees collection.
+ */
+export const hideGarbageCollection = ({ define }: RealmHost): void => {
   class StrongRef {
     readonly #target: unknown
     constructor(target: unknown) {
@@ -81,15 +90,35 @@ export const installSeededRandomness = ({ currentRuntime }: RealmHost): void => 
   })
 }
 
-/** Gives the realm `structuredClone`, and a console whose output appears in the run's story. */
-export const installConsoleAndStructuredClone = ({ currentRuntime }: RealmHost): void => {
-  // Node's own structuredClone would create its copies outside the learner's `node:vm` context, so `copy instanceof
-  // Map` would be false there.
+/** Gives the realm a console whose output appears in the run's story. */
+export const installConsole = ({ currentRuntime }: RealmHost): void => {
+  const log = (...values: unknown[]): void => currentRuntime().log(values)
+  Object.assign(console, { log, info: log, warn: log, error: log, debug: log, dir: log, table: log, trace: log })
+  console.assert = (condition: unknown, ...values: unknown[]) => void (condition || log('Assertion failed', ...values))
+}
+
+/**
+ * Gives the exercise's `node:vm` context its own `structuredClone`. Node's would create its copies outside that
+ * context, so `copy instanceof Map` would be false in the learner's code.
+ */
+export const installStructuredClone = (): void => {
+  const standardErrors = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError]
+  const cloneError = (error: Error, seen: Map<unknown, unknown>): Error => {
+    const ErrorClass = standardErrors.find(({ name }) => name === error.name) ?? Error
+    const copy = Object.assign(new ErrorClass(error.message), { stack: error.stack })
+    seen.set(error, copy)
+    if ('cause' in error)
+      Object.defineProperty(copy, 'cause', { value: clone(error.cause, seen), writable: true, configurable: true })
+    return copy
+  }
   const clone = (value: unknown, seen: Map<unknown, unknown>): unknown => {
     if (typeof value !== 'object' || value === null) return value
     if (seen.has(value)) return seen.get(value)
     if (value instanceof Date) return new Date(value)
     if (value instanceof RegExp) return new RegExp(value)
+    if (value instanceof Error) return cloneError(value, seen)
+    if (value instanceof ArrayBuffer) return value.slice(0)
+    if (value instanceof DataView) return new DataView(value.buffer.slice(0), value.byteOffset, value.byteLength)
     if (ArrayBuffer.isView(value)) return (value as Uint8Array).slice()
     const copy = value instanceof Map ? new Map() : value instanceof Set ? new Set() : Array.isArray(value) ? [] : {}
     seen.set(value, copy)
@@ -98,9 +127,6 @@ export const installConsoleAndStructuredClone = ({ currentRuntime }: RealmHost):
     else for (const [key, field] of Object.entries(value)) Reflect.set(copy, key, clone(field, seen))
     return copy
   }
-  const log = (...values: unknown[]): void => currentRuntime().log(values)
-  Object.assign(console, { log, info: log, warn: log, error: log, debug: log, dir: log, table: log, trace: log })
-  console.assert = (condition: unknown, ...values: unknown[]) => void (condition || log('Assertion failed', ...values))
   Object.assign(globalThis, { structuredClone: (value: unknown) => clone(value, new Map()) })
 }
 

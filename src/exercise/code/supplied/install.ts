@@ -1,10 +1,13 @@
 import { type Context, runInContext } from 'node:vm'
 import { installAbortController, installDomEventClasses } from './abort.ts'
 import {
-  installConsoleAndStructuredClone,
+  forbidAtomicsWait,
+  hideGarbageCollection,
+  installConsole,
   installSeededRandomness,
+  installSimulatedDateFormat,
   installSimulatedTime,
-  makeIntlAtomicsAndGcDeterministic,
+  installStructuredClone,
 } from './globals.ts'
 import {
   installConsumingIteratorHelpers,
@@ -15,14 +18,16 @@ import {
   installStaticMethodPolyfills,
   removeUnsupportedBuiltIns,
 } from './language.ts'
-import { findNodeModuleStandInFactory, toImportableModule } from './node-modules.ts'
+import { findModuleFactory, toImportableModule } from './node-modules.ts'
 import type { RealmHost } from './realm-host.ts'
 import { installTextEncoding } from './text.ts'
 
 const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
   removeUnsupportedBuiltIns,
   installDisposeSymbols,
-  makeIntlAtomicsAndGcDeterministic,
+  installSimulatedDateFormat,
+  forbidAtomicsWait,
+  hideGarbageCollection,
   installStaticMethodPolyfills,
   installSetMethods,
   installLazyIteratorHelpers,
@@ -30,7 +35,8 @@ const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
   installIteratorGlobal,
   installSimulatedTime,
   installSeededRandomness,
-  installConsoleAndStructuredClone,
+  installConsole,
+  installStructuredClone,
   installDomEventClasses,
   installAbortController,
   installTextEncoding,
@@ -55,8 +61,9 @@ export const installGlobals = (context: Context, host: RealmHost): void => {
  * undefined if simulated machines do not have that module.
  */
 export const createNodeModuleStandIn = (context: Context, host: RealmHost, name: string): object | undefined => {
-  const source = findNodeModuleStandInFactory(name)
-  if (source === undefined) return undefined
-  const [createExports, wrap] = recreateFunctionsInRealm(context, source, toImportableModule)
+  const factory = findModuleFactory(name)
+  if (factory === undefined) return undefined
+  // Run the factory inside the realm, so that the module uses the realm's simulated timers and its promises.
+  const [createExports, wrap] = recreateFunctionsInRealm(context, factory, toImportableModule)
   return wrap(createExports(host, name), name)
 }

@@ -36,12 +36,12 @@ const timersModule = (): object => ({
 
 const timerPromisesModule = ({ currentRuntime }: RealmHost): object => {
   type Options = { readonly signal?: AbortSignal | undefined }
-  // `wait` creates this error in advance, so that the error's stack trace includes the learner's call.
   const abortError = (): Error =>
     Object.assign(new Error('The operation was aborted'), { name: 'AbortError', code: 'ABORT_ERR' })
   const wait = (ms: unknown = 1, value?: unknown, { signal }: Options = {}): Promise<unknown> =>
     new Promise((resolve, reject) => {
-      if (signal === undefined) return void currentRuntime().startTimer(ms, () => resolve(value), false)
+      if (signal === undefined) return void currentRuntime().startTimer(ms, () => resolve(value), /* repeats */ false)
+      // Create the error now, rather than on abort, so that its stack trace includes the learner's call.
       const error = abortError()
       if (signal.aborted) return reject(Object.assign(error, { cause: signal.reason }))
       const abort = (): void => {
@@ -52,7 +52,7 @@ const timerPromisesModule = ({ currentRuntime }: RealmHost): object => {
         signal.removeEventListener('abort', abort)
         resolve(value)
       }
-      const timer = currentRuntime().startTimer(ms, finish, false)
+      const timer = currentRuntime().startTimer(ms, finish, /* repeats */ false)
       signal.addEventListener('abort', abort)
     })
   // As in Node, ticks that pass while the loop's body is busy are not lost.
@@ -106,7 +106,9 @@ const assertModule = (host: RealmHost, name: string): object => {
   return Object.assign(name.endsWith('/strict') ? strict : variant(host.assert()), { strict })
 }
 
-const MODULES: Readonly<Record<string, (host: RealmHost, name: string) => object>> = {
+type ModuleFactory = (host: RealmHost, name: string) => object
+
+const MODULES: Readonly<Record<string, ModuleFactory>> = {
   assert: assertModule,
   'assert/strict': assertModule,
   crypto: cryptoModule,
@@ -118,18 +120,22 @@ const MODULES: Readonly<Record<string, (host: RealmHost, name: string) => object
 /** The Node.js modules that code on a simulated machine may import. The code gets a stand-in for each. */
 export const IMPORTABLE_MODULE_NAMES: readonly string[] = Object.keys(MODULES).map(name => `node:${name}`)
 
-/** The `node:` prefix of the name is optional. Undefined if simulated machines lack the module. */
-export const findNodeModuleStandInFactory = (name: string): (typeof MODULES)[string] | undefined =>
+/**
+ * Returns the function that builds the simulated version of a Node.js module, such as `node:timers` or just `timers`.
+ * Undefined if simulated machines lack the module.
+ */
+export const findModuleFactory = (name: string): ModuleFactory | undefined =>
   lookup(MODULES, name.replace(/^node:/, ''))
 
 /**
- * Wraps a module's exports so that every form of import works. Reading a missing export throws an error that lists the
- * available exports, because `undefined` would only confuse the learner.
+ * Wraps a module's exports so that named, default and `* as` imports all work. Reading a missing export throws an error
+ * that lists the available exports, because `undefined` would only confuse the learner.
  */
 export const toImportableModule = (moduleExports: object, name: string): object => {
   const known = Object.keys(moduleExports).join(', ')
   const module: object = new Proxy(moduleExports, {
     get: (target, key) => {
+      // `await import(...)` reads `then` to see whether the module is a promise, so that must not throw.
       if (key in target || typeof key === 'symbol' || key === 'then') return Reflect.get(target, key)
       throw new TypeError(`on a simulated machine, "${name}" has no "${key}", only ${known}`)
     },
