@@ -39,7 +39,7 @@ const folderWith = text => {
 const evaluate = text => {
   const realm = new Realm(new Int32Array(2))
   realm.monitor.startRun(false)
-  return realm.load({ file: 'mine.ts', text }, true).evaluate()
+  return realm.loadSolution({ file: 'mine.ts', text }).evaluate()
 }
 
 it("the starters, our solutions and the machines type-check in a learner's folder, with nothing installed", () => {

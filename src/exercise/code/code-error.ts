@@ -7,7 +7,8 @@ export interface CodeLocation {
 }
 
 /**
- * Describes a failure of the code itself, as opposed to a broken rule: a syntax error, exception, hang or API misuse.
+ * Describes a syntax error, an exception, a hang or a misuse of the API. Breaking one of the exercise's rules is not a
+ * code error.
  */
 export interface CodeErrorInfo extends CodeLocation {
   readonly text: string

@@ -31,7 +31,7 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
     before.set(start, opening + (before.get(start) ?? ''))
     after.set(end, (after.get(end) ?? '') + closing)
   }
-  const loop = (node: Node & { body: Node }): void => wrap(node.body, `{__hooks.loop(${lineOf(node)});`, '}')
+  const loop = (node: Node & { body: Node }): void => wrap(node.body, `{__hooks.enterLoopBody(${lineOf(node)});`, '}')
   const hookExpression = (node: Node): void => wrap(node, ` __hooks.afterExpression(${lineOf(node)},(`, '))')
   simple(parse(code, { ecmaVersion: ECMA_VERSION, locations: true }), {
     WhileStatement: loop,
@@ -46,9 +46,9 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
     },
     // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     CatchClause: ({ param, body }) => {
-      if (!param) wrap(body, '(__error){__hooks.caught(__error);', '}')
-      else if (param.type === 'Identifier') wrap(body, `{__hooks.caught(${param.name});`, '}')
-      else wrap({ ...body, start: param.start }, '__error){__hooks.caught(__error);try{throw __error}catch(', '}')
+      if (!param) wrap(body, '(__error){__hooks.enterCatch(__error);', '}')
+      else if (param.type === 'Identifier') wrap(body, `{__hooks.enterCatch(${param.name});`, '}')
+      else wrap({ ...body, start: param.start }, '__error){__hooks.enterCatch(__error);try{throw __error}catch(', '}')
     },
     // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     TemplateLiteral: ({ start }) => {
@@ -62,7 +62,7 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
       if (node.init?.type === 'CallExpression' || node.init?.type === 'UpdateExpression') hookExpression(node.init)
     },
     ReturnStatement: node => {
-      if (node.argument) wrap(node.argument, ` __hooks.returns(${lineOf(node)},(`, '))')
+      if (node.argument) wrap(node.argument, ` __hooks.beforeReturn(${lineOf(node)},(`, '))')
     },
     // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     CallExpression: ({ callee, arguments: [name] }) => {

@@ -2,8 +2,11 @@ import type { CodeErrorInfo, CodeLocation } from './code-error.ts'
 
 /** The most steps (loop iterations and function calls) that handling one event may take. */
 const MAX_STEPS_PER_EVENT = 1_000_000
-/** A run's budget of steps grows by this much for each ten simulated seconds. */
-const MAX_STEPS_PER_TEN_SECONDS = 50_000_000
+/**
+ * A run may take this many steps (loop iterations and function calls) in its first ten simulated seconds. Each further
+ * ten seconds add as many again to its budget.
+ */
+const STEP_ALLOWANCE_PER_TEN_SECONDS = 50_000_000
 
 /**
  * The most TypeErrors and ReferenceErrors that a solution may catch during one event. Beyond this, it is probably
@@ -35,11 +38,11 @@ export interface InstrumentationHooks {
   /** Called when a function is entered. Counts towards the limit that stops endless loops. */
   enterFunction(line: number): void
   /** Called at the start of each loop iteration. Counts towards the limit that stops endless loops. */
-  loop(line: number): void
+  enterLoopBody(line: number): void
   /** Called when a `catch` block is entered, so that an error which the block swallows can be reported. */
-  caught(error: unknown): void
+  enterCatch(error: unknown): void
   /** Called with the operand of each `return`, so that a reply object can be traced to its line. Returns `value`. */
-  returns(line: number, value: unknown): unknown
+  beforeReturn(line: number, value: unknown): unknown
   /**
    * Called with the result of an expression that may have changed a variable, so that the change can be attributed to
    * `line`. Returns `value`.
@@ -56,8 +59,8 @@ export class ExecutionMonitor {
   codeError: CodeErrorInfo | null = null
   steps = 0
   /**
-   * For each returned object, the line of its latest `return`, to show where a reply was made. Null unless the run is
-   * recorded.
+   * For each object that a function in the watched code has returned, the line of its latest `return`. A replay uses it
+   * to show where a reply was made. Null unless the run is recorded for a replay.
    */
   returnLineByObject: WeakMap<object, number> | null = null
   /**
@@ -66,16 +69,21 @@ export class ExecutionMonitor {
    */
   swallowedError: Error | null = null
   /**
-   * Called with the line number after the solution has run a statement that may have changed a variable, such as `x =
-   * 1`, `const y = f()` or `const id = next++`.
+   * The listener to which the `afterExpression` hook reports. It gets the line of each statement of the solution that
+   * may have changed a variable, such as `x = 1` or `const id = next++`.
    */
   onStatement: ((line: number) => void) | null = null
   #stepLimit = 0
+  /** The simulated second in which the latest event began. The watchdog gets a heartbeat whenever it advances. */
   #latestSimulatedSecond = 0
-  /** The TypeErrors and ReferenceErrors that the solution has caught during the current event. */
-  readonly #caught = new Set<Error>()
-  // The outermost loop that is still iterating as the step limit approaches. If the limit is reached, this loop is
-  // reported as endless.
+  /**
+   * The TypeErrors and ReferenceErrors that the solution has caught during this event, counted to detect endless
+   * retries.
+   */
+  readonly #caughtInEvent = new Set<Error>()
+  /**
+   * The loop to report as endless if the step limit is reached: the outermost one that still iterates near the limit.
+   */
   #suspectLoop: CodeLocation | null = null
   readonly #watchdogMemory: Int32Array
 
@@ -89,22 +97,26 @@ export class ExecutionMonitor {
     this.swallowedError = null
     this.onStatement = null
     this.returnLineByObject = isRecorded ? new WeakMap() : null
-    this.#stepLimit = MAX_STEPS_PER_TEN_SECONDS
+    this.#stepLimit = STEP_ALLOWANCE_PER_TEN_SECONDS
     this.#latestSimulatedSecond = 0
     this.heartbeat()
   }
 
-  /** Resets the step limit and the other state that is kept per event. */
-  startEvent(tenSecondPeriods: number, nowMs: number): void {
+  /**
+   * Prepares for the code to handle one event. The event may take `MAX_STEPS_PER_EVENT` steps, or what is left of the
+   * run's budget if that is less. The budget grows with `elapsedPeriods`, the number of periods of ten simulated
+   * seconds that have begun.
+   */
+  startEvent(elapsedPeriods: number, nowMs: number): void {
     // Whenever simulated time reaches a new second, tell the watchdog that the code is not hanging. Code that keeps
     // time moving but does too much work is stopped by `#stepLimit`.
     const second = Math.floor(nowMs / 1000)
     if (second > this.#latestSimulatedSecond) this.heartbeat()
     this.#latestSimulatedSecond = second
-    const runStepBudget = tenSecondPeriods * MAX_STEPS_PER_TEN_SECONDS
+    const runStepBudget = elapsedPeriods * STEP_ALLOWANCE_PER_TEN_SECONDS
     this.#stepLimit = Math.min(this.steps + MAX_STEPS_PER_EVENT, runStepBudget)
     this.#suspectLoop = null
-    if (this.#caught.size > 0) this.#caught.clear()
+    if (this.#caughtInEvent.size > 0) this.#caughtInEvent.clear()
   }
 
   /** Tells the watchdog that the code is not stuck. */
@@ -112,7 +124,10 @@ export class ExecutionMonitor {
     Atomics.add(this.#watchdogMemory, WATCHDOG_MEMORY_INDEXES.beat, 1)
   }
 
-  /** Sets the run's `codeError`, unless it is already set. The code is unwound at its next loop iteration or call. */
+  /**
+   * Sets the run's `codeError`, unless it is already set. The running code then throws at its next loop iteration or
+   * call.
+   */
   report(location: CodeLocation, text: string): void {
     this.codeError ??= { ...location, text }
   }
@@ -129,11 +144,11 @@ export class ExecutionMonitor {
     // ReferenceError is almost always a bug.
     if (this.swallowedError === null || (this.swallowedError.name === 'TypeError' && error.name !== 'TypeError'))
       this.swallowedError = error
-    this.#caught.add(error)
+    this.#caughtInEvent.add(error)
   }
 
   get hasCaughtTooMany(): boolean {
-    return this.#caught.size > MAX_CAUGHT_PER_EVENT
+    return this.#caughtInEvent.size > MAX_CAUGHT_PER_EVENT
   }
 
   /**
@@ -142,6 +157,7 @@ export class ExecutionMonitor {
    */
   withCodeBlocked<Result>(action: () => Result): Result | undefined {
     const { codeError } = this
+    // The hooks throw whenever `codeError` is set, so a dummy error blocks the code.
     this.codeError = CODE_BLOCKED
     try {
       return action()
@@ -170,10 +186,11 @@ export class ExecutionMonitor {
   }
 
   /**
-   * The hooks for one file, except `caught`, which `Realm` supplies. Only the learner's file (`isSolution`) reports its
-   * current line number. That number goes to `onStatement`, and into the error message after a hang.
+   * The hooks for one file. `Realm` adds `enterCatch`, because that hook has to know which machine is running. Only the
+   * learner's file (`isSolution`) reports its current line number. That number goes to `onStatement`, and into the
+   * error message after a hang.
    */
-  hooksFor(file: string, isSolution: boolean): Omit<InstrumentationHooks, 'caught'> {
+  hooksFor(file: string, isSolution: boolean): Omit<InstrumentationHooks, 'enterCatch'> {
     const step = (line: number): void => {
       if (this.codeError !== null) throw HALT
       this.#watchdogMemory[WATCHDOG_MEMORY_INDEXES.line] = isSolution ? line : 0
@@ -185,7 +202,7 @@ export class ExecutionMonitor {
     }
     return {
       enterFunction: step,
-      loop: line => {
+      enterLoopBody: line => {
         // Find the loop to blame. Loops inside the endless loop keep iterating too, whereas loops around it are stuck
         // in one iteration. So of the loops that still iterate near the limit, the endless loop is the outermost, with
         // the lowest line number.
@@ -197,7 +214,7 @@ export class ExecutionMonitor {
         if (isSolution) this.onStatement?.(line)
         return value
       },
-      returns: (line, value) => {
+      beforeReturn: (line, value) => {
         if (typeof value === 'object' && value !== null) this.returnLineByObject?.set(value, line)
         return value
       },

@@ -1,6 +1,6 @@
 import { types } from 'node:util'
 
-/** Anything nested deeper than this is taken for a circular reference. */
+/** A circular reference nests without end, so anything nested deeper than this is taken for one. */
 const MAX_DEPTH = 200
 
 /** Whether the value is an array or a plain object, from any realm. */
@@ -16,8 +16,9 @@ const nonPlainObjectProblem = (value: object): string | null => {
 }
 
 /**
- * Says why a value cannot be serialised as JSON, and how to fix it. Returns null for a valid value, which includes
- * `undefined` and anything with a `toJSON` method. `JSON.stringify` would silently mangle most invalid values.
+ * Says why a value cannot be serialised as JSON, and how to fix it. `JSON.stringify` would silently mangle most such
+ * values. Returns null if there is no problem. An object with a `toJSON` method is accepted. So is `undefined`, which
+ * just means that a value is absent.
  */
 export const findJsonProblem = (value: unknown, depth = 0): string | null => {
   if (typeof value === 'number')

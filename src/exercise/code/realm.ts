@@ -14,13 +14,15 @@ import { createRealmHost, type MachineRuntime, type RealmHost } from './supplied
 type ModuleExports = Readonly<Record<string, unknown>>
 
 /**
- * A compiled file. `evaluate` runs the file and returns its exports. Every evaluation has its own variables and its own
- * `globalThis`.
+ * A compiled file. `evaluate` runs the file and returns its exports. Every evaluation has its own variables, and a
+ * fresh object that stands in for `globalThis`, so that machines cannot share state through it.
  */
 export interface CompiledModule {
   readonly file: string
   evaluate(): ModuleExports
 }
+
+type ModulesBySpecifier = Readonly<Record<string, CompiledModule>>
 
 /**
  * Returns built-ins and helpers that belong to the realm. This function is turned into text and evaluated inside the
@@ -30,9 +32,11 @@ const createRealmIntrinsics = () => ({
   Promise,
   Error,
   parse: JSON.parse,
-  // The names of the globals that `Realm.load` protects from assignment. Two are left out: `eval`, which strict code
-  // cannot redeclare, and `globalThis`, which each evaluation of a file gets afresh.
-  globals: Object.freeze(Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name))),
+  // The globals that a loaded file must not replace, as in `Map = null`. Strict code cannot assign to `eval` anyway,
+  // and a file sees only a stand-in for `globalThis`.
+  protectedGlobalNames: Object.freeze(
+    Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name)),
+  ),
   // Wraps a function in one that belongs to the realm. When the wrapper is used as a promise callback, it goes into the
   // realm's microtask queue, which `drain` runs, rather than into Node's queue.
   wrapInRealm:
@@ -67,9 +71,8 @@ export class Realm {
   readonly restoreBuiltIns: () => void
   /**
    * `DONT_CONTEXTIFY` gives the context an ordinary global object, so that assigning to an undeclared name always
-   * throws. Node's default global object is unreliable here: such an assignment throws on roughly its first ten
-   * executions, and then succeeds. A mistyped name would fail a few runs, and then become a variable that all machines
-   * share.
+   * throws. With Node's default global object, such an assignment throws only the first few times, and then succeeds. A
+   * mistyped name would fail a few runs, and then become a variable that all machines share.
    */
   readonly #context = createContext(constants.DONT_CONTEXTIFY, {
     microtaskMode: 'afterEvaluate',
@@ -99,15 +102,27 @@ export class Realm {
     this.intrinsics = createIntrinsics()
   }
 
+  /** Compiles the learner's file without running it. Throws UnusableCodeError if it does not compile. */
+  loadSolution(source: TextFile): CompiledModule {
+    this.#solutionFile = source.file
+    return this.#load(source, { isSolution: true, imports: {} })
+  }
+
   /**
-   * Compiles a file without running it. `isSolution` marks the learner's file. `imports` holds the other modules that
-   * the file may import, keyed by specifier. Throws UnusableCodeError if the file does not compile.
+   * Compiles one of the exercise's own files, such as judge.ts, without running it. `imports` holds the other modules
+   * that the file may import. Throws UnusableCodeError if the file does not compile.
    */
-  load(source: TextFile, isSolution: boolean, imports: Readonly<Record<string, CompiledModule>> = {}): CompiledModule {
+  loadExerciseFile(source: TextFile, imports: ModulesBySpecifier = {}): CompiledModule {
+    return this.#load(source, { isSolution: false, imports })
+  }
+
+  #load(
+    source: TextFile,
+    { isSolution, imports }: { isSolution: boolean; imports: ModulesBySpecifier },
+  ): CompiledModule {
     const { file } = source
-    if (isSolution) this.#solutionFile = file
-    // Create the stand-ins for imported `node:` modules now, rather than when they are required. Creating a stand-in
-    // evaluates a script, and in the middle of a run that would also drain the realm's microtask queue.
+    // Create the stand-ins for imported `node:` modules now, rather than when they are required in the middle of a run.
+    // Creating one evaluates a script, and after every script Node runs the realm's pending microtasks.
     const nodeModules = new Map<string, object>()
     const code = compileAndInstrument(source, name => {
       const moduleExports = createNodeModuleStandIn(this.#context, this.#host, name)
@@ -116,11 +131,11 @@ export class Realm {
     })
     const filename = `exercise-file-${this.#files.push(file) - 1}`
     // The wrapper redeclares every global with `const`, so that the loaded code cannot replace one by assigning to it.
-    const names = this.intrinsics.globals.join()
+    const names = this.intrinsics.protectedGlobalNames.join()
     const wrapped = `(all => { const {${names}} = all; return [{${names}}, (__hooks, module, exports, require, globalThis, global) => function () {${code}\n}] })(this)`
     try {
       const [globals, bind] = runInContext(wrapped, this.#context, { filename })
-      const hooks: InstrumentationHooks = { ...this.monitor.hooksFor(file, isSolution), caught: this.#onCaught }
+      const hooks: InstrumentationHooks = { ...this.monitor.hooksFor(file, isSolution), enterCatch: this.#onCaught }
       const require = (name: string): unknown => nodeModules.get(name) ?? lookup(imports, name)?.evaluate() ?? {}
       const evaluate = (): ModuleExports => {
         const module = { exports: {} }
@@ -140,7 +155,7 @@ export class Realm {
   }
 
   /**
-   * The location of the error's topmost stack frame that lies in a file compiled by `load`. If there is no such frame,
+   * The location of the error's topmost stack frame that lies in one of the loaded files. If there is no such frame,
    * returns `file` without a line.
    */
   locationOf(error: unknown, file: string): CodeLocation {

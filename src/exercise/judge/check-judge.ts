@@ -5,9 +5,10 @@ import type { Realm } from '../code/realm.ts'
 import { findScenarioProblem, withLearnerInjectedFault } from '../run/scenario.ts'
 import { FAULT_FREE_RUN_COUNT, SolutionRunner } from './solution-runner.ts'
 
+/** Options for testing that an exercise's judge tells right solutions from wrong ones. */
 export interface JudgeCheckOptions {
   readonly seed: number
-  /** In how many of the exercise's `runs`, at least, a deliberately wrong solution must break its intended rule. */
+  /** A solution that is wrong on purpose must break its intended rule in at least this many runs. */
   readonly minFailingRuns: number
 }
 
@@ -45,11 +46,12 @@ const findVerdictMismatch = async (
 }
 
 /**
- * Tests an exercise's judge, and returns the problems found. It checks that:
+ * Tests that an exercise's judge tells right solutions from wrong ones, and returns the problems found. It checks that:
  * - the reference solution passes, and survives each fault that the learner can inject with a key press
  * - the starter code and each sample solution break the rule that the author names for them; if no rule is named, they
  *   must pass
- * - the starter code passes the runs without faults, unless it is only a skeleton (`starter.empty`)
+ * - the starter code passes the runs without faults, because an exercise starts from code that works until something
+ *   fails; a starter that the author marks as `empty` is exempt
  */
 export const checkJudge = async (
   realm: Realm,

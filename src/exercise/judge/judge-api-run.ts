@@ -22,7 +22,10 @@ const operationOf = ({ call, kind, key = '', value = null }: Access, index: numb
   returnedUs: call.endMs === null || call.outcome === 'timeout' ? null : msToUs(call.endMs),
 })
 
-/** A finished run as the rules of an exercise's judge.ts receive it. */
+/**
+ * Converts a finished run into the `Run` that the rules of an exercise's judge.ts receive. The names of its fields
+ * belong to the API for authors, in netsplit-judge.d.ts.
+ */
 export const toJudgeApiRun = ({
   scenario,
   simulation,
@@ -36,12 +39,14 @@ export const toJudgeApiRun = ({
   endMs: simulation.nowMs,
   requests: [...requests.started],
   calls: network.calls,
+  // The same calls from the server's side: a call whose answer was lost on the way back counts as answered.
   get served() {
     return network.calls.map(call => call.asSeenByServer())
   },
   messages: network.packets,
   notes: notes.all,
   faults: faults.occurrences,
+  // Like a rule, this returns undefined if the history is linearizable, and otherwise describes the violation.
   linearizable: (accesses, { model = 'register', initial } = {}) => {
     const history = accesses.map(operationOf).sort((a, b) => a.invokedUs - b.invokedUs)
     // A counterexample (`evidence`) is needed only when the run is recorded for the learner to watch. In any other run,
@@ -52,6 +57,7 @@ export const toJudgeApiRun = ({
     const { explanation, clash } = verdict.evidence
     const timesUs = history.filter(({ id }) => clash.includes(id)).map(op => op.returnedUs ?? op.invokedUs)
     const atMs = timesUs.length === 0 ? null : Math.max(...timesUs) / 1000
+    // The checker writes a missing value as `nil`, but the learner's code knows it as `null`.
     return { text: explanation.replace(/\bnil\b/g, 'null'), atMs }
   },
 })

@@ -18,12 +18,17 @@ export interface JudgeOptions {
 export interface JudgeWorkers {
   start(): void
   stop(): void
-  /** Tells the workers which run the judge has reached, so that they stay ahead of it. */
+  /**
+   * Tells the workers which run the judge has reached. They take only later runs, so that the judge seldom has to wait
+   * for them.
+   */
   advanceTo(runIndex: number): void
   /**
-   * The cost of a run in simulated events, if a worker has found that the run passes. The judge then skips the run, but
-   * still counts its cost, so that the verdict does not depend on the workers. Null if the run fails or no worker has
-   * tried it, in which case the judge executes the run itself.
+   * The computing effort of a run, in simulated events, if a worker has found that the run passes. Null if the run
+   * fails or no worker has tried it, in which case the judge executes the run itself.
+   *
+   * The judge skips a passing run, but still counts its cost against the budgets that end its searches. The searches
+   * then end at the same run with or without workers.
    */
   costOfPassingRun(runIndex: number): Promise<number | null>
 }
@@ -39,21 +44,27 @@ interface Failure extends ScenarioResult {
 /** After the first failing run, the judge tries new scenarios for a smaller failure until either limit is reached. */
 const EXTRA_SEARCH_BUDGET = { runs: 30, events: 20_000 }
 /**
- * Once shrinking has cost this many simulated events for one rule, the judge does not begin to shrink another run. It
- * still finishes the current one, for which `shrinkFailure` has its own, larger budget.
+ * The judge shrinks several runs that break the same rule, because some shrink further than others. It begins the next
+ * one only while the earlier ones have cost less than this in total, in simulated events. A run that it has begun to
+ * shrink may cost more.
  */
 const SHRINKING_CUTOFF_EVENTS = 15_000
 /**
  * After a failure, the judge tries further runs to count how often each rule is broken. This is the total budget for
- * those runs, in simulated events.
+ * those runs, in simulated events. The number is a rough choice.
  */
 const COUNTING_BUDGET_EVENTS = 250_000
 
+const MIN_RUNS_BEFORE_WORKERS = 15
+const MIN_EVENTS_LEFT_FOR_WORKERS = 200_000
+
 /**
- * `JudgeWorkers` are slow to start. The judge starts them only after executing `runs` runs itself, and only if it
- * expects the remaining runs to cost more than `events` simulated events.
+ * Workers are slow to start, so they pay only if much work is left. The judge estimates that work from the average cost
+ * of its runs so far. Both thresholds are rough choices.
  */
-const WORKER_THRESHOLD = { runs: 15, events: 200_000 }
+const areWorkersWorthStarting = (runner: SolutionRunner, runsDone: number, totalRuns: number): boolean =>
+  runsDone >= MIN_RUNS_BEFORE_WORKERS &&
+  (runner.totalCostInEvents / runsDone) * (totalRuns - runsDone) > MIN_EVENTS_LEFT_FOR_WORKERS
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<JudgedRecording> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
@@ -64,7 +75,7 @@ const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: s
 
 const MAX_FAILURES_TO_SHRINK = 8
 
-/** Shrinks a few of the runs that break `rule`, and returns their replays, smallest `scenarioSizeOf` first. */
+/** Shrinks up to `MAX_FAILURES_TO_SHRINK` of the runs that break `rule`, and returns their replays, smallest first. */
 const smallestReplays = async (
   runner: SolutionRunner,
   failures: readonly Failure[],
@@ -94,8 +105,8 @@ const distinctReplays = (replays: readonly JudgedRecording[]): JudgedRecording[]
 const FAULTY_SCENARIOS_TO_COMPARE = 10
 
 /**
- * Finds a scenario for the learner to watch once their solution has passed. It tries a few scenarios, and picks the
- * smallest in which a fault strikes, or else the smallest of all.
+ * Finds a scenario for the learner to watch once their solution has passed. It tries the first scenarios after the
+ * fault-free ones, and picks the smallest in which a fault strikes, or else the smallest of all.
  */
 const findScenarioToShowOnPass = async (runner: SolutionRunner, seed: number): Promise<ExerciseScenario> => {
   const scenarios: ExerciseScenario[] = []
@@ -107,11 +118,15 @@ const findScenarioToShowOnPass = async (runner: SolutionRunner, seed: number): P
 
 /** How many failures of each rule are kept as candidates for shrinking. */
 const MAX_FAILURES_PER_RULE = 100
+/** How many replays each broken rule may add to the verdict. The number is a rough choice. */
+const MAX_REPLAYS_PER_RULE = 3
 
 /**
- * Yields updates of the verdict: the growing counts of runs, then a failing run as soon as one has been shrunk, and
- * finally the status. After a failure, the judge tries further runs, within a budget, to count how often each rule is
- * broken.
+ * Runs a solution through random scenarios in search of one that breaks a rule. Yields updates of the verdict: the
+ * growing counts of runs, then a failing run as soon as one has been shrunk, and finally the status. After a failure,
+ * the judge tries further runs, within a budget, to count how often each rule is broken.
+ *
+ * `workers` only make the search faster. They try upcoming runs on other cores, and the judge skips those that pass.
  */
 export async function* judgeSolution(
   runner: SolutionRunner,
@@ -120,33 +135,30 @@ export async function* judgeSolution(
 ): AsyncGenerator<Partial<ExerciseVerdict>> {
   const { seed, runs, lastFailedScenario, maxReplays = 1 } = options
   const failures: Failure[] = []
-  const broken: Record<string, number> = {}
+  const breachCounts: Record<string, number> = {}
   const brokenRules = (): string[] =>
-    [CODE_ERROR_PSEUDO_RULE, ...Object.keys(runner.exercise.rules)].filter(id => Object.hasOwn(broken, id))
+    [CODE_ERROR_PSEUDO_RULE, ...Object.keys(runner.exercise.rules)].filter(id => Object.hasOwn(breachCounts, id))
   let runCount = 0
   const countRun = (originalScenario: ExerciseScenario, result: ScenarioResult): void => {
     runCount++
-    for (const id of result.breaches.keys()) broken[id] = (broken[id] ?? 0) + 1
-    if ([...result.breaches.keys()].some(id => broken[id]! <= MAX_FAILURES_PER_RULE))
+    for (const id of result.breaches.keys()) breachCounts[id] = (breachCounts[id] ?? 0) + 1
+    if ([...result.breaches.keys()].some(id => breachCounts[id]! <= MAX_FAILURES_PER_RULE))
       failures.push({ ...result, originalScenario })
   }
   async function* runWhile(shouldContinue: () => boolean): AsyncGenerator<Partial<ExerciseVerdict>> {
-    while (runCount < runs && !(CODE_ERROR_PSEUDO_RULE in broken) && shouldContinue()) {
-      const isLongSearch =
-        runCount >= WORKER_THRESHOLD.runs &&
-        (runner.totalCostInEvents / runCount) * (runs - runCount) > WORKER_THRESHOLD.events
+    while (runCount < runs && !(CODE_ERROR_PSEUDO_RULE in breachCounts) && shouldContinue()) {
       if (failures.length > 0) workers?.stop()
-      else if (isLongSearch) workers?.start()
+      else if (areWorkersWorthStarting(runner, runCount, runs)) workers?.start()
       workers?.advanceTo(runCount)
-      const cost = await workers?.costOfPassingRun(runCount)
-      if (cost) {
-        runner.totalCostInEvents += cost
+      const costOfSkippedRun = await workers?.costOfPassingRun(runCount)
+      if (costOfSkippedRun) {
+        runner.totalCostInEvents += costOfSkippedRun
         runCount++
       } else {
         const scenario = runner.generateScenario(seed, runCount)
         countRun(scenario, await runner.run(scenario))
       }
-      if (runCount % 20 === 0) yield { runs: runCount, broken }
+      if (runCount % 20 === 0) yield { runs: runCount, broken: breachCounts }
     }
   }
 
@@ -166,15 +178,16 @@ export async function* judgeSolution(
     return yield { status: 'passed', runs: runCount, replays: survived.rule === null ? [survived] : [] }
   }
   const replays = await smallestReplays(runner, failures, rule)
-  yield { runs: runCount, broken, replays: replays.slice(0, 1), codeError: replays[0]?.codeError ?? null }
+  yield { runs: runCount, broken: breachCounts, replays: replays.slice(0, 1), codeError: replays[0]?.codeError ?? null }
 
   const limit = runner.totalCostInEvents + COUNTING_BUDGET_EVENTS
   yield* runWhile(() => runner.totalCostInEvents < limit)
   for (const id of rule === CODE_ERROR_PSEUDO_RULE ? [] : brokenRules())
     if (maxReplays > 1 || id === CODE_ERROR_PSEUDO_RULE)
-      replays.push(...(await smallestReplays(runner, failures, id)).slice(0, 3))
+      replays.push(...(await smallestReplays(runner, failures, id)).slice(0, MAX_REPLAYS_PER_RULE))
   // A code error matters more than a broken rule, even if it was found later, so its run is shown first.
   replays.sort((a, b) => Number(b.codeError !== null) - Number(a.codeError !== null))
   const codeError = replays[0]?.codeError ?? null
-  yield { status: 'failed', runs: runCount, broken, codeError, replays: distinctReplays(replays).slice(0, maxReplays) }
+  const shown = distinctReplays(replays).slice(0, maxReplays)
+  yield { status: 'failed', runs: runCount, broken: breachCounts, codeError, replays: shown }
 }

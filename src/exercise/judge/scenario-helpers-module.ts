@@ -11,6 +11,6 @@ export const createScenarioHelpersModule = (realm: Realm): CompiledModule => ({
   file: FILE,
   evaluate: () => {
     const text = readFileSync(new URL(`../lessons/exercises/${FILE}`, import.meta.url), 'utf8')
-    return realm.load({ file: FILE, text }, false).evaluate()
+    return realm.loadExerciseFile({ file: FILE, text }).evaluate()
   },
 })

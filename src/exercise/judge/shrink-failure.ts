@@ -6,8 +6,11 @@ const MIN_BUDGET_EVENTS = 40_000
 const MAX_BUDGET_EVENTS = 600_000
 
 /**
- * The budget for shrinking a failing run, in simulated events. It grows with the run's cost, except after a code error:
- * a costly run of that kind was probably flooding a resource, and repeating it would only use up memory.
+ * The budget for shrinking a failing run, in simulated events. It grows with the run's cost, because shrinking reruns
+ * it many times.
+ *
+ * A run that ended in a code error gets only the minimum. If such a run was costly, the code probably ran wild, for
+ * example by sending messages without end, and each rerun would fill memory with them again.
  */
 const budgetFor = ({ codeError, costInEvents }: ScenarioResult): number =>
   codeError === null

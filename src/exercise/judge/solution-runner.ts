@@ -36,17 +36,20 @@ export interface ScenarioResult {
    */
   readonly scenario: ExerciseScenario
   /**
-   * The broken rules, keyed by rule id, in the order of exercise.yaml. If the run ended early, the only entry is the
-   * code error (`CODE_ERROR_PSEUDO_RULE`) or broken rule that ended it.
+   * How and when each broken rule was broken, keyed by rule id, in the order of exercise.yaml. If the run ended early,
+   * the only entry is the code error (`CODE_ERROR_PSEUDO_RULE`) or broken rule that ended it.
    */
   readonly breaches: ReadonlyMap<string, Breach>
   readonly codeError: CodeErrorInfo | null
   /**
    * A ReferenceError or TypeError that the solution has caught, which may be due to a typo. Always null unless the run
-   * is recorded.
+   * is being recorded for the learner to watch.
    */
   readonly swallowedError: CodeErrorInfo | null
-  /** The computing effort that the run took, roughly in simulated events. */
+  /**
+   * The computing effort that the run took, which counts against the judge's budgets for searching and shrinking. It is
+   * the number of simulated events, plus the run's other work, such as loop iterations, converted into events.
+   */
   readonly costInEvents: number
 }
 
@@ -54,14 +57,25 @@ export interface ScenarioResult {
 export const FAULT_FREE_RUN_COUNT = 5
 
 /**
- * Runs one solution through the scenarios that the exercise's judge.ts generates. The constructor throws
- * UnusableCodeError if a file does not compile. The methods throw UnusableCodeError if judge.ts misbehaves or a run is
- * not repeatable.
+ * Estimates the computing effort of a finished run, in simulated events. `codeSteps` counts the code's loop iterations
+ * and calls. The numbers are rough choices.
+ */
+const estimateCostInEvents = ({ simulation, network, quota }: ExerciseCluster, codeSteps: number): number => {
+  const fixedCost = 20
+  const eventCount = simulation.world.nextIndex
+  const jsonCharacters = quota.used.characters
+  return fixedCost + eventCount + network.packets.length + codeSteps / 50 + jsonCharacters / 500
+}
+
+/**
+ * Runs one solution through the scenarios that the exercise's judge.ts generates. It throws UnusableCodeError, naming
+ * the file at fault, whenever no verdict is possible: if a file does not compile, judge.ts misbehaves or a run is not
+ * repeatable.
  */
 export class SolutionRunner {
   readonly exercise: Exercise
   /**
-   * The computing effort of all runs so far, roughly in simulated events. Budgets are measured in this effort rather
+   * The sum of `ScenarioResult.costInEvents` over all runs so far. Budgets are measured in this computing effort rather
    * than in time, so that a verdict is the same on every computer.
    */
   totalCostInEvents = 0
@@ -69,8 +83,8 @@ export class SolutionRunner {
   readonly #judge: JudgeModule
 
   constructor(realm: Realm, exercise: Exercise, source: TextFile) {
-    const solution = realm.load(source, true)
-    const machines = realm.load(exercise.files.machines, false)
+    const solution = realm.loadSolution(source)
+    const machines = realm.loadExerciseFile(exercise.files.machines)
     this.exercise = exercise
     this.#compiled = { exercise, realm, solution, machines, solutionText: source.text }
     const imports: Record<string, CompiledModule> = {
@@ -78,8 +92,8 @@ export class SolutionRunner {
       './netsplit-days': createScenarioHelpersModule(realm),
     }
     for (const { id, judge } of exercise.earlierExercisesInProject)
-      imports[`../${id}/judge`] = realm.load(judge, false, { ...imports })
-    const judgeExports: unknown = this.#runAuthorCode(realm.load(exercise.files.judge, false, imports).evaluate)
+      imports[`../${id}/judge`] = realm.loadExerciseFile(judge, { ...imports })
+    const judgeExports: unknown = this.#runAuthorCode(realm.loadExerciseFile(exercise.files.judge, imports).evaluate)
     this.#judge = judgeExports as JudgeModule
     const { day, rules = {}, watch } = this.#judge
     this.#compiled = { ...this.#compiled, createWatcher: watch }
@@ -149,9 +163,9 @@ export class SolutionRunner {
   }
 
   /**
-   * Reruns a replay's scenario to record the variables that the solution exposes through `machine.inspect`. Variables
-   * are read for display only in this rerun. If the rerun differs from the original run, it is discarded, so displaying
-   * variables cannot affect the verdict or the story.
+   * Reruns a replay's scenario to record the variables that the solution exposes through `machine.inspect`, for
+   * display. Reading them runs the learner's code, which could change the run. The rerun is therefore discarded if it
+   * differs from the original, so that displaying variables cannot affect the verdict or the story.
    */
   async inspect(replay: JudgedRecording): Promise<JudgedRecording> {
     const cluster = new ExerciseCluster(this.#compiled, replay.scenario, true)
@@ -187,11 +201,7 @@ export class SolutionRunner {
     const rejections = await collectRejections(() => cluster.run())
     realm.restoreBuiltIns()
     const swallowedError = cluster.recorder && realm.swallowedError
-    const { simulation, network, quota } = cluster
-    // Estimate the computing effort of the run, in simulated events. The weights are heuristic. `steps` counts the
-    // code's loop iterations and calls, and `characters` counts the JSON text that the code sends or stores.
-    const costInEvents =
-      20 + simulation.world.nextIndex + network.packets.length + realm.monitor.steps / 50 + quota.used.characters / 500
+    const costInEvents = estimateCostInEvents(cluster, realm.monitor.steps)
     this.totalCostInEvents += costInEvents
     const startTimesMs = new Map(cluster.requests.started.map(({ id, atMs }) => [id, atMs]))
     const requests = cluster.scenario.requests.map(request => ({

@@ -72,7 +72,7 @@ export const installAbortController = ({ currentRuntime, define }: RealmHost): v
       const signal = new Signal()
       // Created before the timer fires, so that its stack trace has the learner's line.
       const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError')
-      currentRuntime().startTimer(ms, () => abort(signal, reason), false)
+      currentRuntime().startTimer(ms, () => abort(signal, reason), /* repeats */ false)
       return signal
     }
     static any(sources: Iterable<Signal>): Signal {

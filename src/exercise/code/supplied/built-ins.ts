@@ -21,7 +21,8 @@ export const watchHandledRejections = (onHandled: (error: unknown) => void): voi
  * Seals the built-in objects, which all machines and runs share, so that no property can be added or deleted. Returns a
  * function to call between runs, which restores overwritten properties such as `Math.random`.
  *
- * `Object.freeze` would need no restoring, but would also forbid `this.name = ...` in a subclass of Error.
+ * `Object.freeze` would need no restoring. But an object cannot assign to a property that it inherits from a frozen
+ * prototype, so `this.name = ...` would throw in a subclass of Error.
  */
 export const sealAndSnapshotBuiltIns = (): (() => void) => {
   type Properties = Record<PropertyKey, unknown>

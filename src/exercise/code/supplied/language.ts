@@ -131,19 +131,22 @@ export const installConsumingIteratorHelpers = ({ define }: RealmHost): void => 
   })
 }
 
-/** Adds the global `Iterator`, with `Iterator.from`. */
+/** Polyfills the global `Iterator` class, which Node 20 lacks, and `Iterator.from`. */
 export const installIteratorGlobal = ({ define }: RealmHost): void => {
+  // An array's iterator inherits from the prototype of array iterators, and that from the prototype of all iterators.
   const prototype = Object.getPrototypeOf(Object.getPrototypeOf([].values()))
   function* from(source: Items | Iterator<unknown>) {
     yield* Symbol.iterator in Object(source) ? (source as Items) : ({ [Symbol.iterator]: () => source } as Items)
   }
-  function base() {}
-  define(globalThis, { Iterator: Object.assign(base, { prototype, from }) })
+  // This is a function rather than a class, because the `prototype` of a class cannot be replaced.
+  function emptyConstructor() {}
+  define(globalThis, { Iterator: Object.assign(emptyConstructor, { prototype, from }) })
 }
 
 /**
- * Removes the features that exist only in newer versions of Node and have no polyfill here. WebAssembly is removed too,
- * because compiling it takes wall-clock time, which would make runs nondeterministic.
+ * Removes the features that only newer versions of Node have and that have no polyfill here, so that a solution behaves
+ * alike on every version. WebAssembly is removed too, because compiling it takes wall-clock time, which would make runs
+ * nondeterministic.
  */
 export const removeUnsupportedBuiltIns = (): void => {
   const remove = (target: object, names: string): void => {

@@ -55,5 +55,8 @@ export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   crypto: (): typeof import('node:crypto') => lazyRequire('node:crypto'),
 })
 
-/** The bridge from the exercise's `node:vm` context (the realm) to Node.js and to the running machine. */
+/**
+ * The bridge from the exercise's `node:vm` context (the realm) to Node.js and to the simulated machine whose code is
+ * running.
+ */
 export type RealmHost = ReturnType<typeof createRealmHost>
