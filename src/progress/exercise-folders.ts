@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { mkdir, rm } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { isAbsolute, join } from 'node:path'
 import { parseJsonWithComments } from '../files/json-with-comments.ts'
 import { decodeTextOrThrow, readUserFile, UnreadableFileError } from '../files/read-file.ts'
@@ -14,15 +14,14 @@ const MAX_BYTES = 2 ** 20
  * The list of recent folders has a file of its own. It is kept out of the progress journal, which people export,
  * because paths are specific to one machine and often contain a person's name.
  */
-const pathOf = (directory: string): string => join(directory, 'exercise-folders.json')
+const pathOf = (configFolder: string): string => join(configFolder, 'exercise-folders.json')
 
-/**
- * The folders in which exercises were opened, most recent first. `directory` is the config folder. A list that cannot
- * be read counts as empty.
- */
-export const readRecentExerciseFolders = (directory: string): readonly string[] => {
+/** The folders in which exercises were opened, most recent first. A list that cannot be read counts as empty. */
+export const readRecentExerciseFolders = (configFolder: string): readonly string[] => {
   try {
-    const list = parseJsonWithComments(decodeTextOrThrow(readUserFile(pathOf(directory), MAX_BYTES) ?? Buffer.alloc(0)))
+    const list = parseJsonWithComments(
+      decodeTextOrThrow(readUserFile(pathOf(configFolder), MAX_BYTES) ?? Buffer.alloc(0)),
+    )
     return Array.isArray(list) ? list.filter(folder => typeof folder === 'string' && isAbsolute(folder)) : []
   } catch (error) {
     if (error instanceof UnreadableFileError) return []
@@ -31,23 +30,23 @@ export const readRecentExerciseFolders = (directory: string): readonly string[] 
 }
 
 /**
- * Puts the absolute paths `latest` at the front of the list of recent exercise folders, which is kept in the config
- * folder `directory`. Never rejects, because exercises work without the list.
+ * Puts `openedFolders`, which are absolute paths, at the front of the list of recent exercise folders. Never rejects,
+ * because exercises work without the list.
  */
-export const recordRecentExerciseFolders = (directory: string, latest: readonly string[]): Promise<void> =>
-  makeFolder({ mkdir }, directory)
-    .then(() => withFileLock(pathOf(directory), () => prepend(directory, latest)))
+export const recordRecentExerciseFolders = (configFolder: string, openedFolders: readonly string[]): Promise<void> =>
+  makeFolder(configFolder)
+    .then(() => withFileLock(pathOf(configFolder), () => prepend(configFolder, openedFolders)))
     .catch(() => {})
 
-const prepend = async (directory: string, latest: readonly string[]): Promise<void> => {
-  const known = readRecentExerciseFolders(directory)
-  if (latest.every((folder, index) => folder === known[index])) return
-  const all = [...new Set([...latest, ...known])]
+const prepend = async (configFolder: string, openedFolders: readonly string[]): Promise<void> => {
+  const known = readRecentExerciseFolders(configFolder)
+  if (openedFolders.every((folder, index) => folder === known[index])) return
+  const all = [...new Set([...openedFolders, ...known])]
   // A missing folder may just be on an unplugged drive, so forget missing folders only when the list is full.
   const kept = all.length > MAX_FOLDERS ? all.filter(existsSync).slice(0, MAX_FOLDERS) : all
-  await writeFileDurably(pathOf(directory), `${JSON.stringify(kept, null, 2)}\n`, true)
+  await writeFileDurably(pathOf(configFolder), `${JSON.stringify(kept, null, 2)}\n`, true)
 }
 
 /** Deletes the list of recent exercise folders, but not the folders themselves. */
-export const clearRecentExerciseFolders = (directory: string): Promise<void> =>
-  rm(pathOf(directory), { force: true }).catch(() => {})
+export const clearRecentExerciseFolders = (configFolder: string): Promise<void> =>
+  rm(pathOf(configFolder), { force: true }).catch(() => {})

@@ -8,7 +8,8 @@ const STALE_MS = 5_000
 
 /**
  * Runs a short update of a file while holding a lock against other processes. The lock is a folder beside the file,
- * because creating a folder is atomic even on network file systems.
+ * because creating a folder is atomic even on network file systems. A lock older than `STALE_MS` is removed, so that a
+ * killed process cannot block the others for ever.
  */
 export const withFileLock = async (path: string, update: () => Promise<void>): Promise<void> => {
   const lock = `${path}.lock`

@@ -33,13 +33,18 @@ export class JournalFile {
   readonly #records = new Map<string, JournalRecord>()
   /** The keys of the `#records` that are in the file on disk. The others have yet to be written. */
   readonly #keysInFile = new Set<string>()
-  // The file's device, inode and creation time at the last read. A change means that the file was replaced.
+  /** The file's device, inode and creation time at the last read. A change means that the file was replaced. */
   #fileIdentity = ''
   #readOffset = 0
-  /** Tags the events of this process, so that a `reset` record can discard them (see `Journal`). */
+  /**
+   * Tags the events that this process writes. A reset names the events to discard by these tags, because their
+   * positions in the file change when the journals of two computers are merged.
+   */
   #writerId = randomId()
-  // Whether the next write must append a `damage-known` record. That record marks the corrupt lines above it as
-  // reported, so that the learner is not warned about them again.
+  /**
+   * Whether the next write must append a `damage-known` record. That record marks the damaged lines above it as
+   * reported, so that the learner is not warned about them again.
+   */
   #needsDamageMarker: boolean
 
   constructor(
@@ -73,8 +78,8 @@ export class JournalFile {
       await this.#readNewLines(file)
       const isNew = this.#readOffset === 0
       do {
-        // After a reset of the progress, events tagged with our old `#writerId` are ignored, so take a new id. Another
-        // process may also reset just after our write, in which case this loop writes `events` again.
+        // A reset lists writer ids, and discards every event that is tagged with one, even a future event. So take a
+        // new id if ours is listed.
         if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
         const missing = withoutDiscardedEvents(this.records).filter(
           record => !this.#keysInFile.has(recordKeyOf(record)),
@@ -82,6 +87,8 @@ export class JournalFile {
         const records = [...missing, ...events.map(event => withWriterId(event, this.#writerId))]
         if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)
+        // Another process may have reset the progress meanwhile. It meant to discard our earlier events, but our id is
+        // on the new `events` too, so the loop writes those again under a new id.
       } while (this.#isWriterIdDiscarded())
       if (isNew) await this.#syncFolder()
     } finally {
@@ -90,12 +97,14 @@ export class JournalFile {
   }
 
   /**
-   * Discards the events loaded so far, by appending a `reset` record that lists the processes that wrote them (see
-   * `Journal`). Events of other processes survive, such as those imported later from another computer.
+   * Discards the events loaded so far, by appending a `reset` record that lists their writer ids. Events with other
+   * writer ids survive, such as those imported later from another computer.
    */
   async reset(): Promise<void> {
     const writerIds = [...new Set(effectiveProgressEvents(this.records).map(journalWriterIdOf))]
+    // `epochs` is the file format's name for writer ids.
     this.#addRecords([{ id: randomId(), at: new Date().toISOString(), kind: 'reset', epochs: writerIds }])
+    // Even without new events, `append` writes the records that are only in memory, as this one is.
     await this.append([])
   }
 
@@ -113,7 +122,7 @@ export class JournalFile {
       return await open()
     } catch (error) {
       if (systemErrorCode(error) !== 'ENOENT') throw error
-      await makeFolder(this.#fileSystem, dirname(this.#path))
+      await makeFolder(dirname(this.#path), this.#fileSystem)
       return open()
     }
   }
@@ -132,9 +141,9 @@ export class JournalFile {
     const bytes = Buffer.alloc(stats.size - this.#readOffset)
     await file.read(bytes, 0, bytes.length, this.#readOffset)
     const lineEnd = bytes.lastIndexOf('\n') + 1
-    // Stop at the last newline, because another process may still be writing the line after it. The exception is a file
-    // that another program has saved as UTF-16, which has a zero byte after the newline. Such a file is complete, and
-    // cutting it at the newline byte could split a character, so read it to the end.
+    // Stop at the last newline, because another netsplit process may still be writing the line after it. But netsplit
+    // never writes a zero byte, so one after the newline means that another program has saved the file as UTF-16. Read
+    // such a file to the end, because cutting it at the newline byte could split a character.
     const end = bytes.includes(0, lineEnd) ? bytes.length : lineEnd
     const { records } = parseJournal(decodeText(bytes.subarray(0, end)).text)
     this.#addRecords(records)
@@ -143,14 +152,15 @@ export class JournalFile {
   }
 
   /**
-   * Appends the records in a single write, so that other processes see all of them or none. The write starts with a
-   * newline, so that an earlier torn line (from a full disk or a killed process) cannot corrupt the new records. A
-   * partial write counts as a failure.
+   * Appends the records and fsyncs them. It uses a single write, so that another process's lines cannot land in the
+   * middle. Throws if the disk takes only a part, as it may when it is full.
    */
   async #write(file: FileHandle, records: readonly JournalRecord[]): Promise<void> {
+    // The marker keeps later starts from warning about the damaged lines above it.
     const damageMarker = this.#needsDamageMarker ? [{ id: randomId(), kind: 'damage-known' }] : []
+    // Start with a newline, so that a torn line (from a full disk or a killed process) cannot damage the first record.
     const bytes = Buffer.from(`\n${serializeJournalRecords([...damageMarker, ...records])}`)
-    // A journal past the limit could never be read again.
+    // netsplit refuses to read a journal beyond this size, so growing past it would make all progress unreadable.
     if (this.#readOffset + bytes.length > MAX_JOURNAL_BYTES)
       throw new UnreadableFileError(
         `would grow past ${MAX_JOURNAL_BYTES / 2 ** 20} MB; set NETSPLIT_CONFIG_DIR to another folder`,
@@ -183,10 +193,13 @@ export const randomId = (): string => randomBytes(9).toString('base64url')
 const recordKeyOf = (record: JournalRecord): string => `${journalWriterIdOf(record)} ${record.id}`
 
 /**
- * Creates a folder and its parents. It avoids mkdir's `recursive` option, because in Node 20 that option loops for ever
- * under /proc, and hides the real error in a read-only home folder.
+ * Creates a folder and its parents. It avoids mkdir's `recursive` option, which has two faults in Node 20. It hides the
+ * real error in a read-only home folder, and it loops for ever if the user names a folder under /proc.
  */
-export const makeFolder = async (fileSystem: Pick<JournalFileSystem, 'mkdir'>, folder: string): Promise<void> => {
+export const makeFolder = async (
+  folder: string,
+  fileSystem: Pick<JournalFileSystem, 'mkdir'> = { mkdir },
+): Promise<void> => {
   const make = async (): Promise<void> => {
     try {
       await fileSystem.mkdir(folder, { mode: 0o700 })
@@ -198,7 +211,7 @@ export const makeFolder = async (fileSystem: Pick<JournalFileSystem, 'mkdir'>, f
     await make()
   } catch (error) {
     if (systemErrorCode(error) !== 'ENOENT' || dirname(folder) === folder) throw error
-    await makeFolder(fileSystem, dirname(folder))
+    await makeFolder(dirname(folder), fileSystem)
     await make()
   }
 }

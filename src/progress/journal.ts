@@ -5,26 +5,30 @@ export const MAX_JOURNAL_BYTES = 64 * 2 ** 20
 
 /**
  * The parsed journal: the append-only log of a learner's progress, with one JSON record per line. Most records are
- * events. Each event has a writer id, chosen at random by the process that wrote it. The file format calls this id
- * `epoch`, but the ids have no order. Two kinds of record refer to other lines:
- * - `reset` clears the progress by listing writer ids. Events with those ids no longer count, wherever they are in the
- *   file, so a reset still applies after the journals of two computers are merged. A running process whose id is listed
- *   takes a new id for its later events.
- * - `damage-known` marks the corrupt lines above it as already reported to the learner.
+ * events, such as an answer. A `reset` record clears the progress by discarding events, which stay in the file.
  */
 export interface Journal {
   /** The progress events, including those that a reset has discarded, and the `reset` records themselves. */
   readonly records: readonly JournalRecord[]
-  /** How many damaged lines follow the last `damage-known` record. */
+  /** How many lines could not be parsed, not counting those that the learner has already been warned about. */
   readonly unreportedDamagedLineCount: number
 }
 
-/** Parses JSON lines, and skips those that are damaged. `parseProgressFile` also accepts the legacy format. */
+/**
+ * The closing brace of a record that is followed by another on the same line: `}{"id"`. This happens when somebody
+ * joins two journals with `cat`, and the first lacks its last newline. The second may begin with a byte order mark. The
+ * pattern cannot match inside a JSON string, where the quote would be escaped.
+ */
+const END_OF_RECORD_IN_MID_LINE = /\}\ufeff?(?=\{"\w)/g
+
+/**
+ * Parses JSON lines. A damaged line is skipped and counted, so that the learner can be warned. After a warning,
+ * netsplit appends a `damage-known` record. The count restarts at that record, so that the warning is not repeated.
+ */
 export const parseJournal = (text: string): Journal => {
   const records: JournalRecord[] = []
   let unreportedCount = 0
-  // Concatenating a file that lacks its last newline puts two events on one line.
-  for (const row of text.replace(/\}\ufeff?(?=\{"\w)/g, '}\n').split('\n')) {
+  for (const row of text.replace(END_OF_RECORD_IN_MID_LINE, '}\n').split('\n')) {
     const trimmed = row.trim()
     if (trimmed === '') continue
     const record = parseLine(trimmed)
@@ -36,19 +40,19 @@ export const parseJournal = (text: string): Journal => {
 }
 
 /**
- * Parses an exported journal, or a legacy `progress.json`. The legacy format is a single JSON object with a list of
- * `events`, each on its own line.
+ * Parses the output of `netsplit progress export`, or a legacy `progress.json`. The legacy format is a single JSON
+ * object with a list of `events`.
  */
 export const parseProgressFile = (text: string): Journal => {
   try {
     const value = JSON.parse(text)
     if (Array.isArray(value.events))
       return { records: value.events.filter(isJournalRecord).map(withUtcTime), unreportedDamagedLineCount: 0 }
-    // `jq --slurp` and PowerShell's ConvertTo-Json turn an export into an array.
+    // `jq --slurp` and PowerShell's ConvertTo-Json turn an exported journal into an array.
     if (Array.isArray(value)) return parseJournal(serializeJournalRecords(value))
   } catch {
-    // Not a single JSON value, so parse it line by line. This also recovers the intact lines of a damaged
-    // progress.json.
+    // Not a single JSON value, so parse it line by line. This also recovers the intact events of a damaged
+    // progress.json, because that format puts each event on its own line.
   }
   return parseJournal(text)
 }
@@ -56,17 +60,28 @@ export const parseProgressFile = (text: string): Journal => {
 export const serializeJournalRecords = (records: readonly JournalRecord[]): string =>
   records.map(record => `${JSON.stringify(record)}\n`).join('')
 
-/** The random id of the process that wrote an event, stored as `epoch`. Empty for an old event without one. */
+/**
+ * An event's writer id: the random id of the process that wrote it. Empty for an old event without one. Journals store
+ * it as `epoch`, an older name that has to stay so that existing files can be read.
+ */
 export const journalWriterIdOf = ({ epoch }: JournalRecord): string => (typeof epoch === 'string' ? epoch : '')
 
 /** Stamps an event with the id of the process that writes it. The file format calls that id `epoch`. */
 export const withWriterId = (event: JournalRecord, writerId: string): JournalRecord => ({ ...event, epoch: writerId })
 
-/** The writer ids whose events no longer count, because a `reset` record lists them (in `epochs`). */
+/**
+ * The writer ids whose events no longer count, because a `reset` record lists them. The list is stored as `epochs`, an
+ * older name for writer ids that has to stay so that existing files can be read.
+ */
 export const discardedWriterIds = (records: readonly JournalRecord[]): ReadonlySet<string> =>
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
-/** Drops the events that a reset has discarded, but keeps the `reset` records themselves. */
+/**
+ * Drops the events that a reset has discarded, but keeps the `reset` records themselves.
+ *
+ * A reset does not discard the lines above it, because their order changes when the journals of two computers are
+ * merged. It lists the ids of the processes that wrote the events, and applies wherever those events are in the file.
+ */
 export const withoutDiscardedEvents = (records: readonly JournalRecord[]): readonly JournalRecord[] => {
   const discarded = discardedWriterIds(records)
   return records.filter(record => record.kind === 'reset' || !discarded.has(journalWriterIdOf(record)))

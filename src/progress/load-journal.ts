@@ -28,7 +28,9 @@ export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
 
 /**
  * Reads the journal and any legacy progress file, without writing anything. A file that is unreadable or damaged gives
- * a `notice` rather than an error. The home screen waits for this function, so this file imports few modules.
+ * a `notice` for the learner rather than an error.
+ *
+ * This runs before the home screen appears. Keep this file's imports few, because loading them delays the start.
  */
 export const loadJournal = (directory: string): LoadedJournal => {
   const journal = readRecords(journalPath(directory), parseJournal)

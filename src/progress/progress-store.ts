@@ -26,13 +26,16 @@ export interface ProgressStoreOptions {
 }
 
 /**
- * The save timeout is divided into this many ticks of an interval timer. Unlike a single timer, ticks do not count time
- * during which the process is busy or suspended.
+ * The wait for a save (`saveTimeoutMs`) is counted in this many ticks of an interval timer. The number is a rough
+ * choice.
+ *
+ * A single timer would also run out while the process is suspended or busy, and the disk would get the blame. An
+ * interval timer does not make up for missed ticks, so such a delay costs only one tick.
  */
 const TICKS_PER_SAVE_TIMEOUT = 30
 /**
- * The save timeout grows by one tick for every this many events. With the default tick of 100 ms and about 200 bytes an
- * event, that allows for a disk that writes 500 kB a second.
+ * A large save, such as an import, may take longer before it times out: one more tick of the timer (100 ms by default)
+ * for every this many events. They make about 50 kB, which even a slow disk writes in that time.
  */
 const EVENTS_PER_EXTRA_TICK = 250
 
@@ -46,7 +49,7 @@ export class ProgressStore {
   readonly #saveTimeoutMs: number
   #hasLegacyFile: boolean
   #unsaved: readonly JournalRecord[] = []
-  #lastMs = 0
+  #lastTimestampMs = 0
   /** The tail of the save queue: each save waits for the previous one. */
   #saving: Promise<unknown> = Promise.resolve()
   /**
@@ -62,7 +65,10 @@ export class ProgressStore {
     this.#hasLegacyFile = stored.hasLegacyFile
   }
 
-  /** The events that no reset has discarded, including those that are not saved yet. */
+  /**
+   * The events that count as progress, including those that are not saved yet. Events that the learner has discarded
+   * with `netsplit progress reset` are left out.
+   */
   get events(): readonly JournalRecord[] {
     return effectiveProgressEvents(this.#journal.records, this.#unsaved)
   }
@@ -103,20 +109,20 @@ export class ProgressStore {
   }
 
   /**
-   * Backs the progress up to a file, and then resets the progress, for other running processes too. `copy` is the
-   * backup's path. If there are no events, or they could not be saved first, nothing is reset and `copy` is null.
+   * Backs the progress up to a file, and then resets the progress, for other running processes too. If there are no
+   * events, or they could not be saved first, nothing is reset and `backupPath` is null.
    */
-  async reset(): Promise<{ readonly status: SaveStatus; readonly copy: string | null }> {
+  async reset(): Promise<{ readonly status: SaveStatus; readonly backupPath: string | null }> {
     const before = await this.sync()
     const { events } = this
-    if (!before.saved || events.length === 0) return { status: before, copy: null }
+    if (!before.saved || events.length === 0) return { status: before, backupPath: null }
     const time = new Date().toISOString().replaceAll(/[-:]/g, '')
-    const copy = join(this.#directory, `${RESET_BACKUP_PREFIX}${time}.jsonl`)
+    const backupPath = join(this.#directory, `${RESET_BACKUP_PREFIX}${time}.jsonl`)
     const status = await this.#save(async () => {
-      await writeFileDurably(copy, serializeJournalRecords(events))
+      await writeFileDurably(backupPath, serializeJournalRecords(events))
       await this.#journal.reset()
     })
-    return { status, copy }
+    return { status, backupPath }
   }
 
   /**
@@ -126,8 +132,9 @@ export class ProgressStore {
    */
   #now(): string {
     const nowMs = Date.now()
-    this.#lastMs = this.#lastMs > nowMs + MAX_FUTURE_DATING_MS ? nowMs : Math.max(nowMs, this.#lastMs + 1)
-    return new Date(this.#lastMs).toISOString()
+    this.#lastTimestampMs =
+      this.#lastTimestampMs > nowMs + MAX_FUTURE_DATING_MS ? nowMs : Math.max(nowMs, this.#lastTimestampMs + 1)
+    return new Date(this.#lastTimestampMs).toISOString()
   }
 
   #save(write: () => Promise<void>): Promise<SaveStatus> {
@@ -146,9 +153,8 @@ export class ProgressStore {
   }
 
   /**
-   * Applies the save timeout, because a dead network mount never responds, not even with an error. The timeout counts
-   * ticks of an interval timer rather than elapsed time. No tick fires while the process is suspended or busy with a
-   * long journal, so the disk is not blamed for those delays.
+   * Waits for a save, but gives up after about `saveTimeoutMs`, because a dead network mount never responds, not even
+   * with an error. The more events there are to write, the longer it waits.
    */
   async #withTimeout(saving: Promise<SaveStatus>): Promise<SaveStatus> {
     if (this.#timeoutStatus) return this.#timeoutStatus

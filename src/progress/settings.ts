@@ -35,11 +35,11 @@ export const readUserSettings = async (directory: string, report?: (notice: stri
 }
 
 /**
- * Saves the settings, and preserves unknown fields. Returns null if they were saved, and otherwise a message that tells
- * the user why not. A file that is unreadable or has comments is never overwritten.
+ * Saves the settings, and preserves unknown fields. Resolves to the problem, as a sentence for the user, or to null if
+ * there was none. A file that is unreadable or has comments is never overwritten.
  *
- * Call this only after progress was saved, which shows that the folder is writable. Without write permission, the
- * `conf` package blocks the process for a whole second while it retries.
+ * The `conf` package writes synchronously, and without write permission it retries for a whole second. The screen would
+ * freeze meanwhile, so the tutor first makes sure that it can save progress in the same folder.
  */
 export const saveUserSettings = async (directory: string, settings: UserSettings): Promise<string | null> => {
   const path = pathOf(directory)
@@ -85,8 +85,9 @@ const openConf = async (directory: string, defaults?: UserSettings): Promise<Con
     cwd: directory,
     configName: 'settings',
     defaults: { ...defaults },
-    // The `conf` package decodes every file as UTF-8, which turns the bytes of other encodings into U+FFFD. If the text
-    // contains that character, read the file again with our own decoder.
+    // The `conf` package decodes every file as UTF-8. If that has destroyed bytes of another encoding (they become
+    // U+FFFD), read the file again. Otherwise the text still goes through our own decoder, which removes a byte order
+    // mark and recognises UTF-16 that happens to be valid UTF-8.
     deserialize: text =>
       parseJsonObject(text.includes('\ufffd') ? readText(pathOf(directory)) : decodeTextOrThrow(Buffer.from(text))),
   })

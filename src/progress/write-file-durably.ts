@@ -5,8 +5,9 @@ import { requireRegularFileWithinSize, systemErrorCode } from '../files/read-fil
  * Writes and fsyncs a new file, and removes the file again if the write fails. Throws EEXIST if the file already
  * exists.
  *
- * With `mayReplace`, an existing file is replaced atomically instead, by renaming a temporary file. Throws
- * UnreadableFileError rather than replace a device or a folder.
+ * With `mayReplace`, an existing file is replaced atomically instead, by renaming a temporary file. A device or a
+ * folder is never replaced. It causes an UnreadableFileError, which despite its name stands for any file that cannot be
+ * used.
  */
 export const writeFileDurably = async (path: string, text: string, mayReplace = false): Promise<void> => {
   const target = mayReplace ? await resolveReplaceTarget(path) : path

@@ -123,9 +123,9 @@ describe('a reset', () => {
     const directory = await usedHome('old')
     const other = new ProgressStore({ directory })
     await other.append([happened('older')])
-    const { status, copy } = await new ProgressStore({ directory }).reset()
+    const { status, backupPath } = await new ProgressStore({ directory }).reset()
     expect(status).toEqual(saved)
-    expect(readFileSync(copy ?? '', 'utf8')).toContain('older')
+    expect(readFileSync(backupPath ?? '', 'utf8')).toContain('older')
     expect(marksOnDisk(directory)).toEqual([])
     expect(await other.append([happened('new')])).toEqual(saved)
     expect(marksOnDisk(directory)).toEqual(['new'])
@@ -161,7 +161,7 @@ describe('a reset', () => {
 
   test('without any progress leaves no copy', async () => {
     const directory = freshHome()
-    expect(await new ProgressStore({ directory }).reset()).toEqual({ status: saved, copy: null })
+    expect(await new ProgressStore({ directory }).reset()).toEqual({ status: saved, backupPath: null })
     expect(readdirSync(directory)).toEqual(['progress.jsonl'])
   })
 })

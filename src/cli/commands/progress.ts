@@ -129,13 +129,13 @@ const reset = async (yes: boolean, context: CommandContext): Promise<void> => {
     context.exitCode = 1
     return
   }
-  const { status, copy } = await store.reset()
+  const { status, backupPath } = await store.reset()
   requireSaved(status)
   const { clearRecentExerciseFolders } = await import('../../progress/exercise-folders.ts')
   await clearRecentExerciseFolders(configDirectory(context.env))
   context.stdout.write(
-    copy === null
+    backupPath === null
       ? 'There was no progress to reset.\n'
-      : `Your progress has been reset. To restore it: netsplit progress import ${quotedPath(copy)}\n`,
+      : `Your progress has been reset. To restore it: netsplit progress import ${quotedPath(backupPath)}\n`,
   )
 }
