@@ -35,6 +35,14 @@ import {
 import { timerSubject, usToDelay } from '../shared/timer.ts'
 import { type ApiCall, type ApiMessage, type ApiReply, describeApiMessage } from './messages.ts'
 
+/**
+ * The options of a client that loads web pages, each made of `items` data items. The names are keys in lab files. Two
+ * need a word more:
+ *
+ * - `atHand` means that the data is local, as in a program without a network. It is the baseline for remote calls.
+ * - `coarse` means one coarse-grained call per web page. So does `itemsPerCall: 0`, but only `coarse` still does if the
+ *   items are `chained`, because the server then follows the chain itself.
+ */
 export const apiClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The servers that the client may call; it uses the first.' }),
   atHand: booleanOption({ default: false, doc: 'The client keeps all data in local memory and makes no calls.' }),
@@ -88,8 +96,8 @@ type ApiClientConfig = ConfigOf<typeof apiClientOptions>
 const HANDSHAKE_ROUND_TRIPS = 2
 
 /**
- * The CPU time to process one data item that need not be fetched, either because of a cache hit or because the option
- * `atHand` keeps all data local.
+ * The CPU time to read one data item from memory rather than fetch it. It is the usual rough figure for an access to
+ * main memory.
  */
 const IN_MEMORY_ITEM_NS = 100
 
@@ -100,7 +108,7 @@ type PendingOperation = {
   readonly input: Json
   /**
    * How many data items (the records that make up one web page) to request from the API. It is 0 for a read of cached
-   * or local data, and 1 for a write.
+   * or local data. A write fetches nothing, but counts as 1 item so that it makes exactly one call.
    */
   readonly itemsToFetch: number
   phase: 'connecting' | 'fetching' | 'processing'
@@ -132,7 +140,10 @@ type ApiClientMemory = {
   /** When the CPU will have finished its queued work, in nanoseconds of the node's clock. */
   cpuBusyUntilNs: number
 }
-/** `read:<op>` fires when the client has finished reading (parsing) the last reply to `op`, and completes `op`. */
+/**
+ * `read:<op>` fires when the client's CPU has finished its work for the operation `op`, and completes `op`. Here "read"
+ * means parsing the replies, so a write has this timer too.
+ */
 type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
 type Out = Outbox<ApiMessage, ApiClientTimer>
@@ -145,17 +156,8 @@ const spendCpu = (memory: ApiClientMemory, ns: number, nowUs: number): void => {
 }
 
 /**
- * Queues an operation's final `ns` nanoseconds of CPU work, and sets the timer that completes the operation when that
- * work is done.
- */
-const scheduleFinish = (memory: ApiClientMemory, op: string, ns: number, now: number, out: Out): void => {
-  spendCpu(memory, ns, now)
-  out.setTimer(`read:${op}`, usToDelay(Math.max(0, Math.ceil(memory.cpuBusyUntilNs / 1000) - now)))
-}
-
-/**
- * Drops the cached web page after this client has written it, and stops operations in progress from caching an older
- * version (RFC 9111, section 4.4).
+ * Drops a web page from the cache after this client has changed it on the server, and stops operations in progress from
+ * caching an older version (RFC 9111, section 4.4).
  */
 const invalidate = ({ cache, open }: ApiClientMemory, key: string, version: number): void => {
   delete cache[key]
@@ -179,15 +181,22 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
 }
 
 /**
- * How many of a page's items the current options treat as already in memory: all with `atHand`, and otherwise those
- * that the read did not request. For a read that made calls, this is 0 unless a knob changed in mid-fetch.
+ * How many of a web page's items an operation reads from the client's own memory. That is all of them if the page is
+ * cached or the data is local (option `atHand`), and normally none if the page is fetched.
  */
-const countItemsInMemory = ({ atHand, items }: ApiClientConfig, { kind, itemsToFetch }: PendingOperation): number => {
+const countItemsReadFromMemory = (
+  { atHand, items }: ApiClientConfig,
+  { kind, itemsToFetch }: PendingOperation,
+): number => {
   if (kind === 'write') return 0
+  // A knob may raise `items` while a read is fetching. The added items are not fetched, so they count here too.
   return atHand ? items : Math.max(0, items - itemsToFetch)
 }
 
-/** Starts the CPU work that remains once all replies are in. Parsing the last reply takes `parseNs`. */
+/**
+ * Queues the CPU work that remains once an operation has all its data, and sets the timer that completes the operation
+ * after that work. `parseNs` is the time to parse the last reply, or 0 if there was no call.
+ */
 const startFinalProcessing = (
   memory: ApiClientMemory,
   op: string,
@@ -197,8 +206,9 @@ const startFinalProcessing = (
   out: Out,
 ): void => {
   pending.phase = 'processing'
-  const inMemoryNs = countItemsInMemory(memory.config, pending) * IN_MEMORY_ITEM_NS
-  scheduleFinish(memory, op, parseNs + inMemoryNs, now, out)
+  const inMemoryNs = countItemsReadFromMemory(memory.config, pending) * IN_MEMORY_ITEM_NS
+  spendCpu(memory, parseNs + inMemoryNs, now)
+  out.setTimer(`read:${op}`, usToDelay(Math.max(0, Math.ceil(memory.cpuBusyUntilNs / 1000) - now)))
 }
 
 const createCall = (memory: ApiClientMemory, op: string, pending: PendingOperation, count: number): ApiCall => {
@@ -233,6 +243,8 @@ const sendCalls = (memory: ApiClientMemory, op: string, pending: PendingOperatio
   const to = servers[0]
   if (to === undefined) return
   const batchSize = coarse || itemsPerCall === 0 ? pending.itemsToFetch : itemsPerCall
+  // If each item names the next (`chained`), the client must fetch them one by one, unless the server collects the
+  // whole page in one call (`coarse`).
   const [size, window] = chained && !coarse ? [1, 1] : [batchSize, callsInFlight]
   pending.phase = 'fetching'
   while (pending.inFlight < window && pending.nextItemIndex < pending.itemsToFetch) {
@@ -288,8 +300,7 @@ const onRequest = (memory: ApiClientMemory, request: ClientRequest, now: number,
     return
   }
   if (isFresh) memory.cacheHits += 1
-  pending.phase = 'processing'
-  scheduleFinish(memory, op, config.items * IN_MEMORY_ITEM_NS, now, out)
+  startFinalProcessing(memory, op, pending, 0, now, out)
 }
 
 const onReply = (memory: ApiClientMemory, from: NodeId, m: ApiReply, now: number, out: Out): void => {
