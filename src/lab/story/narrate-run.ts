@@ -183,6 +183,6 @@ export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly Sched
         kind: [first.kind],
         value,
       }
-      return { ...line, kind: 'asks', text: formatSentence(template, values) }
+      return { ...line, kind: 'invocation', text: formatSentence(template, values) }
     })
     .filter(isDefined)

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { MAX_STORY_ENTRIES, type Story } from './story.ts'
+import { appendToStoryList, type Story } from './story.ts'
 
 /**
  * Appends an entry to `story.network` if the event acts on links or changes a node's status; otherwise returns the same
@@ -21,5 +21,5 @@ export const withNetworkChange = (
     if (isCut(from, to)) cuts.add(`${from}>${to}`)
     else cuts.delete(`${from}>${to}`)
   }
-  return { ...story, network: [...story.network.slice(1 - MAX_STORY_ENTRIES), { atUs, cuts, statuses }] }
+  return { ...story, network: appendToStoryList(story.network, { atUs, cuts, statuses }) }
 }

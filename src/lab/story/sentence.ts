@@ -8,6 +8,7 @@ const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven
 
 /**
  * Separates a sentence template's wordings for a single and a repeated event: `An order fails // {times} orders fail`.
+ * The second wording must contain the count, as `{times}` (in digits) or `{#times}` (spelt out).
  */
 const REPEATED_FORM_SEPARATOR = / \/\/ (?=.*\{#?times\})/
 
@@ -16,11 +17,12 @@ const capitalise = (text: string): string =>
   /^[a-z][a-z-]*\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1)
 
 /**
- * Fills in a sentence template and capitalises it.
+ * Fills in a sentence template and capitalises it. Each placeholder has a list of values, usually just one.
  *
- * - `{name}` inserts the value of that name, or several joined as `n3 and n5`.
- * - `{#name}` spells out a numeric value up to ten: 3 becomes `three`.
- * - `{agrees|agree}` chooses the singular or plural to match the preceding value.
+ * - `{name}` inserts the values, joined as in `n3 and n5`.
+ * - `{#name}` spells out a number up to ten: 3 becomes `three`.
+ * - `{agrees|agree}` becomes `agree` if the preceding placeholder lists several values, and otherwise `agrees`. It
+ *   suits a list of names, but not a count, because even `three` is a single value.
  * - The text after ` // ` is the wording for a repeated event. Only `formatRepeatedSentence` uses it.
  */
 export const formatSentence = (template: string, values: TemplateValues): string => {
@@ -46,10 +48,15 @@ export const formatRepeatedSentence = (template: string, values: TemplateValues,
   const [, repeatedForm] = template.split(REPEATED_FORM_SEPARATOR)
   if (repeatedForm !== undefined) return formatSentence(repeatedForm, { ...values, times: [`${times}`] })
   const countText = times === 2 ? 'twice' : `${times} times`
-  // Some sentences get the count in parentheses, because "An order fails, 3 times" would suggest a single order.
-  return /^(An?|One|Somebody) |[.?!]$/.test(text) ? `${text} (${countText})` : `${text}, ${countText}`
+  // "An order fails, 3 times" would suggest that the same order fails. Parentheses count the whole sentence instead.
+  const hasIndefiniteSubject = /^(An?|One|Somebody) /.test(text)
+  const endsInPunctuation = /[.?!]$/.test(text)
+  return hasIndefiniteSubject || endsInPunctuation ? `${text} (${countText})` : `${text}, ${countText}`
 }
 
-/** The names of a template's placeholders, such as `node` for `{node}`. A choice such as `{is|are}` is not one. */
+/**
+ * The names of a template's placeholders: `node` for `{node}`, and `times` for `{#times}`, which spells out a number. A
+ * choice such as `{is|are}` is not a placeholder.
+ */
 export const placeholdersIn = (template: string): readonly string[] =>
   [...template.matchAll(/\{#?([^{}|]*)\}/g)].map(match => match[1] ?? '')

@@ -19,6 +19,7 @@ export type SpaceTimeEvent = EventLabel & { readonly node: NodeId } & (
 
 const NO_LABEL: EventLabel = { name: '', stamp: '' }
 
+/** A protocol labels an event by calling `out.note` with the label's name as `mark`, and its timestamp as `stamp`. */
 const eventLabelsOf = (effect: TraceEffect): readonly EventLabel[] => {
   if (effect.type !== 'note') return []
   const { mark, stamp = '' } = Object.fromEntries(Object.entries(effect.data ?? {}))
@@ -45,8 +46,7 @@ const spaceTimeEventsOfTraceEvent = (
     ({ message }) => showBackgroundTraffic || message === undefined || !isBackgroundTraffic(message.info),
   )
   if (cause.type === 'act') return shown
-  // A protocol makes an `EventLabel` by calling `out.note` with `{ mark, stamp }`. The first label goes to the first of
-  // `shown`, and so on. Each extra label becomes a `local` event.
+  // The first label goes to the first of `shown`, and so on. Each extra label becomes a `local` event.
   const labelled = effects
     .flatMap(eventLabelsOf)
     .map((label, i): SpaceTimeEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))
@@ -54,8 +54,8 @@ const spaceTimeEventsOfTraceEvent = (
 }
 
 /**
- * The events of a run's space-time diagram, which has a lane for each node. They are, in order of occurrence, the
- * messages sent, received or lost, changes of status such as crashes, and local events that a protocol labels.
+ * The events of a run's space-time diagram, oldest first. The diagram has a lane for each node. It shows the messages
+ * sent, received or lost, changes of status such as crashes, and local events that a protocol labels.
  */
 export const spaceTimeEventsOf = (trace: Trace, showBackgroundTraffic = false): readonly SpaceTimeEvent[] =>
   trace.flatMap(event => spaceTimeEventsOfTraceEvent(event, showBackgroundTraffic))

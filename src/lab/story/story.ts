@@ -18,23 +18,25 @@ import { formatRepeatedSentence, placeholdersIn, type TemplateValues } from './s
 
 /** One sentence of the story of a run. */
 export interface StoryLine {
+  /** The simulated time at which it happened. */
   readonly atUs: number
-  /** The index in the run's trace of the event that the line describes. */
+  /** The `TraceEvent.index` of the event that the line describes. */
   readonly index: number
   /**
    * What the line is about:
    *
    * - `action`: a command or a fault.
-   * - `asks` and `ends`: the start and the end of a client's request.
+   * - `invocation` and `completion`: the start and the end of a client's request.
    * - `lost`: a lost message.
    * - `machine`: something that a node does.
    * - `finding`: something that a detector found, such as a stale read.
-   * - `aside`: a remark, such as that time passes. It has no timestamp of its own.
+   * - `aside`: a remark, such as that time passes. The screen does not show its `atUs`.
    */
-  readonly kind: 'action' | 'asks' | 'ends' | 'lost' | 'machine' | 'finding' | 'aside'
+  readonly kind: 'action' | 'invocation' | 'completion' | 'lost' | 'machine' | 'finding' | 'aside'
   /** True for a finding that is good news, such as convergence. */
   readonly good?: boolean
   readonly text: string
+  /** The messages that the sequence diagram draws beside this line. */
   readonly arrows: readonly StoryArrow[]
   /** The links that were cut at that time. */
   readonly cuts: CutLinkSet
@@ -58,8 +60,7 @@ interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
 /**
  * A run's sentences, plus what the sequence diagram needs to illustrate them. Immutable.
  *
- * The sentences stay templates, so that a later event can be merged into an earlier sentence. `storyLinesWithFindings`
- * turns them into text.
+ * The sentences stay templates until they are shown, so that a later event can be merged into an earlier sentence.
  */
 export interface Story {
   readonly entries: readonly StoryEntry[]
@@ -77,19 +78,30 @@ export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: []
 export interface StoryContext {
   readonly history: History
   /**
-   * Looks up a sentence template, preferring the lab's own. An empty template means that the event is not narrated.
+   * Looks up a sentence template, preferring the lab's own. Undefined if there is none of that name. A lab gives an
+   * empty template to keep something out of the story.
    *
-   * `templateName` names an event (`asks write`, `alice asks write`) or a finding, or is the text that a protocol
-   * logged with `out.note`. `node` is the node that logged that text, and otherwise null.
+   * `templateName` says what happened: `asks write`, `stale-read`, or the text of a protocol's note, such as `steps
+   * down`. For a note, `node` is the node that wrote it; otherwise it is null.
    */
   templateFor(templateName: string, node: NodeId | null): string | undefined
   /** A node's display name: `Alice`, `n1`, `the bank`. */
   nameOf(node: NodeId): string
+  /** The server next to which the lab places a client, if any. */
   homeServerOf(client: NodeId): NodeId | null
 }
 
 /** A story drops its oldest entries beyond this number, which bounds its size in a long run. */
-export const MAX_STORY_ENTRIES = 600
+const MAX_STORY_ENTRIES = 600
+
+/**
+ * Appends an item to one of a story's lists, and drops the oldest item if the list would exceed `MAX_STORY_ENTRIES`.
+ */
+export const appendToStoryList = <T>(list: readonly T[], item: T): readonly T[] => [
+  ...list.slice(1 - MAX_STORY_ENTRIES),
+  item,
+]
+
 /**
  * How many recent story entries are searched to see whether a lost message has already been narrated, or whether a
  * message's arrow has already been drawn. The number is a heuristic.
@@ -148,7 +160,7 @@ const invocationEntries = (event: TraceEvent, context: StoryContext): readonly N
     value: toPlaceholderValues(op.input),
     at: server === null ? [] : [context.nameOf(server)],
   }
-  return [{ kind: 'asks', template, values, arrows: sent.slice(0, 1).map(message => createStoryArrow(message)) }]
+  return [{ kind: 'invocation', template, values, arrows: sent.slice(0, 1).map(message => createStoryArrow(message)) }]
 }
 
 const completionEntries = (
@@ -162,7 +174,7 @@ const completionEntries = (
   const template = requestTemplate(verb, op, context)
   if (!template) return []
   const reason = effect.reason === undefined ? [] : [effect.reason]
-  return [{ kind: 'ends', template, values: { ...valuesOf(op, context), reason }, arrows: arrowsOfEvent(event) }]
+  return [{ kind: 'completion', template, values: { ...valuesOf(op, context), reason }, arrows: arrowsOfEvent(event) }]
 }
 
 /**
@@ -176,7 +188,8 @@ const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: St
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = context.templateFor(key, null)
   if (!template) return []
-  // Omit `value` unless the sentence shows it, because `isRepeatedLoss` compares all values, even unused ones.
+  // Omit `value` unless the sentence shows it. Otherwise two losses that read the same could differ in their values,
+  // and `isRepeatedLoss` would let both into the story.
   const valueField = placeholdersIn(template).includes('value') ? { value: toPlaceholderValues(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
   return [{ kind: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
@@ -236,8 +249,8 @@ const differingPlaceholders = (a: StoryEntry, b: NewEntry): readonly string[] =>
 
 const MAX_ARROWS_PER_LINE = 8
 /**
- * Entries that differ in one placeholder can merge into one sentence, such as `n1 cannot reach n3, n4 and n5`. They
- * must all occur within this time of the first entry.
+ * `n1 cannot reach n3` and `n1 cannot reach n4` merge into `n1 cannot reach n3 and n4` only if the second happens
+ * within this time of the first.
  */
 const MAX_LIST_SPAN_US = 50_000
 
@@ -277,10 +290,14 @@ const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewEntry): boolea
  */
 export const withActionEntry = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
   ...story,
-  entries: [
-    ...story.entries.slice(1 - MAX_STORY_ENTRIES),
-    { ...at, kind: 'action', template: text.replace(/[{}]/g, ''), values: {}, times: 1, arrows: [] },
-  ],
+  entries: appendToStoryList(story.entries, {
+    ...at,
+    kind: 'action',
+    template: text.replace(/[{}]/g, ''),
+    values: {},
+    times: 1,
+    arrows: [],
+  }),
 })
 
 /**
@@ -300,6 +317,7 @@ const withoutRepeatedArrows = (entries: readonly StoryEntry[], entry: NewEntry):
 const withoutLostArrows = (entries: readonly StoryEntry[], { arrows }: NewEntry): readonly StoryEntry[] => {
   const lost = arrows.filter(candidate => candidate.lost)
   const isLost = (candidate: StoryArrow): boolean => isAmongArrows(candidate, lost)
+  // Only the recent entries are searched, so that a loss does not cost a pass over the whole story.
   if (lost.length === 0 || !entries.slice(-LOOKBACK_ENTRIES).some(earlier => earlier.arrows.some(isLost)))
     return entries
   return entries.map(earlier =>
@@ -309,21 +327,27 @@ const withoutLostArrows = (entries: readonly StoryEntry[], { arrows }: NewEntry)
   )
 }
 
-/** Adds an event to the story. Returns the same object if the event changes nothing. */
+/** Merges `entry` into the last entry if the two fit into one sentence, and otherwise appends it. */
+const withEntry = (entries: readonly StoryEntry[], entry: NewEntry, event: TraceEvent): readonly StoryEntry[] => {
+  const last = entries.at(-1)
+  const merged = last === undefined ? null : mergeEntries(last, entry, event)
+  if (merged !== null) return entries.with(-1, merged)
+  return appendToStoryList(entries, { atUs: event.atUs, index: event.index, times: 1, ...entry })
+}
+
+/**
+ * Adds the sentences for an event to the story. Each sentence comes with arrows: the messages that the sequence diagram
+ * draws beside it, each only once. Returns the same object if the event changes nothing.
+ */
 export const narrateEvent = (story: Story, event: TraceEvent, context: StoryContext): Story => {
   let { entries } = story
-  for (const original of entriesOf(event, context)) {
-    if (isRepeatedLoss(entries, original)) continue
-    entries = withoutLostArrows(entries, original)
-    const arrows = original.kind === 'ends' ? withPreviousHops(original.arrows, story.relayedReplies) : original.arrows
-    const entry = withoutRepeatedArrows(entries, { ...original, arrows })
-    const last = entries.at(-1)
-    const merged = last === undefined ? null : mergeEntries(last, entry, event)
-    if (merged !== null) entries = entries.with(-1, merged)
-    else
-      entries = entries
-        .slice(1 - MAX_STORY_ENTRIES)
-        .concat({ atUs: event.atUs, index: event.index, times: 1, ...entry })
+  for (const entry of entriesOf(event, context)) {
+    if (isRepeatedLoss(entries, entry)) continue
+    // A message that turns out to be lost must no longer be drawn as arriving.
+    entries = withoutLostArrows(entries, entry)
+    // If a server only passed the reply on to the client, also draw how the reply reached that server.
+    const arrows = entry.kind === 'completion' ? withPreviousHops(entry.arrows, story.relayedReplies) : entry.arrows
+    entries = withEntry(entries, withoutRepeatedArrows(entries, { ...entry, arrows }), event)
   }
   const relayed = relayedRepliesAfterEvent(story.relayedReplies, event)
   return entries === story.entries && relayed === story.relayedReplies
@@ -370,7 +394,8 @@ const mergeFindings = (last: StoryEntry | undefined, entry: StoryEntry): StoryEn
   if (entry.kind !== 'finding' || last?.kind !== 'finding' || last.template !== entry.template) return null
   const [name, ...more] = differingPlaceholders(last, entry)
   if (name === undefined) return { ...last, times: last.times + 1 }
-  // Two pairs of leaders are not one group: `n1, n2 and n3 both think they lead` would be false.
+  // A placeholder that already lists several nodes cannot be merged. If n1 and n2 both think they lead, and later n2
+  // and n3 do, then `n1, n2 and n3 both think they lead` would be false.
   const isGroup = (entry.values[name]?.length ?? 0) > 1
   if (more.length > 0 || last.times > 1 || isGroup) return null
   const both = [...new Set([...(last.values[name] ?? []), ...(entry.values[name] ?? [])])]

@@ -15,9 +15,11 @@ export type SweepWorkerJob =
   | { readonly kind: 'lab-runs'; readonly lab: LabDefinition; readonly inputs: RunInputs & { readonly seed: number } }
 
 /**
- * Runs one batch of a sweep: `count` repetitions, starting at number `first`. A repetition is either a full run of a
- * lab, or a Monte Carlo trial that only samples the latencies of one write and one read. The sweep's merged result does
- * not depend on how it is split into batches.
+ * Runs one batch of a sweep: `count` repetitions, starting at number `first`. The sweep's merged result does not depend
+ * on how it is split into batches.
+ *
+ * A repetition is usually a full run of a lab. `netsplit sweep staleness` has no lab, and repeats a Monte Carlo trial
+ * that samples the latencies of one write and one read.
  */
 export type SweepBatchRunner = (first: number, count: number) => StalenessTrialResults | LabSweepResults
 

@@ -1,7 +1,7 @@
 import type { FindingName } from '../../check/finding.ts'
 import { allDetectors } from '../../check/findings/detectors.ts'
 import type { ConsistencyVerdict } from '../../check/verdict.ts'
-import { isRead } from '../../kernel/operation.ts'
+import { type History, isRead } from '../../kernel/operation.ts'
 import type { Lab } from '../definition/lab.ts'
 import { checkRunHistory } from '../run/history-check.ts'
 import { runLab } from '../run/run-lab.ts'
@@ -58,6 +58,7 @@ export interface LabSweepResults {
    * and gives an example reason.
    */
   readonly skippedCommands: { readonly [command: string]: { readonly runs: number; readonly why: string } }
+  /** The latencies of all successful reads. */
   readonly readMs: LatencyHistogram
   /** The latencies of all successful operations other than reads. Compare-and-set counts as a write. */
   readonly writeMs: LatencyHistogram
@@ -76,6 +77,11 @@ const countSkipped = (skippedCommands: Skipped, command: string, { runs, why }: 
 
 /** The linearizability checker's step budget. A history that needs more remains undecided. */
 const CHECKER_STEPS_PER_RUN = 20_000
+
+const linearizabilityOf = (history: History, lab: Lab): ConsistencyVerdict['answer'] => {
+  const findsCounterexample = false
+  return checkRunHistory('linearizable', history, lab, CHECKER_STEPS_PER_RUN, findsCounterexample).answer
+}
 
 /** Performs `count` runs, starting with run number `first`. Run k uses the seed `inputs.seed + k`. */
 export const runSeedBatch = (
@@ -97,14 +103,9 @@ export const runSeedBatch = (
     } = runLab(lab, { ...inputs, seed }, { tracksGoalsAndLinearizability: false })
     const thisRun = { runs: 1, seed }
     for (const name of new Set(runFindings.map(finding => finding.name))) addOccurrences(findings, name, thisRun)
-    if (lab.verdicts.includes('linearizable'))
-      addOccurrences(
-        verdicts,
-        checkRunHistory('linearizable', history, lab, CHECKER_STEPS_PER_RUN, false).answer,
-        thisRun,
-      )
-    const reasons = new Map(commandLog.flatMap(({ text, why }) => (why === null ? [] : [[text, why] as const])))
-    for (const [text, why] of reasons) countSkipped(skippedCommands, text, { runs: 1, why })
+    if (lab.verdicts.includes('linearizable')) addOccurrences(verdicts, linearizabilityOf(history, lab), thisRun)
+    const skipReasons = new Map(commandLog.flatMap(({ text, why }) => (why === null ? [] : [[text, why] as const])))
+    for (const [text, why] of skipReasons) countSkipped(skippedCommands, text, { runs: 1, why })
     for (const op of history)
       if (op.outcome === 'ok' && op.returnedUs !== null)
         addToHistogram(isRead(op) ? readMs : writeMs, (op.returnedUs - op.invokedUs) / 1000)
@@ -127,11 +128,11 @@ export const mergeLabSweepResults = (a: LabSweepResults, b: LabSweepResults): La
 }
 
 /**
- * How often an outcome (a finding or a verdict) occurred in a sweep. The field names of this type and its subtypes are
- * keys in the JSON output of `netsplit sweep`.
+ * How often a finding or a verdict occurred in a sweep. The field names of this type and its subtypes are keys in the
+ * JSON output of `netsplit sweep`.
  */
 export interface ProportionOfRuns {
-  /** The number of runs with the outcome. */
+  /** The number of runs that had the finding or the verdict. */
   readonly runs: number
   /** `runs` as a fraction of all runs. */
   readonly p: number
@@ -139,7 +140,7 @@ export interface ProportionOfRuns {
   readonly lo: number
   /** The upper end of the 95 % confidence interval of `p`. */
   readonly hi: number
-  /** The lowest seed among the runs counted in `runs`; null if there are none. */
+  /** A seed that reproduces the finding or the verdict: the lowest that had it. Null if no run had it. */
   readonly seed: number | null
 }
 
@@ -149,16 +150,20 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): Prop
   return { runs, p: runs / count, lo, hi, seed }
 }
 
+/** How often one kind of finding, such as a stale read, occurred in a sweep. */
 export interface ProportionOfRunsWithFinding extends ProportionOfRuns {
   readonly finding: FindingName
   /**
-   * Whether strong consistency rules the finding out, even if the lab's protocol does not promise it. The name is part
-   * of the JSON output of `netsplit sweep`.
+   * Whether the finding breaks the promise of strong consistency, as a stale read does and a false suspicion does not.
+   * Every lab is measured against that same promise, even an eventually consistent one.
    */
   readonly breaksPromise: boolean
 }
 
-/** For every kind of finding, such as a stale read, the proportion of runs in which it occurred, even if that is 0. */
+/**
+ * For every kind of finding, such as a stale read, the proportion of runs in which it occurred, even if that is 0. Each
+ * entry also says whether its finding breaks the promise of strong consistency, whichever protocol the lab uses.
+ */
 export const proportionsOfFindings = ({ count, findings }: LabSweepResults): readonly ProportionOfRunsWithFinding[] =>
   allDetectors.map(({ name }) => ({
     finding: name,

@@ -1,6 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 
-const IS_RULED_OUT: { readonly [name in FindingName]: boolean } = {
+const IS_RULED_OUT_BY_STRONG_CONSISTENCY: { readonly [name in FindingName]: boolean } = {
   'stale-read': true,
   'new-then-old': true,
   'acked-write-lost': true,
@@ -11,20 +11,24 @@ const IS_RULED_OUT: { readonly [name in FindingName]: boolean } = {
   disagreement: true,
   // Linearizability allows a write that timed out to take effect.
   'unacked-but-kept': false,
-  // Linearizability covers single operations, so another client may write between a read and the write based on it.
+  // Even a linearizable database lets another client write between a read and the write that is based on it.
   'lost-update': false,
-  // A server may reorder a client's requests if they overlap.
+  // If a client sends a request before its previous one has returned, linearizability allows either order.
   'out-of-order': false,
-  // The rest are invisible to clients, or concern availability rather than consistency.
+  // These describe the servers' inner state. Replicas may differ, and two nodes may believe that they lead, as long as
+  // no client is affected.
   diverged: false,
   converged: false,
   'two-leaders': false,
+  // These concern availability rather than consistency.
   'refused-at-live-node': false,
   'false-suspicion': false,
 }
 
 /**
- * Whether a correct, strongly consistent database never shows this kind of finding. A run that shows one, such as
- * `split-brain`, may still have a linearizable history.
+ * Whether a correct, strongly consistent database never shows this kind of finding. Such a database gives linearizable
+ * answers, so it has no `stale-read`. It is also sound inside, so it has no `split-brain`, not even one that happens to
+ * leave every answer right.
  */
-export const isRuledOutByStrongConsistency = (finding: FindingName): boolean => IS_RULED_OUT[finding]
+export const isRuledOutByStrongConsistency = (finding: FindingName): boolean =>
+  IS_RULED_OUT_BY_STRONG_CONSISTENCY[finding]

@@ -27,8 +27,9 @@ interface SolutionPress {
 }
 
 /**
- * The key presses of the goal's solution, in order. Null if the learner could not repeat the solution by keys alone: it
- * has a press without a fixed time, or another command that `session` lacks.
+ * The key presses of the goal's solution, in order. Null if the learner could not repeat the solution by following
+ * them. That is so if a press has no fixed time, or if the solution also needs a command that is not a key press. Such
+ * a command is no obstacle if the session already has it.
  */
 const solutionPressesOf = ({ solution }: Goal, { commands }: LabSession): readonly SolutionPress[] | null => {
   const presses: SolutionPress[] = []
@@ -79,8 +80,8 @@ const reachesGoal = (session: LabSession, goal: Goal, presses: readonly Solution
     atUs += Math.max(1, index === 0 ? waitUs : solutionWaitUs)
     return { do: { verb: 'key', key }, when: { type: 'at', atUs } }
   })
-  // After a rewind, `session.commands` includes commands from beyond the playback position, which a key press would
-  // discard. `commandLog` ends at that position.
+  // If the learner has rewound, `session.commands` still has the commands that lie ahead. A new key press would discard
+  // those, so keep only the commands in `commandLog`, which ends at the playback position.
   const issued = session.commands.filter(command => commandLog.some(entry => entry.command === command))
   const commands = [...issued, ...next]
   const { solution } = goal
@@ -92,33 +93,48 @@ const reachesGoal = (session: LabSession, goal: Goal, presses: readonly Solution
 }
 
 /**
+ * Advises giving a knob the value with which the goal's solution starts. Only knobs that are set with one of `keys` are
+ * considered. Null if they all have that value already.
+ */
+const adviceForKnobs = (goal: Goal, { lab, settings }: LabSession, keys: readonly string[]): GoalAdvice | null => {
+  const wanted = settingsForEveryKnob(lab, goal.solution.settings)
+  for (const knob of lab.knobs) {
+    const { key, name } = knob
+    if (key === null || !keys.includes(key)) continue
+    const times = pressesBetween(knob, settings[name], wanted[name])
+    if (times > 0) return { do: 'set-knob', key, times }
+  }
+  return null
+}
+
+/**
  * Tells the learner what to do next to reach a goal, or returns null if the goal's solution gives no usable advice.
- * `offeredKeys` are the keyboard keys that the page offers. If an offered knob differs from the solution, the advice is
- * to set that knob first, unless the solution itself presses its key. A key press or a wait is advised only if
- * simulating the rest of the solution reaches the goal.
+ * `offeredKeys` are the keyboard keys that the page lets the learner press.
+ *
+ * The learner is first told to set the knobs as the solution does, and then to make its key presses. A press or a wait
+ * is advised only if simulating the rest of the solution reaches the goal.
  */
 export const adviceForGoal = (goal: Goal, session: LabSession, offeredKeys: readonly string[]): GoalAdvice | null => {
   const presses = solutionPressesOf(goal, session)
   if (presses === null) return null
-  const { lab, settings } = session
-  const wanted = settingsForEveryKnob(lab, goal.solution.settings)
-  for (const knob of lab.knobs) {
-    const { key, name } = knob
-    if (key === null || !offeredKeys.includes(key) || presses.some(press => press.key === key)) continue
-    const times = pressesBetween(knob, settings[name], wanted[name])
-    if (times > 0) return { do: 'set-knob', key, times }
-  }
+  // A knob that the solution changes during the run is left to the advice on key presses below.
+  const keysOutsideSolution = offeredKeys.filter(key => !presses.some(press => press.key === key))
+  const knobAdvice = adviceForKnobs(goal, session, keysOutsideSolution)
+  if (knobAdvice !== null) return knobAdvice
   if (whyGoalIsUnreachable(goal, session) !== null) return { do: 'restart' }
-  const pressed = pressedKeys(session)
+  const learnerPresses = pressedKeys(session)
   const remaining = remainingPresses(
     presses,
-    pressed.map(({ key }) => key),
+    learnerPresses.map(({ key }) => key),
   )
-  const lastUs = pressed.at(-1)?.atUs
-  // A learner who mistimed a key may only need to redo the last few presses, so try each suffix of the solution. Labs
-  // with workloads skip this, because the extra simulations would make the screen slow to respond.
-  const suffixes = lastUs === undefined || lab.workloads.length > 0 ? [] : presses.map((_, i) => presses.slice(-1 - i))
-  for (const candidate of [remaining, ...suffixes.slice(remaining.length)]) {
+  const lastUs = learnerPresses.at(-1)?.atUs
+  // If the remaining presses fail, the learner may have mistimed a key and need to redo it. So go back through the
+  // solution, one press at a time. Labs with workloads skip this, because the extra simulations would make the screen
+  // slow to respond.
+  const mayRedoPresses = lastUs !== undefined && session.lab.workloads.length === 0
+  const suffixes = presses.map((_, i) => presses.slice(-1 - i))
+  const longerSuffixes = mayRedoPresses ? suffixes.filter(suffix => suffix.length > remaining.length) : []
+  for (const candidate of [remaining, ...longerSuffixes]) {
     const advice = adviceForNextPress(candidate, goal, session, lastUs)
     if (advice !== null) return advice
   }

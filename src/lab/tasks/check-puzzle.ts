@@ -136,7 +136,7 @@ const decisiveMomentErrors = (lab: Lab, { explanation, scenarios, solution }: Pu
 const naiveAttempts = (
   lab: Lab,
   puzzle: Puzzle,
-  keys: readonly string[],
+  commandKeys: readonly string[],
   offeredKnobs: readonly Knob[],
 ): { readonly [name: string]: readonly PuzzleAttempt[] } => {
   const { settings, presses } = attemptOf(puzzle.solution)
@@ -145,7 +145,7 @@ const naiveAttempts = (
   const moments = [0, 0.25, 0.5].map(fraction => openingUs + Math.round(fraction * (lab.untilUs - openingUs)))
   const common = {
     'doing nothing': [DO_NOTHING],
-    'a single key': keys.flatMap(key =>
+    'a single key': commandKeys.flatMap(key =>
       [...moments.map(atUs => ({ key, atUs })), ...presses.filter(press => press.key === key)].map(press => ({
         ...DO_NOTHING,
         presses: [press],
@@ -158,8 +158,9 @@ const naiveAttempts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // `puzzle.explanation` (`why` in the lab file) and the check 'pressing each switch once' were introduced together.
-    // A user's puzzle without an explanation may therefore be older than the check, and must remain valid.
+    // A user's puzzle that is older than the check 'pressing each switch once' must remain valid. Explanations (`why`
+    // in the lab file) came in with that check, so only a puzzle that has one is known to be new enough. The price is
+    // that a new puzzle without an explanation escapes the check too.
     const mayPredateCheck = puzzle.explanation === null
     const once = mayPredateCheck ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
@@ -171,7 +172,9 @@ const naiveAttempts = (
   const changedKnobs = offeredKnobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial)
   return {
     ...common,
-    'pressing the keys in the order offered': [{ ...DO_NOTHING, presses: keys.map(key => ({ key, atUs: openingUs })) }],
+    'pressing the keys in the order offered': [
+      { ...DO_NOTHING, presses: commandKeys.map(key => ({ key, atUs: openingUs })) },
+    ],
     'a part of the solution': [
       ...presses.map((_, index) => ({ settings, presses: presses.toSpliced(index, 1) })),
       ...changedKnobs.map(({ name, initial }) => ({ settings: { ...settings, [name]: initial }, presses })),
@@ -180,21 +183,28 @@ const naiveAttempts = (
 }
 
 /**
- * Validates a lab's puzzle for a page on which the learner can press `offeredKeys`.
+ * Validates a lab's puzzle for a page on which the learner can press `offeredKeys`. Returns the errors, if any.
  *
- * The solution must work, and not by luck. A `hold` solution must also pass with each scenario's seed plus 1, and a
- * `break` solution with its key presses shifted a little. The lab file's wrong attempts must fail, and so must naive
- * ones such as doing nothing.
+ * - The solution must work, and not by luck. A `hold` solution is tried again with a second seed, and a `break`
+ *   solution with its key presses shifted a little.
+ * - The lab file's wrong attempts must fail, and so must naive ones such as doing nothing.
+ * - The solution and the wrong attempts may use only the keys and knobs that the page offers. No scenario may override
+ *   one of those knobs.
+ * - If the explanation names a decisive moment at which to stop the replay, the solution's run must get there.
  */
 export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly LabError[] => {
   const { puzzle } = lab
   if (puzzle === null) return []
-  const keys = offeredKeys.filter(letter => lab.keys.some(key => key.letter === letter))
+  // Some offered keys run commands, and others set knobs.
+  const commandKeys = offeredKeys.filter(letter => lab.keys.some(key => key.letter === letter))
   const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && offeredKeys.includes(key))
   const isOffered = (knob: string): boolean => offeredKnobs.some(({ name }) => name === knob)
-  const notOffered = ({ settings, commands }: ResolvedRunDefinition, path: DefinitionPath): readonly LabError[] =>
+  const unofferedControlErrors = (
+    { settings, commands }: ResolvedRunDefinition,
+    path: DefinitionPath,
+  ): readonly LabError[] =>
     [
-      ...timedKeyPressesIn(commands).flatMap(({ key }) => (keys.includes(key) ? [] : `key ${key}`)),
+      ...timedKeyPressesIn(commands).flatMap(({ key }) => (commandKeys.includes(key) ? [] : `key ${key}`)),
       ...Object.keys(settings).flatMap(knob => (isOffered(knob) ? [] : `switch ${knob}`)),
     ].map(
       control =>
@@ -203,7 +213,7 @@ export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly
   const solves = (attempt: PuzzleAttempt): boolean => whyFails(lab, puzzle, attempt) === null
   const problem = solutionProblem(lab, puzzle)
   return [
-    ...notOffered(puzzle.solution, SOLUTION_PATH),
+    ...unofferedControlErrors(puzzle.solution, SOLUTION_PATH),
     ...(problem === null ? [] : [new LabError(SOLUTION_PATH, problem)]),
     ...decisiveMomentErrors(lab, puzzle),
     ...puzzle.scenarios
@@ -219,9 +229,9 @@ export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly
       const path = ['puzzle', 'wrong', index]
       return solves(attemptOf(run))
         ? new LabError(path, 'this wrong attempt solves the puzzle. Remove it, or make the puzzle stricter.')
-        : notOffered(run, path)
+        : unofferedControlErrors(run, path)
     }),
-    ...Object.entries(naiveAttempts(lab, puzzle, keys, offeredKnobs)).flatMap(([name, attempts]) => {
+    ...Object.entries(naiveAttempts(lab, puzzle, commandKeys, offeredKnobs)).flatMap(([name, attempts]) => {
       const attempt = distinct(attempts).find(solves)
       if (attempt === undefined) return []
       return new LabError(

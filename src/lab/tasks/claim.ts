@@ -12,11 +12,11 @@ import { runLab } from '../run/run-lab.ts'
 import { wilsonInterval } from '../run/wilson-interval.ts'
 
 /**
- * The result of simulating a claim (a lesson's statement about its lab) with one combination of knob settings. Each
- * combination that the claim covers is called a variant.
+ * The result of simulating one variant of a claim (a lesson's statement about its lab). A claim can be repeated with
+ * several values of a knob, or of a placeholder in its commands. Each combination of values is a variant.
  */
 export interface ClaimVariantResult {
-  /** The knob settings that distinguish this variant, such as `policy=CP`. Empty if the claim has only one variant. */
+  /** The values that distinguish this variant, such as `policy=CP`. Empty if the claim has only one variant. */
   readonly label: string
   readonly holds: boolean
   /** One run per seed or, in an exhaustive check, one per possible order of the clients' requests. */
@@ -38,8 +38,8 @@ export interface ClaimVariantResult {
 }
 
 /**
- * The result of checking a claim by simulation. `variants` has one result for each combination of knob settings that
- * the claim covers.
+ * The result of checking a claim by simulation. `variants` has one result for each setup that the claim covers, such as
+ * each value of a knob.
  */
 export interface ClaimResult {
   readonly id: string
@@ -49,7 +49,7 @@ export interface ClaimResult {
   readonly sentence: string
 }
 
-/** A tally of the runs that test a lesson's claim with one combination of knob settings, one run per seed. */
+/** A tally of the runs that test one variant of a claim, one run per seed. */
 interface SeedResults {
   /** The number of runs in which the claim's `expect` held. */
   matchingRunCount: number
@@ -175,8 +175,8 @@ const describeExpectation = ({ expect, expectedFrequency, atLeast, atMost }: Cla
 }
 
 /**
- * Checks a claim (a lesson's statement about its lab) by simulation, with every combination of knob settings that the
- * claim covers.
+ * Checks a claim (a lesson's statement about its lab) by simulating each setup that it covers, such as each value of a
+ * knob.
  */
 export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
   const variants = claim.variants.map(run => checkVariant(lab, claim, run))
@@ -184,11 +184,13 @@ export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
   const label = reported === undefined || reported.label === '' ? '' : ` (${reported.label})`
   const holds = variants.every(variant => variant.holds)
   const verdict = holds ? 'holds' : 'does not hold'
+  // A claim that only names a measure, and sets no bounds, expects just that the measure has a value.
+  const expectation = describeExpectation(claim) || 'a number'
   return {
     id: claim.id,
     holds,
     variants,
-    sentence: `the claim ${claim.id}${label} ${verdict}: expected ${describeExpectation(claim) || 'a number'}, and ${reported?.description ?? ''}.`,
+    sentence: `the claim ${claim.id}${label} ${verdict}: expected ${expectation}, and ${reported?.description ?? ''}.`,
   }
 }
 
@@ -196,7 +198,8 @@ export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
  * A claim's figures, which are the numbers that a lesson's text can quote from the runs that checked it:
  *
  * - `value`: the value of the claim's measure, such as a median latency.
- * - `seeds`: the number of runs, one per seed or per order of the requests.
+ * - `seeds`: the number of runs. It is named after the usual check, which makes one run per seed. (A claim with
+ *   `orders: true` makes one for each way in which its requests can interleave.)
  * - `hits` and `percent`: the number and the percentage of runs in which the claim's `expect` condition held.
  * - `low` and `high`: the 95 % confidence interval of `percent`.
  */
@@ -207,8 +210,8 @@ type ClaimFigure = (typeof CLAIM_FIGURES)[number]
 /**
  * One figure of a checked claim, such as the percentage of runs that met the claim's condition.
  *
- * A claim has one variant for each combination of knob settings. `label` names the variant, as in `policy=CP`, and
- * defaults to the first. Returns null if no variant has that label, or if the figure was not measured.
+ * A claim may have several variants, such as one for each value of a knob. `label` names the variant, as in
+ * `policy=CP`, and defaults to the first. Returns null if no variant has that label, or if the figure was not measured.
  */
 export const readFigure = (result: ClaimResult, figure: ClaimFigure, label?: string): number | null => {
   const variant =

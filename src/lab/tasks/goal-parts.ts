@@ -3,7 +3,9 @@ import { parseMeasureExpression, splitPlaceholders } from '../language/measure-e
 import { type ConditionContext, conditionHolds, goalHoldsNow } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 
-/** One line of the checklist that the learner sees for a goal. */
+/**
+ * One line of the checklist that the learner sees for a goal: the state of one of its parts (`steps` in a lab file).
+ */
 export interface GoalPartState {
   readonly description: string
   /** Whether the part's condition holds right now. It can become false again. */

@@ -9,6 +9,7 @@ import { attemptGoal, whyGoalIsUnreachable } from './unreachable-goal.ts'
 export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: ResolvedRunDefinition): string | null => {
   const result = runUntilGoalOrEnd(lab, goal, run)
   if (result.goals[goal.id] !== undefined) return null
+  // Report only the commands that the author wrote in `run`, not those that a key press scheduled in turn.
   const skipped = result.commandLog.filter(entry => entry.state === 'skipped' && !entry.isScheduledByKeyPress)
   return [explainUnmetCondition(goal.when, result), ...skipped.map(({ text, why }) => `"${text}" was skipped: ${why}`)]
     .filter(reason => reason !== '')
@@ -16,8 +17,9 @@ export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: ResolvedRunDefin
 }
 
 /**
- * Runs the author's solution, and returns an error text if that run hits a dead end (`goal.deadEnds`) before it reaches
- * the goal. Otherwise returns null.
+ * Explains why a learner who copied the author's solution would lose before reaching the goal; null if they would not.
+ * An attempt counts as lost as soon as one of the goal's failure conditions (`deadEnds`) holds. Assumes that the
+ * solution does reach the goal if those conditions are ignored.
  */
 const explainDeadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
   if (goal.deadEnds.length === 0) return null
@@ -25,7 +27,10 @@ const explainDeadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
   return isReached ? null : `on the way it counts as lost ("${whyGoalIsUnreachable(goal, run)}")`
 }
 
-/** Validates a goal: its solution must reach it, and none of its wrong attempts may. Returns the errors, if any. */
+/**
+ * Validates a goal, and returns the errors, if any. The solution must reach the goal without first meeting one of its
+ * failure conditions (`deadEnds`). None of the wrong attempts may reach it.
+ */
 export const goalErrors = (lab: Lab, goal: Goal): readonly LabError[] => {
   const { id, solution, wrongAttempts } = goal
   const path = ['goals', lab.goals.indexOf(goal)]

@@ -5,7 +5,10 @@ import type { KnobSettings } from '../language/knob-text.ts'
 export const nextKnobValue = ({ values }: Knob, current: string | undefined): string | undefined =>
   values[(values.findIndex(({ name }) => name === current) + 1) % values.length]?.name
 
-/** Sets each knob to the last value in its list, to imitate a learner who turns everything on. */
+/**
+ * Sets each knob to the last value in its list, which is usually the strongest. This roughly imitates a learner who
+ * turns everything on.
+ */
 export const settingsAtLastListedValues = (knobs: readonly Knob[]): KnobSettings =>
   Object.fromEntries(knobs.map(({ name, values, initial }) => [name, values.at(-1)?.name ?? initial]))
 

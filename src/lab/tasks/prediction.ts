@@ -15,8 +15,8 @@ const holdsIn = (run: RunView, { rightWhen }: PredictionQuestion['options'][numb
   rightWhen !== null && conditionHolds(rightWhen, run)
 
 /**
- * Simulates a prediction's run, and returns the index of the option that comes true, or -1 if none does. The lab file
- * never states the right answer.
+ * Simulates a prediction's run, and returns the index of the right option: the one that comes true. Returns -1 if none
+ * does. The lab file never states the right answer.
  */
 export const trueOptionIndex = (lab: Lab, prediction: PredictionQuestion): number => {
   const run = runOf(lab, prediction)
@@ -51,6 +51,7 @@ export const predictionDefinitionErrors = (lab: Lab, prediction: PredictionQuest
   const reasons = options.flatMap(({ say, rightWhen }) =>
     rightWhen === null ? [] : [`"${say}": ${explainUnmetCondition(rightWhen, run)}`],
   )
+  // These sentences call an option's `rightWhen` its truth, because the lab file's key for it is `truth`.
   const sentence =
     reasons.length === 0
       ? `no option of the prediction ${id} says what is true of its run. Give the right one a truth.`

@@ -17,8 +17,11 @@ export const timedKeyPressesIn = (commands: readonly ScheduledCommand[]): readon
   )
 
 /**
- * Schedules the presses as the tutor would. The tutor advances the clock by 1 µs before each press, so that the press
- * is not concurrent with the latest event. The n-th press thus comes n µs after its `atUs`.
+ * The commands that the tutor would record if a learner made these presses.
+ *
+ * The tutor advances the clock by 1 µs before each press, so that the press is not concurrent with the latest event.
+ * The waits between presses stay the same, so these shifts add up: presses at 100, 100 and 500 µs become commands at
+ * 101, 102 and 503 µs.
  */
 export const commandsOfKeyPresses = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
@@ -34,8 +37,8 @@ export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleM
   commands.length + knobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial).length
 
 /**
- * The time limit for a puzzle in which the learner presses keys. Only a lab with workloads needs one, because its
- * clients keep making requests. Any other lab comes to rest by itself.
+ * The time limit for a puzzle in which the learner presses keys; null if it has none. Only a lab with workloads needs
+ * one, because its clients keep making requests whatever the learner does.
  */
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
@@ -59,16 +62,15 @@ export const firstScenarioFailure = (
 }
 
 /**
- * Key presses at most this far apart count as simultaneous. Presses made while playback is paused are a few
- * microseconds apart.
+ * Key presses at most this far apart in simulated time count as simultaneous. Even presses made while playback is
+ * paused are not quite simultaneous, because the tutor advances the clock by 1 µs before each.
  */
 const SIMULTANEOUS_US = 100
 
 /**
- * The author's explanation of the one entry of `wrongAttempts` that matches `moves`. Null if none or several match.
- *
- * An entry matches if it has the same knob settings and sequence of keys. A tie is broken by which presses follow a
- * pause, of any length. The solution is a candidate too, so that a mistimed solution is not taken for a mistake.
+ * The author's explanation of why the learner's `moves` fail, if they repeat one of the puzzle's `wrongAttempts`. The
+ * moves repeat an attempt if they have the same knob settings and the same sequence of keys. Returns null if they
+ * repeat none, or if it is unclear which one they repeat.
  */
 export const explainKnownMistake = (
   lab: Lab,
@@ -80,14 +82,17 @@ export const explainKnownMistake = (
       ...lab.knobs.map(({ name, initial }) => settings[name] ?? initial),
       ...timedKeyPressesIn(commands).map(({ key }) => key),
     ].join()
-  const waitsOf = ({ commands }: PuzzleMoves): string =>
+  // For each key press, whether simulated time passed before it. How much time does not matter.
+  const waitPatternOf = ({ commands }: PuzzleMoves): string =>
     timedKeyPressesIn(commands)
       .map(({ atUs }, index, all) => atUs - (all[index - 1]?.atUs ?? lab.openAtMs * 1000) > SIMULTANEOUS_US)
       .join()
-  const similar = [{ ...solution, because: null }, ...wrongAttempts].filter(
-    attempt => settingsAndKeysOf(attempt) === settingsAndKeysOf(moves),
-  )
+  // A wrong attempt may differ from the solution only in timing. The solution is listed too, without an explanation, so
+  // that a learner who nearly copied it is not told about a mistake that they did not make.
+  const knownAttempts = [{ ...solution, because: null }, ...wrongAttempts]
+  const similar = knownAttempts.filter(attempt => settingsAndKeysOf(attempt) === settingsAndKeysOf(moves))
+  // Attempts with the same settings and keys can still be told apart by where they wait.
   const [match, secondMatch] =
-    similar.length > 1 ? similar.filter(attempt => waitsOf(attempt) === waitsOf(moves)) : similar
+    similar.length > 1 ? similar.filter(attempt => waitPatternOf(attempt) === waitPatternOf(moves)) : similar
   return secondMatch === undefined ? (match?.because ?? null) : null
 }

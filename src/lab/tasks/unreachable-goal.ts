@@ -28,7 +28,7 @@ const COUNT_MEASURES: readonly MeasureExpression['name'][] = [
   'elections',
   'stale-reads',
 ]
-/** Measures that collect samples and never lower or drop one, so their `max` can only grow during a run. */
+/** Measures whose samples never shrink or disappear, so their `max` can only grow during a run. */
 const SAMPLED_MEASURES: readonly MeasureExpression['name'][] = ['latency', 'attempts', 'staleness']
 
 /** Whether the measure's value can only grow as the run goes on. */

@@ -33,7 +33,7 @@ export const toMermaid = ({ trace, story, clients, servers }: RunView): string =
     ].map(text => ({ index, text })),
   )
   const notes = story
-    .filter(({ kind }) => kind !== 'asks' && kind !== 'lost')
+    .filter(({ kind }) => kind !== 'invocation' && kind !== 'lost')
     .map(({ index, text }) => ({ index, text: `Note over p1,p${nodes.length}: ${escapeMermaid(text)}` }))
   const lines = [
     ...nodes.map(

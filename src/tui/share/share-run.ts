@@ -17,7 +17,14 @@ import { rowsToSvg, toAnimatedSvg } from './svg.ts'
 export type ShareFormat = 'svg' | 'cast' | 'mermaid' | 'shiviz' | 'summary'
 
 const MAX_SUMMARY_SENTENCES = 8
-const KINDS_BY_IMPORTANCE: readonly StoryLine['kind'][] = ['finding', 'action', 'ends', 'lost', 'asks', 'machine']
+const KINDS_BY_IMPORTANCE: readonly StoryLine['kind'][] = [
+  'finding',
+  'action',
+  'completion',
+  'lost',
+  'invocation',
+  'machine',
+]
 
 /** The most important sentences of a story, in their original order. */
 const mainSentencesOf = (story: readonly StoryLine[]): readonly string[] => {
