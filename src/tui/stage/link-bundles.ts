@@ -11,9 +11,9 @@ export interface MapLink extends LinkEnds {
    * - `partitioned`: cut in both directions, by a partition that is drawn as a line across the map.
    */
   readonly state: 'uncut' | 'partitioned' | 'cut' | 'cut-one-way'
-  /** Links with the same `bundle` name may merge into one line, as those that fan out of one machine do. */
+  /** The name of the link's bundle: a set of links that may merge into one line, such as those from one gateway. */
   readonly bundle: string
-  /** Whether the link is part of a bus: one shared line that stands for all links among fully connected machines. */
+  /** Whether the link's bundle is a bus: one line that joins machines which all have links to each other. */
   readonly isBus?: boolean
   /**
    * Set for a cut link that gets a caption such as `n1 ╳ n4` instead of a line, because there are too many cut links to
@@ -33,9 +33,11 @@ const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
 /**
- * The most links of a bus that may be cut in both directions and still get lines beside it. With more, the bus would
- * wrongly suggest that its machines reach each other, so the map bundles no links at all. Those cuts are then too many
- * to draw, and get captions (`n1 ╳ n4`).
+ * Fully connected machines share one line on the map, and each cut between two of them gets an extra, dashed line. This
+ * is the most such cuts that the map draws, not counting one-way cuts. The number is a rough choice.
+ *
+ * With more cuts, the dashed lines would be a tangle, and the shared line would wrongly suggest that the machines reach
+ * each other. The map then lists the cuts as captions (`n1 ╳ n4`), and draws every other link separately.
  */
 const MAX_CUT_LINES = 3
 
@@ -52,7 +54,10 @@ const findCliques = (ids: readonly string[], pairs: readonly LinkEnds[]): readon
   return cliques
 }
 
-/** Whether all links between a machine and the rest of its clique are cut: both ways, all outgoing, or all incoming. */
+/**
+ * Whether a machine is cut off from all the others in its `clique`, a set of machines that all have links to each
+ * other. The cuts must be alike: all two-way, all outgoing, or all incoming.
+ */
 const isCutOffFromClique = (id: string, clique: readonly string[], links: readonly MapLink[]): boolean => {
   const cliqueLinks = links.filter(
     ({ from, to }) => (from === id && clique.includes(to)) || (to === id && clique.includes(from)),
@@ -64,8 +69,10 @@ const isCutOffFromClique = (id: string, clique: readonly string[], links: readon
 }
 
 /**
- * Merges the links between two tiers into one line. For example, two gateways that both call the same two servers share
- * a line. All other links go to `bundleFans`.
+ * Merges into one line the links between two tiers: two or more callers (`from`), and two or more nodes that are each
+ * called by exactly those callers. An example is two gateways that both call the same two servers.
+ *
+ * Of the remaining links, those that leave or enter the same node merge if there are at least `minFanLinks` of them.
  */
 const bundleTiers = (links: readonly MapLink[], minFanLinks: number): readonly MapLink[] => {
   const callersOf = (id: string): readonly string[] =>
@@ -106,24 +113,19 @@ const bundleFans = (links: readonly MapLink[], minLinks: number): readonly MapLi
 }
 
 /**
- * Every pair of nodes that needs a line on the map. No lines are merged yet: `bundleLinks` does that. `wall` is
- * the line that marks a partition on the map, if one is drawn.
- *
- * Cuts between nodes that never talk to each other are left out, unless nothing else on the map would show the fault.
+ * Lists every pair of nodes that needs a line on the map, once each. `wall` is the barrier that is drawn across the map
+ * for a partition, if any.
  */
 export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly MapLink[] => {
   const cuts = new Set(view.cuts.map(({ from, to }) => `${from} ${to}`))
-  const relevantCuts = view.cuts.filter(({ isLinkUnused }) => !isLinkUnused)
+  const cutsOfUsedLinks = view.cuts.filter(({ isLinkUnused }) => !isLinkUnused)
+  // Cuts of unused links are clutter. They are drawn only if they would be the sole sign of the fault.
+  const shownCuts = cutsOfUsedLinks.length === 0 && wall === null ? view.cuts : cutsOfUsedLinks
   const sideOf = (id: string): boolean | undefined => wall?.sideByNode.get(id)
   const found = new Map<string, MapLink>()
-  for (const pair of [
-    ...view.uncutLinks,
-    ...(relevantCuts.length > 0 || wall ? relevantCuts : view.cuts),
-    ...view.selectableLinks,
-    ...view.messages,
-  ]) {
-    const bundle = undirectedLinkIdOf(pair)
-    if (found.has(bundle) || pair.from === pair.to) continue
+  for (const pair of [...view.uncutLinks, ...shownCuts, ...view.selectableLinks, ...view.messages]) {
+    const linkId = undirectedLinkIdOf(pair)
+    if (found.has(linkId) || pair.from === pair.to) continue
     const [isForwardCut, isBackwardCut] = [cuts.has(`${pair.from} ${pair.to}`), cuts.has(`${pair.to} ${pair.from}`)]
     const [from, to] = isBackwardCut && !isForwardCut ? [pair.to, pair.from] : [pair.from, pair.to]
     const crossesPartition = sideOf(from) !== undefined && sideOf(to) === !sideOf(from)
@@ -135,7 +137,8 @@ export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly 
           : crossesPartition
             ? 'partitioned'
             : 'cut'
-    found.set(bundle, { from, to, state, bundle })
+    // Each link starts in a bundle of its own, so that its line merges with no other.
+    found.set(linkId, { from, to, state, bundle: linkId })
   }
   return [...found.values()]
 }
@@ -151,26 +154,27 @@ interface LinksByCategory {
   readonly clientsToHomeServer: MapLink[]
   readonly clientsBypassingHomeServer: MapLink[]
   readonly clientsWithoutHomeServer: MapLink[]
-  /** The links among fully connected machines. The links of each such set share one line (a bus). */
+  /** Links among machines that all have links to each other. Such machines share one line, called a bus. */
   readonly buses: MapLink[]
   readonly cuts: MapLink[]
   readonly others: MapLink[]
 }
 
 /**
- * Bundles each category of links, in the order in which their lines are laid out. If the buses have more than
- * `MAX_CUT_LINES` cuts, nothing is bundled, and those cuts become captions.
+ * Decides which links merge into one line within each category, and lists all links in the order in which their lines
+ * are laid out. Each of the `cliques` is a set of machines that all have links to each other.
  */
-const inRoutingOrder = (
-  groups: LinksByCategory,
+const bundleCategories = (
+  categories: LinksByCategory,
   links: readonly MapLink[],
   cliques: readonly (readonly string[])[],
 ): readonly MapLink[] => {
-  const { clientsToHomeServer, buses, others, clientsWithoutHomeServer, cuts, clientsBypassingHomeServer } = groups
+  const { clientsToHomeServer, buses, others, clientsWithoutHomeServer, cuts, clientsBypassingHomeServer } = categories
   const cutsInCliques = cuts.filter(
     ({ from, to, state }) => state === 'cut' && cliques.some(clique => clique.includes(from) && clique.includes(to)),
   )
   const drawn = links.filter(link => !cutsInCliques.includes(link))
+  // A merged line would hide that so many pairs cannot talk, so merge nothing, and list these cuts as text.
   if (cutsInCliques.length > MAX_CUT_LINES)
     return [...drawn, ...cutsInCliques.map(link => ({ ...link, isCaptionOnly: true }))]
   return [
@@ -184,8 +188,33 @@ const inRoutingOrder = (
 }
 
 /**
- * Decides which links merge into one line, by giving them the same `bundle`. Returns them in routing order: those
- * that are always on the map come before those that come and go, such as cuts.
+ * Returns a function that names a machine's bus: the one line that it shares with the rest of its clique (machines that
+ * all have links to each other). A machine in no clique has no bus. If cuts split a clique, each part gets its own bus.
+ * A partition that is drawn across the map does not split a bus, but simply crosses it.
+ */
+const createBusFinder = (
+  ids: readonly string[],
+  links: readonly MapLink[],
+  cliques: readonly (readonly string[])[],
+): ((id: string) => string | undefined) => {
+  const unbrokenLinkIds = new Set(links.filter(link => !hasCutMarker(link)).map(undirectedLinkIdOf))
+  const parts = connectedGroupsOf(ids, (from, to) => unbrokenLinkIds.has(undirectedLinkIdOf({ from, to })))
+  return id => {
+    const [clique, part] = [cliques, parts].map(groups => groups.findIndex(group => group.includes(id)))
+    return clique === -1 ? undefined : `bus ${clique} ${part}`
+  }
+}
+
+/**
+ * Decides which links merge into one line on the map, and gives those the same `bundle` name. Links merge in three
+ * patterns:
+ *
+ * - A bus: one line that joins a clique, which is a set of machines that all have links to each other.
+ * - Two tiers, such as two gateways that both call the same two servers.
+ * - A fan: several links that leave or enter one node.
+ *
+ * Returns the links in the order in which their lines are laid out. Those that are always on the map come before those
+ * that come and go, such as cuts.
  */
 export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly MapLink[] => {
   const { cards, clients } = view
@@ -194,16 +223,10 @@ export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly 
     clients.flatMap(({ id, homeServer }) => (homeServer === null ? [] : [[id, homeServer]])),
   )
   const cliques = findCliques(ids, links)
-  const unmarked = new Set(links.filter(link => !hasCutMarker(link)).map(undirectedLinkIdOf))
-  const visuallyConnectedGroups = connectedGroupsOf(ids, (from, to) => unmarked.has(undirectedLinkIdOf({ from, to })))
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
-  const busOf = (id: string): string | undefined => {
-    const [clique, connectedGroup] = [cliques, visuallyConnectedGroups].map(groups =>
-      groups.findIndex(group => group.includes(homeServerByClient.get(id) ?? id)),
-    )
-    return clique === -1 ? undefined : `bus ${clique} ${connectedGroup}`
-  }
-  const groups: LinksByCategory = {
+  const busOfMachine = createBusFinder(ids, links, cliques)
+  const busOf = (id: string): string | undefined => busOfMachine(homeServerByClient.get(id) ?? id)
+  const categories: LinksByCategory = {
     clientsToHomeServer: [],
     buses: [],
     others: [],
@@ -214,8 +237,8 @@ export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly 
   for (const link of links) {
     const { from, to } = link
     const bus = busOf(from) === busOf(to) ? busOf(from) : undefined
-    // A machine that is cut off from the rest of its clique is still drawn attached to the clique's shared line (its
-    // bus). The cuts are marked between the machine's card and that line.
+    // A machine that is cut off from all the others on its shared line (its bus) stays attached to that line. One cross
+    // on its branch then stands for all its cuts.
     const clique =
       isolated.includes(from) || isolated.includes(to)
         ? cliques.find(candidate => candidate.includes(from) && candidate.includes(to))
@@ -223,18 +246,18 @@ export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly 
     const busOfIsolated = clique && busOf([from, to, ...clique].find(id => !isolated.includes(id)) ?? clique[0]!)
     const clientWithHome = [from, to].find(id => homeServerByClient.has(id))
     if (homeServerByClient.get(from) === to || homeServerByClient.get(to) === from)
-      groups.clientsToHomeServer.push(link)
+      categories.clientsToHomeServer.push(link)
     else if (hasCutMarker(link) && busOfIsolated !== undefined)
-      groups.buses.push({ ...link, bundle: busOfIsolated, isBus: true })
-    else if (hasCutMarker(link)) groups.cuts.push(link)
+      categories.buses.push({ ...link, bundle: busOfIsolated, isBus: true })
+    else if (hasCutMarker(link)) categories.cuts.push(link)
     else if (clientWithHome !== undefined)
-      groups.clientsBypassingHomeServer.push({
+      categories.clientsBypassingHomeServer.push({
         ...link,
         bundle: bus ?? undirectedLinkIdOf({ from: clientWithHome, to: homeServerByClient.get(clientWithHome)! }),
       })
-    else if (bus !== undefined) groups.buses.push({ ...link, bundle: bus, isBus: true })
-    else if (!ids.includes(from) || !ids.includes(to)) groups.clientsWithoutHomeServer.push(link)
-    else groups.others.push(link)
+    else if (bus !== undefined) categories.buses.push({ ...link, bundle: bus, isBus: true })
+    else if (!ids.includes(from) || !ids.includes(to)) categories.clientsWithoutHomeServer.push(link)
+    else categories.others.push(link)
   }
-  return inRoutingOrder(groups, links, cliques)
+  return bundleCategories(categories, links, cliques)
 }

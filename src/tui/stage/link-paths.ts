@@ -16,7 +16,7 @@ export interface PlacedLink extends MapLink {
   readonly path: readonly Point[]
 }
 
-/** Keyed by `undirectedLinkIdOf`. */
+/** All links of a map, each with the cells that its line runs through. Keyed by `undirectedLinkIdOf`. */
 export type PlacedLinks = ReadonlyMap<string, PlacedLink>
 
 /**
@@ -69,8 +69,9 @@ const createRouter = (
 }
 
 /**
- * The links of a bundle should meet a node at one anchor, or their merged line would form a loop. This is the router's
- * extra cost for any other anchor.
+ * Links that merge into one line should all meet a node at the same cell (anchor). Otherwise the line would fork and
+ * reach the node twice, which looks like a loop. This is the penalty for using a second cell. It is a rough choice, a
+ * little more than two crossings in `LINE_ROUTING_COSTS`.
  */
 const SECOND_ANCHOR_COST = 90
 
@@ -95,10 +96,12 @@ const routeInOrder = (
   }
   const lengthOf = ({ from, to }: MapLink): number => {
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
+    // Only the order of the lengths matters. The weight of a row against a column is a rough choice.
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // A link may branch off an earlier link of its bundle (see `MapLink`). A bus's uncut links go first, so that none of
-  // them branches off a cut link, and the longest forms the trunk. Other links go shortest first.
+  // Links of one bundle merge into one line, so a later link can branch off an earlier one. Most go shortest first. A
+  // bus, the line that joins fully connected machines, starts with its longest uncut link, which gives the others a
+  // main line to branch off. Its cut links go last, so that no uncut link branches off them.
   const rank = (link: MapLink): number => (link.isBus && link.state === 'uncut' ? -lengthOf(link) : lengthOf(link))
   const placedLinks = new Map<string, PlacedLink>()
   for (const bundle of new Set(links.map(link => link.bundle)))
@@ -115,11 +118,10 @@ const routeInOrder = (
 const MAX_ATTEMPTS = 4
 
 /**
- * Routes the links up to `MAX_ATTEMPTS` times, or until at most one crossing is left, and keeps the least tangled
- * result. An early line can block a later one, so each retry first routes the links that had the worst conflicts in the
- * previous attempt.
+ * Routes the links up to `MAX_ATTEMPTS` times, and keeps the least tangled result. An early line can block a later one,
+ * so each retry starts with the links that crossed or overlapped others the most.
  */
-const untangle = (
+const routeWithRetries = (
   links: readonly MapLink[],
   view: MapView,
   placement: MapPlacement,
@@ -134,6 +136,7 @@ const untangle = (
     const cost = conflicts.reduce((sum, [, conflictCost]) => sum + conflictCost, 0)
     attempts.push({ placedLinks, cost })
     const [worst] = conflicts.find(([bundle]) => !promoted.has(bundle)) ?? []
+    // A single crossing is still easy to read, so it is not worth another attempt.
     if (worst === undefined || cost <= LINE_ROUTING_COSTS.crossing) break
     promoted.add(worst)
     order = order.toSorted((a, b) => Number(b.bundle === worst) - Number(a.bundle === worst))
@@ -145,7 +148,8 @@ const caches = new WeakMap<MapPlacement, KeyedCache<PlacedLinks>>()
 
 /**
  * Finds the cells of every link's line on the map, avoiding the cards, the clients' names and `textBoxes`. `wall` is
- * the line drawn for a partition, if any. Results are cached for each `placement` object.
+ * the barrier that is drawn for a partition, if any. The result is reused while the `placement` object, the links, the
+ * wall and the text boxes stay the same.
  */
 export const layOutLinks = (
   view: MapView,
@@ -158,6 +162,6 @@ export const layOutLinks = (
   const cache = caches.get(placement) ?? createKeyedCache<PlacedLinks>()
   caches.set(placement, cache)
   return cache(key, () =>
-    untangle(bundleLinks(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),
+    routeWithRetries(bundleLinks(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),
   )
 }

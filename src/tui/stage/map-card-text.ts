@@ -5,29 +5,31 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { formatValueOrSiblings } from '../../lab/panels/value-text.ts'
 import { sanitizeLine } from '../sanitize.ts'
 
-/** Matches as many whole words as fit on one line of a card (ten columns), for wrapping a long value. */
+/** Matches up to ten characters (one line of a card) that end at the end of a word. Longer words are not split. */
 const CARD_LINE_PATTERN = /(.{1,10})(?: |$)/g
 
 const COUNT_WORDS = ['never', 'once', 'twice']
 
 /**
- * Fills in the placeholders in a line of a machine's card on the map. `labelOf` gives the lab's own word for a text.
+ * Fills in the placeholders in one line of a machine's card on the map, such as `price {price}`.
  *
  * - `{x}` is the value stored under the key `x`, or else the fact named `x`. `{role}` is the role.
  * - An uncommitted value, the fact named `x?`, takes precedence and is shown with a question mark.
- * - A missing `x` is shown as "nothing", unless the lab's `words` have an entry `no x` or `nothing`.
  * - `{x|times}` spells a count, such as `twice`, and `{x|wrap}` breaks a long value into lines.
+ *
+ * `labelOf` translates each value by the lab file's `words` table, and returns any other text unchanged. A missing
+ * `{price}` is shown as the table's entry for `no price`, or else its entry for `nothing`, or else as "nothing".
  */
 export const fillCardTemplate = (template: string, view: NodeView, labelOf: (text: string) => string): string =>
   template.replace(/\{([^{}|]+)(?:\|(times|wrap))?\}/g, (_, name: string, form?: string) => {
-    const copy = lookup(view.values, name)
+    const stored = lookup(view.values, name)
     const fact = view.facts.find(({ label }) => label === name)
     const uncommitted = view.facts.find(({ label }) => label === `${name}?`)
     if (uncommitted !== undefined) return `${labelOf(uncommitted.value)}?`
     const none = `no ${name}`
     const missing = labelOf(none) === none ? labelOf('nothing') : labelOf(none)
-    const value = copy
-      ? labelOf(formatValueOrSiblings(copy))
+    const value = stored
+      ? labelOf(formatValueOrSiblings(stored))
       : name === 'role'
         ? labelOf(view.role)
         : fact
@@ -38,8 +40,8 @@ export const fillCardTemplate = (template: string, view: NodeView, labelOf: (tex
   })
 
 /**
- * A card's line is a template such as `room {x}`. While `x` has no value, the entry `no x` of the lab's `words` stands
- * in for it. If that entry is empty, the whole line is hidden.
+ * Whether to leave a line off a card because a value in it is missing. A lab file asks for this in its `words` table,
+ * which `labelOf` reads. For example, `words: {no price: ""}` hides the line `costs {price}` while there is no price.
  */
 const isHiddenLine = (template: string, view: NodeView, labelOf: (text: string) => string): boolean =>
   [...template.matchAll(/\{([^{}|]+)/g)].some(
@@ -55,7 +57,7 @@ const isHiddenLine = (template: string, view: NodeView, labelOf: (text: string) 
  */
 const defaultCardLines = (view: NodeView, labelOf: (text: string) => string): readonly string[] => [
   ...(Object.keys(view.values).length === 0 ? ['empty'] : []),
-  ...Object.entries(view.values).map(([key, copy]) => `${key} = ${labelOf(formatValueOrSiblings(copy))}`),
+  ...Object.entries(view.values).map(([key, stored]) => `${key} = ${labelOf(formatValueOrSiblings(stored))}`),
   ...(view.term === undefined ? [] : [`term ${view.term}`]),
   ...view.facts.slice(0, 2).map(({ label, value }) => `${label} ${value}`),
   labelOf(view.role),
@@ -102,20 +104,23 @@ export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRol
  * How many lines of text to reserve on a machine's card if the lab file has no card template for the machine's role.
  */
 const DEFAULT_CARD_LINES = 5
-/** An estimate of the lines that a wrapped value, such as `{entries|wrap}`, takes on a machine's card. */
+/**
+ * The lines to reserve on a card for `{entries|wrap}` and the like. It is a guess, as the value changes during a run.
+ */
 const LINES_PER_WRAPPED_VALUE = 3
 
 /**
- * How many lines of text to reserve on each machine's card. The estimate ignores the run, so that the map keeps its
- * height. It counts a line for each template such as `price {price}` (more if the template wraps a value), plus the
- * line breaks in the tallest of the lab's `valueLabels`.
+ * Estimates how many lines of text the tallest server card on the map will need. The estimate depends only on the lab,
+ * so that the map keeps its height during a run. Each template, such as `price {price}`, counts as one line, or as
+ * several if it has `|wrap`.
  */
-export const maxCardLines = ({ nodes, valueLabels }: Lab, templatesByRole: Lab['cards']): number => {
-  const breaks = Math.max(0, ...Object.values(valueLabels).map(label => label.split('\n').length - 1))
+export const estimateCardLines = ({ nodes, valueLabels }: Lab, templatesByRole: Lab['cards']): number => {
+  // The lab may replace a value with a label of several lines. Allow for one such label on a card, the tallest.
+  const extraLines = Math.max(0, ...Object.values(valueLabels).map(label => label.split('\n').length - 1))
   const count = (role: string): number =>
     templatesByRole[role]?.reduce(
       (sum, line) => sum + (line.includes('|wrap}') ? LINES_PER_WRAPPED_VALUE : 1),
-      breaks,
+      extraLines,
     ) ?? DEFAULT_CARD_LINES
   return Math.max(1, ...nodes.filter(({ kind }) => kind === 'server').map(({ role }) => count(role)))
 }

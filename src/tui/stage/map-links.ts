@@ -46,17 +46,18 @@ export const drawMapLinks = ({ canvas, view, placedLinks }: MapDrawContext): voi
   )
   const selected = view.selectableLinks.filter(link => link.selected).map(undirectedLinkIdOf)
   for (const { x, y, linksThrough } of cellsOf(placedLinks).values()) {
-    // Where two lines cross without merging, the vertical one hides the horizontal one, so that they do not seem to
-    // join.
-    const topBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.placedLink.bundle
+    // Where two lines cross, the vertical one hides the horizontal one, so that they do not seem to join. Links of the
+    // same bundle are meant to merge into one line, so they do not hide each other.
+    const verticalBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.placedLink.bundle
     const visibleLinks =
-      topBundle === undefined
+      verticalBundle === undefined
         ? linksThrough
         : linksThrough.filter(
-            ({ placedLink, directionMask }) => placedLink.bundle === topBundle || directionMask !== HORIZONTAL_MASK,
+            ({ placedLink, directionMask }) =>
+              placedLink.bundle === verticalBundle || directionMask !== HORIZONTAL_MASK,
           )
     const uncut = visibleLinks.filter(({ placedLink }) => placedLink.state === 'uncut')
-    const directionMask = visibleLinks.reduce((all, pass) => all | pass.directionMask, 0)
+    const directionMask = visibleLinks.reduce((all, link) => all | link.directionMask, 0)
     const style: Style = uncut.length === 0 ? 'bad' : uncut.some(({ linkId }) => busy.has(linkId)) ? 'strong' : 'dim'
     const isSelected = visibleLinks.some(({ linkId }) => selected.includes(linkId))
     canvas.text(
@@ -76,10 +77,14 @@ const interiorIndexesFromMiddle = (path: readonly Point[]): readonly number[] =>
   interiorIndexesByDistanceFrom(path, (path.length - 1) / 2)
 
 /**
- * Whether text can go in the box's first row without hiding a link. The text may cover a horizontal stretch of
- * `ownLink`, the link that it labels, or of any link that is merged with `ownLink`.
+ * Whether one row of text can go in this box without hiding a link. The text may cover a horizontal stretch of
+ * `ownLink`, the link that it labels, or of a link that merges into the same line (has the same `bundle`).
  */
-export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: CellBox, ownLink?: PlacedLink): boolean => {
+export const isClearOfLinks = (
+  context: MapDrawContext,
+  { x, y, width }: Omit<CellBox, 'height'>,
+  ownLink?: PlacedLink,
+): boolean => {
   for (let column = x; column < x + width; column++)
     if (
       linksThroughCell(context, { x: column, y }).some(
@@ -91,17 +96,20 @@ export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: CellBox
 }
 
 /**
- * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. A larger
- * `distance` tries rows that are further from the cell.
+ * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. Those above and
+ * below are `distance` rows away.
+ *
+ * Those to the right and left are in the cell's own row at a `distance` of 1. They move up as `distance` grows, so that
+ * a retry with a larger `distance` does not offer the same boxes again.
  */
 export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): readonly CellBox[] => {
   const half = Math.floor(width / 2)
   const shifts = Array.from({ length: width }, (_, shift) => shift).sort(
     (a, b) => Math.abs(a - half) - Math.abs(b - half),
   )
-  const [rowAbove, rowBeside, rowBelow] = [y - distance, y - distance + 1, y + distance]
+  const [rowAbove, rowAtSides, rowBelow] = [y - distance, y - distance + 1, y + distance]
   return [
-    ...[x + 2, x - width - 1].map(left => oneRowBox({ x: left, y: rowBeside }, width)),
+    ...[x + 2, x - width - 1].map(left => oneRowBox({ x: left, y: rowAtSides }, width)),
     ...[rowAbove, rowBelow].flatMap(row => shifts.map(shift => oneRowBox({ x: x - shift, y: row }, width))),
   ]
 }
@@ -132,50 +140,58 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: PlacedLink, te
 }
 
 /**
- * Marks each cut link with a cross, plus an arrow if only one direction is cut. A `partitioned` link needs none,
- * because the partition's line runs across it. Links of one `bundle` that are cut in the same way share a cross. A link
- * whose line has no free cell for its cross gets a caption that names its ends.
+ * Chooses the cell for a cut link's cross, as an index into its path. Undefined if no cell is suitable. The cell may
+ * lie on other links too, but only if the cross is true of them all. The cell that serves the most links wins, and
+ * among equals the one nearest the middle.
+ */
+const findCrossIndex = (context: MapDrawContext, { from, to, state, bundle, path }: PlacedLink): number | undefined => {
+  const isOneWay = state === 'cut-one-way'
+  const canShareCross = (other: PlacedLink): boolean =>
+    other.state === state && other.bundle === bundle && (!isOneWay || other.from === from || other.to === to)
+  const linksAt = (index: number): readonly PlacedLink[] =>
+    linksThroughCell(context, path[index]!).map(({ placedLink }) => placedLink)
+  const canHoldMarker = (index: number): boolean =>
+    index < path.length - 1 && context.space.isFree(oneRowBox(path[index]!)) && linksAt(index).every(canShareCross)
+  // A one-way cut also needs the next cell, for its arrow.
+  return interiorIndexesFromMiddle(path)
+    .filter(index => canHoldMarker(index) && (!isOneWay || canHoldMarker(index + 1)))
+    .sort((a, b) => linksAt(b).length - linksAt(a).length)[0]
+}
+
+/**
+ * Marks each cut link with a cross, plus an arrow if only one direction is cut. Links that merge into one line can
+ * share a cross. A link with no room for its cross gets a caption instead, such as `n1 ╳ n4`. A `partitioned` link
+ * needs no mark, because the partition's line runs across it.
  */
 export const markCutLinks = (context: MapDrawContext): void => {
   const { cut, up, right, down, left } = context.theme.glyph
   const marked = new Set<PlacedLink>()
-  for (const placedLink of context.placedLinks.values()) {
-    const { from, to, state, bundle, path } = placedLink
-    if (state === 'uncut' || state === 'partitioned' || marked.has(placedLink)) continue
-    const isCutAlike = ({ placedLink: otherLink }: LineCell['linksThrough'][number]): boolean =>
-      otherLink.state === state &&
-      otherLink.bundle === bundle &&
-      (state === 'cut' || otherLink.from === from || otherLink.to === to)
-    const canHoldMarker = (point: Point): boolean =>
-      context.space.isFree(oneRowBox(point)) && linksThroughCell(context, point).every(isCutAlike)
-    const [index] = interiorIndexesFromMiddle(path)
-      .filter(
-        at => canHoldMarker(path[at]!) && (state === 'cut' || (at + 2 < path.length && canHoldMarker(path[at + 1]!))),
-      )
-      .sort((a, b) => linksThroughCell(context, path[b]!).length - linksThroughCell(context, path[a]!).length)
+  for (const link of context.placedLinks.values()) {
+    const { from, state, path } = link
+    if (state === 'uncut' || state === 'partitioned' || marked.has(link)) continue
+    const isOneWay = state === 'cut-one-way'
+    const index = findCrossIndex(context, link)
     const [point, next, after] = index === undefined ? [] : path.slice(index)
     if (point === undefined) {
-      const captionedLinks = placedLink.isCaptionOnly
-        ? [...context.placedLinks.values()].filter(candidate => candidate.isCaptionOnly && candidate.from === from)
-        : [placedLink]
-      drawLinkCaption(
-        context,
-        placedLink,
-        `${from} ${cut}${state === 'cut' ? '' : right} ${captionedLinks.map(grouped => grouped.to).join(', ')}`,
-        'bad',
-      )
-      for (const grouped of captionedLinks) marked.add(grouped)
+      // Cut links that get no line at all (`isCaptionOnly`) share a caption if they start at one node: `n1 ╳ n3, n4`.
+      const captionedLinks = link.isCaptionOnly
+        ? [...context.placedLinks.values()].filter(other => other.isCaptionOnly && other.from === from)
+        : [link]
+      const farEnds = captionedLinks.map(({ to }) => to).join(', ')
+      drawLinkCaption(context, link, `${from} ${cut}${isOneWay ? right : ''} ${farEnds}`, 'bad')
+      for (const captioned of captionedLinks) marked.add(captioned)
       continue
     }
     drawMarker(context, point, cut, 'bad')
-    if (state === 'cut-one-way') drawMarker(context, next!, [up, right, down, left][directionOf(next!, after!)]!, 'bad')
-    for (const pass of linksThroughCell(context, point)) marked.add(pass.placedLink)
+    if (isOneWay) drawMarker(context, next!, [up, right, down, left][directionOf(next!, after!)]!, 'bad')
+    for (const { placedLink } of linksThroughCell(context, point)) marked.add(placedLink)
   }
 }
 
 /**
- * Marks each link with the letter that selects it or, while no letters are offered, the selected link with a pointer. A
- * link that has no cell to itself gets a caption that names its ends.
+ * Marks the view's `selectableLinks`. A link that the learner can select by typing a letter shows that letter. A link
+ * without a letter is in the list only because it is already selected, and shows a pointer. If a link has no cell to
+ * itself, its mark goes in a caption that names its ends.
  */
 export const markSelectableLinks = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph
@@ -198,18 +214,23 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
 export const labelLinkDelays = (context: MapDrawContext): void => {
   const { canvas, view, placedLinks, space } = context
   const delays = new Map(view.uncutLinks.map(link => [undirectedLinkIdOf(link), link.delay]))
-  const tried = new Set<string>()
+  // A bundle is a set of links that merge into one line. It gets one attempt at a label for each of its delays.
+  const attemptedLabels = new Set<string>()
   for (const [linkId, delay] of delays) {
     const placedLink = placedLinks.get(linkId)
-    if (delay === undefined || placedLink === undefined || tried.has(`${placedLink.bundle} ${delay}`)) continue
+    if (delay === undefined || placedLink === undefined) continue
+    const labelKey = `${placedLink.bundle} ${delay}`
+    if (attemptedLabels.has(labelKey)) continue
     const width = stringWidth(delay)
     const hasOnlyThisDelay = (point: Point): boolean =>
-      linksThroughCell(context, point).every(pass => delays.get(pass.linkId) === delay)
+      linksThroughCell(context, point).every(other => delays.get(other.linkId) === delay)
     const points = interiorIndexesFromMiddle(placedLink.path)
       .map(index => placedLink.path[index]!)
       .filter(hasOnlyThisDelay)
-    const centred = (rows: number): readonly CellBox[] =>
-      points.map(({ x, y }) => oneRowBox({ x: x - (width >> 1), y: y + rows }, width))
+    if (points.length === 0) continue
+    attemptedLabels.add(labelKey)
+    const centred = (rowOffset: number): readonly CellBox[] =>
+      points.map(({ x, y }) => oneRowBox({ x: x - (width >> 1), y: y + rowOffset }, width))
     const beside = points.flatMap(({ x, y }) => [x + 2, x - width - 1].map(left => oneRowBox({ x: left, y }, width)))
     const place =
       space.takeFirst(
@@ -218,6 +239,5 @@ export const labelLinkDelays = (context: MapDrawContext): void => {
       ) ??
       space.takeFirst(centred(0), box => space.isFree(expandBox(box, 1, 0)) && isClearOfLinks(context, box, placedLink))
     if (place) canvas.text(place.x, place.y, delay, 'dim')
-    if (points.length > 0) tried.add(`${placedLink.bundle} ${delay}`)
   }
 }

@@ -22,6 +22,9 @@ const MAX_LABELLED_MESSAGES = 24
  */
 const CROWDED_MAP_MESSAGES = MAX_LABELLED_MESSAGES
 
+/** How near a label must be to a message's arrowhead to serve as its label too. It is a rough choice. */
+const SHARED_LABEL_REACH = { columns: 12, rows: 2 }
+
 const styleOf = ({ state, selected, letter }: MessageOnMap): Style =>
   state === 'lost' ? 'bad' : selected || letter !== null ? 'accent' : 'strong'
 
@@ -38,8 +41,8 @@ const drawArrowhead = (context: MapDrawContext, message: MessageOnMap, placedLin
   const wanted = 1 + Math.round(message.progress * (path.length - 3))
   const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : interiorIndexesByDistanceFrom(path, wanted)
   const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(oneRowBox(path[at]!)))
-  // A message that is selected, or is offered for selection under a `letter`, must be drawn even if its link has no
-  // free cell.
+  // The learner must see a message that is selected, or that shows a `letter` to type for selecting it. Such a message
+  // is drawn even if its link has no free cell.
   if (index === undefined && message.letter === null && !message.selected) return undefined
   const at = index ?? wanted
   const arrowheadCell = index === undefined ? space.takeNear(oneRowBox(path[at]!)) : space.take(oneRowBox(path[at]!))
@@ -80,9 +83,9 @@ const placeLabel = (
 }
 
 /**
- * Draws each message as an arrowhead, as far as there is room, and returns those that got one. Only the first
- * `MAX_LABELLED_MESSAGES` of them can get a label. Nearby messages on the same line share a label if they have the same
- * `label` and `state`.
+ * Draws each message as an arrowhead, and returns the messages that were drawn. A message may be left out if there is
+ * no free cell for it. Only the first `MAX_LABELLED_MESSAGES` can get a label. Nearby messages on the same line share a
+ * label if they have the same `label` and `state`.
  */
 export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[] => {
   const drawn = context.view.messages.flatMap(message => {
@@ -97,7 +100,11 @@ export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[
     const key = `${drawnMessage.placedLink.bundle} ${state} ${label}`
     const sameLabel = written.get(key)
     const isNearSameLabel =
-      sameLabel !== undefined && boxesOverlap(expandBox(sameLabel, 12, 2), oneRowBox(drawnMessage.head))
+      sameLabel !== undefined &&
+      boxesOverlap(
+        expandBox(sameLabel, SHARED_LABEL_REACH.columns, SHARED_LABEL_REACH.rows),
+        oneRowBox(drawnMessage.head),
+      )
     const place = label === '' || isNearSameLabel ? undefined : placeLabel(context, drawnMessage, labels)
     if (place === undefined) continue
     drawMapText(context, place, label, styleOf(drawnMessage.message))

@@ -18,7 +18,13 @@ import { outcomeNameOf } from '../../lab/story/default-sentences.ts'
 import { wallClockUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
-import { cardLinesOf, cleanCardLines, createValueLabeller, fillCardTemplate, maxCardLines } from './map-card-text.ts'
+import {
+  cardLinesOf,
+  cleanCardLines,
+  createValueLabeller,
+  estimateCardLines,
+  fillCardTemplate,
+} from './map-card-text.ts'
 import type { ClientOnMap, LinkEnds, MapCard, MapView, MessageOnMap } from './map-view.ts'
 import { networkLinksOfRun } from './network-of-run.ts'
 import { currentStoryLineIndex, type DrawableRun, setupEndUsOf } from './stage-run.ts'
@@ -69,7 +75,8 @@ const withClockOffset = (session: LabSession, id: NodeId): NodeView => {
 const withInboxAddedToQueue = (view: NodeView, session: LabSession, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
   const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
-  // A queue with a limit, shown as `3/5`, is left alone, because it may reject some of the inbox.
+  // Add nothing to a queue with a limit, shown as `3/5`. The sum could exceed the limit, whereas the machine will
+  // reject the excess when it resumes.
   const showsLimit = ({ value, amount }: Fact): boolean => value !== `${amount}`
   const addInbox = (fact: Fact): Fact =>
     fact.label === FACT_LABELS.queue && fact.amount !== undefined && !showsLimit(fact)
@@ -127,7 +134,7 @@ const latestRequestOf = ({ lab, history }: LabSession, client: string): Operatio
 
 /**
  * The state of a client's request: `waits` while it is pending, and then its outcome, such as `answered` or `refused`.
- * Empty if there is no request. These words appear on screen, unless the lab or `REQUEST_STATE_TEXTS` replaces them.
+ * Empty if there is no request. Lab files rely on these exact words, as in `words: {unanswered: gave up}`.
  */
 const requestStateOf = (op: Operation | undefined): string =>
   op === undefined ? '' : isAwaitingReply(op) ? 'waits' : outcomeNameOf(op)
@@ -164,15 +171,18 @@ const mapClientOf = (
 }
 
 /**
- * The id under which a node is drawn. Three or more numbered clients, such as c1 to c9, are drawn as one crowd, under
- * the id of the first. `resolveMapPositions` gives all members of a crowd the same position object.
+ * The id under which a node is drawn. That is its own id, unless several clients share one position object in
+ * `lab.map`, as numbered clients such as c1 to c9 do. They are then drawn as one crowd, under the id of the first.
  */
 const representativeOf = ({ lab, clients }: LabSession, id: string): string => {
   const spot = lab.map[id]
   return clients.find(other => lab.map[other] === spot) ?? id
 }
 
-/** The clients on the map. A crowd is a single entry, whose status says how many of its clients are waiting. */
+/**
+ * The clients on the map. Clients that share a position (a crowd, such as c1 to c9) become a single entry, whose status
+ * says how many of them are waiting.
+ */
 const mapClientsOf = (
   session: LabSession,
   selectionState: MapSelectionState,
@@ -193,7 +203,7 @@ const mapClientsOf = (
   })
 }
 
-/** The fallback for `MessageInfo.word`. */
+/** The label beside a message on the map, if its protocol gives it no `word` of its own. */
 const DEFAULT_MESSAGE_WORDS: { readonly [purpose in MessagePurpose]: string } = {
   request: 'request',
   reply: 'reply',
@@ -264,7 +274,8 @@ const dimmedMachinesOf = (session: LabSession, highlightedNames: readonly string
 
 /**
  * Builds what the map shows of a run at its current moment. If `showList` contains `cards=NAME`, the cards use the text
- * templates in `cardSets[NAME]` of the lab file. `highlightedNames` are the names that the page's text highlights.
+ * templates in `cardSets[NAME]` of the lab file. A node is highlighted if its id is among `highlightedNames`, the words
+ * that stand out in the page's text.
  */
 export const buildMapViewOfRun = (
   run: DrawableRun,
@@ -278,6 +289,7 @@ export const buildMapViewOfRun = (
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
   const { uncutLinks, cuts } = networkLinksOfRun(session, run.showsBackgroundTraffic)
+  // A crowd of clients, such as c1 to c9, is drawn as its first member, which represents the others.
   const representatives = new Map<string, string>(session.clients.map(id => [id, representativeOf(session, id)]))
   const shownAs = (id: string): string => representatives.get(id) ?? id
   const withRepresentatives = <Link extends LinkEnds>(link: Link): Link => ({
@@ -302,6 +314,6 @@ export const buildMapViewOfRun = (
     highlightedIds: highlightedNames.map(shownAs),
     dimmedIds: dimmedMachinesOf(session, highlightedNames),
     colours: lab.definition.colours ?? {},
-    maxCardLines: maxCardLines(lab, cardTemplates),
+    reservedCardLines: estimateCardLines(lab, cardTemplates),
   }
 }

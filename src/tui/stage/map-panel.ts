@@ -7,13 +7,13 @@ import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { countRowsOfCards, minMapRows } from './place-cards.ts'
 
-/** The lines of text to reserve in each machine's card if the view has no `maxCardLines`. */
+/** The lines of text to reserve in each machine's card if the view has no `reservedCardLines`. */
 const DEFAULT_CARD_LINES = 4
 /**
- * A link shows the letter that selects it on its line. With more such letters than this, they would probably overlap,
- * so they go in a legend instead.
+ * In the sandbox, the learner can select a link by typing a letter, which is drawn on that link. If more links than
+ * this have letters, the letters would probably overlap, so they are listed in a legend below the map instead.
  */
-const MAX_LETTERS_ON_LINES = 3
+const MAX_LINK_LETTERS_ON_MAP = 3
 
 /** Memoized, because the map often stays unchanged for many frames while another panel is animating. */
 const drawMapMemoized = memoizeLast(drawMap, isDeepStrictEqual)
@@ -22,7 +22,7 @@ const legendOf = ({ selectableLinks }: MapView, width: number): readonly Line[] 
   const entries = selectableLinks.flatMap(({ letter, from, to }) =>
     letter === null ? [] : [{ letter, name: ` ${from}–${to}  ` }],
   )
-  if (entries.length <= MAX_LETTERS_ON_LINES) return []
+  if (entries.length <= MAX_LINK_LETTERS_ON_MAP) return []
   const perRow = Math.max(
     1,
     Math.floor(width / Math.max(...entries.map(({ letter, name }) => stringWidth(letter + name)))),
@@ -35,8 +35,9 @@ const legendOf = ({ selectableLinks }: MapView, width: number): readonly Line[] 
 }
 
 /**
- * Divides the panel's rows between the map and any legend. With a legend, the letters that select links appear only
- * there.
+ * Divides the panel's rows between the map and the legend below it. The legend lists the letters that the learner can
+ * type to select a link, and is empty unless there are too many to draw on the links. The returned `map` omits the
+ * letters if the legend shows them.
  */
 const splitOffLegend = (
   view: MapView,
@@ -54,30 +55,35 @@ const splitOffLegend = (
 interface MapMinimum {
   /** The lines of text that must fit on each card (default 1). */
   readonly minCardLines?: number
-  /** Replaces the minimum height that follows from `minCardLines` and the legend. */
+  /**
+   * The minimum height to ask for, if the caller has its own rule. It may be less than the map needs to be legible. By
+   * default the panel asks for enough rows to show `minCardLines` and any legend.
+   */
   readonly minPanelRows?: number | undefined
 }
 
-/** The map as a panel. It exceeds `maxRows` only for a legend below the map, or to fit `minCardLines`. */
+/**
+ * The map as a panel. It grows until all text fits on the cards, or until it has used `rowBudget` rows. The budget is a
+ * soft limit: the map may always grow enough to be legible, and the rows of a legend are extra.
+ */
 export const clusterMapPanel = (
   view: MapView,
-  maxRows: number,
+  rowBudget: number,
   { minCardLines = 1, minPanelRows }: MapMinimum = {},
 ): Panel => ({
   heightRange: width => {
     const cardRowCount = countRowsOfCards(view)
-    const textLinesPerCard = view.maxCardLines ?? DEFAULT_CARD_LINES
+    const textLinesPerCard = view.reservedCardLines ?? DEFAULT_CARD_LINES
     const heightWithOneLineCards = minMapRows(view, width)
-    const legibleHeight =
-      heightWithOneLineCards + cardRowCount * Math.max(0, Math.min(textLinesPerCard, minCardLines) - 1)
+    const minLinesPerCard = Math.max(1, Math.min(textLinesPerCard, minCardLines))
+    const legibleHeight = heightWithOneLineCards + cardRowCount * (minLinesPerCard - 1)
     // The height that fits all text on every card. Message labels get two more rows for each gap between rows of cards,
     // and at least two in total.
     const fullHeight =
       heightWithOneLineCards + cardRowCount * (textLinesPerCard - 1) + 2 * Math.max(1, cardRowCount - 1)
     const legendRows = legendOf(view, width).length
-    const legiblePanelRows = legibleHeight + legendRows
-    const max = Math.max(legibleHeight, Math.min(fullHeight, maxRows)) + legendRows
-    return { min: Math.min(max, minPanelRows ?? legiblePanelRows), max }
+    const max = Math.max(legibleHeight, Math.min(fullHeight, rowBudget)) + legendRows
+    return { min: Math.min(max, minPanelRows ?? legibleHeight + legendRows), max }
   },
   draw: (width, height, theme) => {
     const { map, mapRows, legend } = splitOffLegend(view, width, height)

@@ -48,7 +48,7 @@ export interface MessageOnMap {
   readonly to: string
   /** How far the message has travelled, from 0 to 1. */
   readonly progress: number
-  /** One or two words. */
+  /** What the message says, in one or two words, such as `vote?` or `got it`. */
   readonly label: string
   /** A `held` message was stopped on its way by a `hold` action, and has no arrival time until it is released. */
   readonly state: 'in-flight' | 'lost' | 'held'
@@ -66,13 +66,13 @@ export interface LinkEnds {
 /** A link that is cut from `from` to `to`. A cut in both directions is two of these. */
 export interface DirectedCutLink extends LinkEnds {
   /**
-   * Whether the two nodes neither usually talk to each other nor have recent traffic. The map omits such a cut, unless
-   * it has no other cut or partition to show.
+   * Whether the link would have no line on the map even without the cut, because its nodes do not talk to each other.
+   * The map shows such a cut only if it is the sole sign of a fault: no used link is cut, and no partition is drawn.
    */
   readonly isLinkUnused?: boolean
 }
 
-/** A link that is in use (see `networkLinksOfRun`) and is cut in neither direction. It may be slow. */
+/** A working link, possibly a slow one, between two nodes that talk to each other or are set up to do so. */
 export interface UncutLink extends LinkEnds {
   /**
    * Whether a message is on the link, or was sent over it within the last simulated second. Background traffic counts
@@ -105,12 +105,12 @@ export interface MapView {
   /** The nodes that the page's text mentions. */
   readonly highlightedIds?: readonly string[]
   /**
-   * The servers that are dimmed so that the highlighted nodes stand out: those with no traffic, fault or highlight so
-   * far. A page that highlights no node dims none.
+   * The servers that have had no traffic so far, and are neither faulty nor highlighted. They are dimmed so that the
+   * highlighted nodes stand out. Empty if the page highlights no node.
    */
   readonly dimmedIds?: readonly string[]
   /** The colours that the lab assigns to values, wherever they appear in the map's text. */
   readonly colours?: { readonly [value: string]: CategoricalColour }
   /** How many lines to reserve on each card, so that the map keeps its height during the run. */
-  readonly maxCardLines?: number
+  readonly reservedCardLines?: number
 }

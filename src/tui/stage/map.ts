@@ -12,7 +12,10 @@ import type { ClientOnMap, MapView } from './map-view.ts'
 import { CLIENT_BOX_SIZE, layOutMap, type MapPlacement } from './place-cards.ts'
 import { findPartitionWall } from './walls.ts'
 
-/** The place names along the map's upper edge, and the labels of the frames around groups of nodes. */
+/**
+ * The map's fixed texts: geographical names, such as cities, along its upper edge, and the labels of the frames around
+ * groups of nodes.
+ */
 const captionsOf = ({ placeNames }: MapView, { size, frames }: MapPlacement) => [
   ...placeNames.map((text, index) => {
     const x = Math.round((index / Math.max(1, placeNames.length - 1)) * (size.width - stringWidth(text)))
@@ -46,7 +49,10 @@ const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, h
     canvas.text(x, row, width > 1 ? glyph.double.repeat(width) : glyph.doubleVertical, 'bad')
 }
 
-/** Draws the map onto the returned `canvas`, and also returns where it put the nodes, links and messages. */
+/**
+ * Draws the map onto a new `canvas`. Returns that canvas together with the layout: where the nodes (`placement`), the
+ * links (`placedLinks`) and the `messages` ended up.
+ */
 export const drawMapAndReturnLayout = (
   originalView: MapView,
   size: BoxSize,

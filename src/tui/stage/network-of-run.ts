@@ -70,7 +70,7 @@ export const formatLinkDelay = (latencies: readonly DurationDistributionMs[]): s
   return `${[...new Set(ends)].join('–')} ${min < 1000 ? 'ms' : 's'}`
 }
 
-/** A message counts as recent for this long, so that its link does not flicker under load. */
+/** How long a link stays drawn as busy after a message is sent over it, so that it does not flicker under load. */
 const RECENT_TRAFFIC_US = 1_000_000
 
 /**
@@ -86,7 +86,8 @@ const pairsWithRecentTraffic = (
   // `trace` holds only the latest events, and after a rewind as few as `MIN_RETAINED_EVENTS`. Never look further back,
   // so that the map is the same however the learner reached this moment.
   for (const { atUs, effects, cause } of trace.slice(-MIN_RETAINED_EVENTS).reverse()) {
-    if (atUs < nowUs - RECENT_TRAFFIC_US || (cause.type === 'act' && cause.kind === 'configure')) break
+    const mayHaveChangedNeighbours = cause.type === 'act' && cause.kind === 'configure'
+    if (atUs < nowUs - RECENT_TRAFFIC_US || mayHaveChangedNeighbours) break
     for (const effect of effects) if (effect.type === 'sent') messages.push(effect.message)
   }
   return new Set(
@@ -110,8 +111,12 @@ const declaredPairsOf = ({ spec, world }: LabSession): ReadonlySet<string> =>
   )
 
 /**
- * The uncut and the cut links that the map draws now. Two nodes get a link if they `haveLastingLink`, or while they are
- * among the `pairsWithRecentTraffic`. A client that has a home server (`at`) has a lasting link to no other server.
+ * The uncut and the cut links that the map draws now. A link is either lasting, and drawn even while it is idle, or is
+ * drawn only while it has recent traffic.
+ *
+ * A link is lasting if the lab connects its two nodes, or once they have exchanged a message. There are two exceptions.
+ * A link that depends on a knob lasts only while the knob selects it. A client with a home server (`at`) has a lasting
+ * link to that server, and to no other.
  */
 export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
@@ -145,8 +150,8 @@ export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic
   }
   for (const [index, a] of servers.entries())
     for (const b of servers.slice(index + 1)) {
-      // Make the caller `from`. The map merges links with the same `from` or the same `to`, so calls into a machine
-      // then share one line, and calls out of it share another.
+      // If only one of the two servers can call the other, it becomes `from`. The map merges links with the same `from`
+      // or the same `to`, so calls into a machine then share one line, and calls out of it share another.
       const [from, to] = canBeConfiguredToCall(b, a) && !canBeConfiguredToCall(a, b) ? [b, a] : [a, b]
       add(from, to, haveLastingLink(a, b))
     }

@@ -15,8 +15,9 @@ export interface HeightRange {
 }
 
 /**
- * Anything that can be drawn in a range of heights: the map, the story, a chart, one of a lab file's `panels`, or a
- * single shape within one of those `panels`.
+ * A rectangular part of the stage, such as the map, the story or a chart. It says which heights suit it, and then draws
+ * itself at the height that it is given. Panels can nest: a lab's picture is a panel that stacks a smaller panel for
+ * each of its shapes.
  */
 export interface Panel {
   /** An optional panel appears only if the mandatory panels can have their ideal height. */

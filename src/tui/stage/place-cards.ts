@@ -30,14 +30,27 @@ export interface MapPlacement {
 /** The size of a client on the map: a name, and below it a status such as `booked ✓`. */
 export const CLIENT_BOX_SIZE: BoxSize = { width: 9, height: 2 }
 
-/** A card's width, in columns. A card grows only as far as it leaves room for the gap that `gapFor` demands. */
+/**
+ * A card's width, in columns. A card is as wide as the gaps to its neighbours allow, from `min` to `max`. Beyond
+ * `default`, and again beyond `roomy`, it must leave a wider gap.
+ */
 const CARD_WIDTH = { min: 10, default: 12, roomy: 14, max: 20 }
 
 /**
- * The columns needed between adjacent cards of this width. The smallest gap fits a partition's line, and the larger
- * gaps also fit a message label.
+ * The columns needed between adjacent cards of this width. The smallest gap fits a partition's line. A card may be
+ * wider than the default only if that still leaves room for message labels. The numbers are rough choices.
  */
 const gapFor = (width: number): number => (width > CARD_WIDTH.roomy ? 14 : width > CARD_WIDTH.default ? 8 : 3)
+
+/** The columns that a card wider than `CARD_WIDTH.roomy` must leave between itself and a client. A rough choice. */
+const WIDE_CARD_CLIENT_GAP = 7
+
+/** The rows of a card's top and bottom borders. */
+const CARD_BORDER_ROWS = 2
+const ONE_LINE_CARD_ROWS = CARD_BORDER_ROWS + 1
+
+/** On a map with fewer columns than this, the frame around a zone has less padding. It is a rough choice. */
+const NARROW_MAP_WIDTH = 58
 
 const areApart = (boxes: readonly CellBox[], columns: number, rows: number): boolean =>
   boxes.every((box, index) =>
@@ -67,7 +80,7 @@ export const countRowsOfCards = ({ cards }: MapView): number =>
 const arrange = (view: MapView, size: BoxSize, card: BoxSize): MapPlacement => {
   const { zones = [] } = view
   const inset = zones.length > 0 ? 1 : 0
-  const padding = size.width < 58 ? inset : 2 * inset
+  const padding = size.width < NARROW_MAP_WIDTH ? inset : 2 * inset
   const top = countMarginRows(view) - inset
   const boxAt = (spot: MapPosition, extent: BoxSize): CellBox => ({
     x: padding + Math.round(spot.x * Math.max(0, size.width - 2 * padding - extent.width)),
@@ -128,10 +141,10 @@ const descending = (max: number, min: number): readonly number[] =>
 
 /**
  * Lays out the map with the largest cards that fit. It maximises their width first, and then their height, up to
- * `lines` lines of text.
+ * `lines` lines of text. If the frames around groups of nodes (zones) fit with the smallest cards, they must still fit.
  */
 const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlacement => {
-  const withOneLineCards = (width: number): MapPlacement => arrange(view, size, { width, height: 3 })
+  const withOneLineCards = (width: number): MapPlacement => arrange(view, size, { width, height: ONE_LINE_CARD_ROWS })
   const needsFrames = areFramesUnobstructed(withOneLineCards(CARD_WIDTH.min))
   const keepsFrames = (placement: MapPlacement): boolean => !needsFrames || areFramesUnobstructed(placement)
   const widest = Math.max(CARD_WIDTH.roomy, Math.min(CARD_WIDTH.max, Math.floor(size.width / 4)))
@@ -140,15 +153,17 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
       const placement = withOneLineCards(columns)
       const cards = [...placement.cards.values()]
       const crowdsClients =
-        columns > CARD_WIDTH.roomy && [...placement.clients.values()].some(box => !areApart([box, ...cards], 7, 0))
+        columns > CARD_WIDTH.roomy &&
+        [...placement.clients.values()].some(box => !areApart([box, ...cards], WIDE_CARD_CLIENT_GAP, 0))
       return areApart(cards, gapFor(columns), 0) && !crowdsClients && keepsFrames(placement)
     }) ?? CARD_WIDTH.min
-  // With all cards in one row, a client's link that skips a card has to pass above or below it.
+  // With all cards in one row, a client's link to a distant card has to pass above or below the nearer ones. As a
+  // heuristic, two rows are kept free for such links only if there are several clients.
   const reservesBypass = countRowsOfCards(view) === 1 && view.cards.length > 1 && view.clients.length > 1
   const rowsForCards = size.height - countMarginRows(view) - (reservesBypass ? 2 : 0)
-  const tallest = Math.min(lines + 2, Math.floor(rowsForCards / countRowsOfCards(view)))
+  const tallest = Math.min(lines + CARD_BORDER_ROWS, Math.floor(rowsForCards / countRowsOfCards(view)))
   const placement =
-    descending(tallest, 4)
+    descending(tallest, ONE_LINE_CARD_ROWS + 1)
       .map(height => arrange(view, size, { width, height }))
       .find(candidate => isLegible(candidate) && keepsFrames(candidate)) ?? withOneLineCards(width)
   return { ...placement, frames: placement.frames.filter(frame => isFrameUnobstructed(frame, placement)) }
@@ -171,10 +186,13 @@ const onGrid = (view: MapView, rows: number): MapView => {
  * that is not enough, the lab's positions. Cards still overlap if the map is too small to hold them in any order.
  */
 const withoutOverlappingCards = (view: MapView, size: BoxSize): MapView => {
-  const place = (candidate: MapView): MapPlacement => arrange(candidate, size, { width: CARD_WIDTH.min, height: 3 })
+  const place = (candidate: MapView): MapPlacement =>
+    arrange(candidate, size, { width: CARD_WIDTH.min, height: ONE_LINE_CARD_ROWS })
   const hasNoOverlap = (candidate: MapView): boolean => areApart([...place(candidate).cards.values()], 0, 0)
   const frameless: MapView = { ...view, zones: [] }
-  const grids = Array.from({ length: Math.floor(size.height / 3) }, (_, index) => onGrid(frameless, index + 1))
+  const grids = Array.from({ length: Math.floor(size.height / ONE_LINE_CARD_ROWS) }, (_, index) =>
+    onGrid(frameless, index + 1),
+  )
   return (
     [view, frameless].find(hasNoOverlap) ??
     grids.find(grid => isLegible(place(grid))) ??
@@ -183,13 +201,19 @@ const withoutOverlappingCards = (view: MapView, size: BoxSize): MapView => {
   )
 }
 
+const MAX_COLUMNS_PER_NODE = 24
+const MAX_WIDTH_OF_SMALL_MAP = 74
+
 /**
- * The map's maximum width, beyond which only the links would get longer. As a heuristic, it allows 24 columns for each
- * node in the fullest row, and at least 74 in total.
+ * The most columns that the map uses. Cards have a maximum width, so filling a very wide screen would only stretch the
+ * links. The limit grows with the number of nodes in the fullest row. Both constants are rough choices.
  */
 const maxWidthOf = ({ cards, clients }: MapView): number => {
   const spots = [...cards, ...clients].map(({ spot }) => spot)
-  return Math.max(74, ...spots.map(({ y }) => 24 * spots.filter(other => other.y === y).length))
+  return Math.max(
+    MAX_WIDTH_OF_SMALL_MAP,
+    ...spots.map(({ y }) => MAX_COLUMNS_PER_NODE * spots.filter(other => other.y === y).length),
+  )
 }
 
 const placementKey = ({ cards, clients, zones, placeNames }: MapView): string =>
@@ -213,27 +237,43 @@ export const layOutMap = (view: MapView, { width, height }: BoxSize): MapPlaceme
   })
 }
 
+/** The height of the smallest map: a one-line card, and one spare row. */
+const MIN_MAP_ROWS = ONE_LINE_CARD_ROWS + 1
+
+/** Estimates the height of a map with one line on each card, without laying it out. The rules are heuristics. */
+const estimateMapRows = (view: MapView): number => {
+  const { cards, clients } = view
+  const rowsOfCards = countRowsOfCards(view)
+  // More than three cards in a row leave no room for links between them, so links need an extra row to go round.
+  const hasCrowdedRow = cards.some(card => cards.filter(({ spot }) => spot.y === card.spot.y).length > 3)
+  const gapRows = (rowsOfCards - 1) * (hasCrowdedRow ? 2 : 1)
+  // A client that is level with no card needs rows of its own. With more than two rows of cards, the map is assumed to
+  // be tall enough for such clients already.
+  const clientOnlyLevels = new Set(
+    clients.map(({ spot }) => spot.y).filter(y => cards.every(({ spot }) => spot.y !== y)),
+  )
+  const clientRows = rowsOfCards > 2 ? 0 : CLIENT_BOX_SIZE.height * clientOnlyLevels.size
+  return Math.max(MIN_MAP_ROWS, ONE_LINE_CARD_ROWS * rowsOfCards + gapRows + clientRows + countMarginRows(view))
+}
+
+/** The most rows that `minMapRows` adds to its first estimate. It is a rough choice. */
+const MAX_EXTRA_ROWS = 4
+
 const minRowsCache = createKeyedCache<number>()
 
-/** The fewest rows in which the map is legible, with one line on each card. */
+/**
+ * The fewest rows in which the map is legible, with one line on each card. It starts from an estimate, and adds a few
+ * rows if that makes room for the clients' links and for the frames around groups of nodes. If a few rows do not help,
+ * it keeps the estimate, because the map can still be drawn, for example without the frames.
+ */
 export const minMapRows = (view: MapView, width: number): number =>
   minRowsCache(`${width} ${placementKey(view)}`, () => {
-    const clientOnlyRows = new Set(
-      view.clients.map(({ spot }) => spot.y).filter(y => view.cards.every(({ spot }) => spot.y !== y)),
-    )
-    const rowsOfCards = countRowsOfCards(view)
-    // As a heuristic, a row of more than three cards leaves no room for links to pass between the cards. Each gap
-    // between rows of cards then gets a second screen row, so that links can go round them.
-    const hasCrowdedRow = view.cards.some(card => view.cards.filter(({ spot }) => spot.y === card.spot.y).length > 3)
-    const gaps = (rowsOfCards - 1) * (hasCrowdedRow ? 2 : 1)
-    const min = Math.max(
-      4,
-      3 * rowsOfCards + gaps + countMarginRows(view) + (rowsOfCards > 2 ? 0 : 2 * clientOnlyRows.size),
-    )
     const fits = (height: number): boolean => {
       const size = { width: Math.min(width, maxWidthOf(view)), height }
-      const placement = arrange(view, size, { width: CARD_WIDTH.min, height: 3 })
-      return areFramesUnobstructed(placement) && (rowsOfCards > 1 || hasRoomForClientLinks(placement))
+      const placement = arrange(view, size, { width: CARD_WIDTH.min, height: ONE_LINE_CARD_ROWS })
+      return areFramesUnobstructed(placement) && (countRowsOfCards(view) > 1 || hasRoomForClientLinks(placement))
     }
-    return descending(min + 4, min).findLast(fits) ?? min
+    const estimate = estimateMapRows(view)
+    for (let height = estimate; height <= estimate + MAX_EXTRA_ROWS; height++) if (fits(height)) return height
+    return estimate
   })

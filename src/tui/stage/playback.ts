@@ -1,29 +1,34 @@
 import type { KeyAction } from '../keymap.ts'
 
 /**
- * The timers that control the speed of a playing run. They are reset whenever playback starts.
+ * The time counters that control the speed of a playing run. They are reset whenever playback starts or resumes.
  *
- * `watchedMs` counts real milliseconds. The other timers count real milliseconds multiplied by the current speed-up: at
- * double speed, they count 200 in 100 ms. None of them measures simulated time.
+ * `watchedMs` counts real milliseconds. The others count playback time, which is real time multiplied by the current
+ * speed-up: at double speed, they count 200 in 100 ms. None of them measures simulated time.
  */
 interface PlaybackTimers {
-  /** Time since anything visible happened. Playback speeds up as it grows. */
+  /** Playback time since anything visible happened. Playback speeds up as it grows. */
   readonly quietMs: number
-  /** Real time since playback was last started. Past `SPEEDUP_AFTER_MS`, playback gets faster as this grows. */
+  /** Real time since playback started or resumed. Past `SPEEDUP_AFTER_MS`, playback gets faster as this grows. */
   readonly watchedMs: number
   /** How much longer the simulation waits, so that the learner can read the newest story line. */
   readonly readingLeftMs: number
   /**
-   * Real time since the newest story line, counted only while messages are in flight. Past `REPETITIVE_AFTER_MS`, the
-   * traffic counts as repetitive.
+   * Playback time spent showing messages since the newest story line. Past `REPETITIVE_AFTER_MS`, the messages
+   * evidently bring nothing new, so playback no longer slows down for them. Under a fixed pace, all playback time
+   * counts, and a story line does not reset it.
    */
   readonly sinceStoryLineMs: number
 }
 
+/** A run that is playing: the fields of the `Run` itself, plus those that control its speed. */
 export type ActivePlayback<Run> = Run &
   PlaybackTimers & {
     readonly playing: true
-    /** True for a moment after a lab's key has started playback, when a learner who presses space means "play". */
+    /**
+     * Whether space leaves the run playing instead of pausing it. This is true for a moment after one of the lab's own
+     * keys has started playback. A learner who presses such a key and then space means "play", not "pause".
+     */
     readonly spaceKeepsPlaying: boolean
   }
 
@@ -45,13 +50,19 @@ export interface PlaybackTickOptions {
   readonly us: number
   /** Whether playback is hurrying through a period with nothing to see, and should halt at the next visible event. */
   readonly isFastForwarding: boolean
-  /** The most story lines that a replay may add, at least 1. A live simulation has no such limit. */
+  /**
+   * The most story lines to add in this tick, at least 1. A replay obeys this, so that there is time to show the code
+   * behind each line. A live simulation ignores it.
+   */
   readonly maxStoryLines: number
 }
 
 /** What playback needs from a kind of run: a live simulation, or the replay of an exercise. */
 export interface PlaybackDriver<Run> {
-  /** Copies the run without the fields that `Playback` adds, so that no old timer or flag survives a start or pause. */
+  /**
+   * Copies only the run's own fields. The argument may be a whole `Playback`, whose timers and flags must not survive a
+   * start or a pause.
+   */
   withoutPlaybackState(run: Run): Run
   /** How many lines the story has. Playback pauses for reading when this grows. */
   storyLineCount(run: Run): number
@@ -67,15 +78,18 @@ export interface PlaybackDriver<Run> {
   /** Steps to the next or previous event that shows on the screen. The caller then pauses playback. */
   stepEvent(run: Run, direction: 1 | -1): Run
   /**
-   * Steps to the next or previous story line, and the caller then pauses playback. If there is no such line, a driver
-   * can return `run` itself to leave playback as it is.
+   * Steps to the next or previous story line. If there is no such line, it can return `run` itself, and playback stays
+   * as it is. For any other result, the caller pauses playback.
    */
   stepStoryLine(run: Run, direction: 1 | -1): Run
 }
 
 const ZERO_TIMERS: PlaybackTimers = { quietMs: 0, watchedMs: 0, readingLeftMs: 0, sinceStoryLineMs: 0 }
 
-/** Sets a run playing at its initial speed. */
+/**
+ * Sets a run playing, and resets any speed-up. Pass `spaceKeepsPlaying` if a key other than space starts the run. The
+ * learner may then press space straight afterwards to mean "play", so for a moment space does not pause.
+ */
 export const startPlayback = <Run>(
   driver: PlaybackDriver<Run>,
   run: Run,
@@ -94,18 +108,19 @@ export const pausePlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): Pause
 })
 
 /**
- * Applies a playback key, or returns null for any other key. Space plays or pauses. Left and right move by
- * one visible event, and up and down by one story line. Moving pauses playback.
+ * Applies a playback key, or returns null for any other key. Space plays or pauses. Left and right move by one visible
+ * event, and up and down by one story line. Moving pauses playback.
  */
 export const applyPlaybackAction = <Run>(
   driver: PlaybackDriver<Run>,
   playback: Playback<Run>,
   action: KeyAction | undefined,
 ): Playback<Run> | null => {
-  if (action === 'toggle-playback')
-    return !playback.playing || playback.spaceKeepsPlaying
-      ? startPlayback<Run>(driver, playback)
-      : pausePlayback<Run>(driver, playback)
+  if (action === 'toggle-playback') {
+    // If another key has only just started the run, the learner still means "play" by space.
+    const meansPlay = !playback.playing || playback.spaceKeepsPlaying
+    return meansPlay ? startPlayback<Run>(driver, playback) : pausePlayback<Run>(driver, playback)
+  }
   if (action === 'left' || action === 'right')
     return pausePlayback(driver, driver.stepEvent(playback, action === 'left' ? -1 : 1))
   if (action !== 'up' && action !== 'down') return null
@@ -126,12 +141,12 @@ const QUIET_US_PER_S = 400_000
  */
 const REPETITIVE_AFTER_MS = 3000
 const REAL_TIME_US_PER_S = 1_000_000
-/** The lowest latency that sets the pace, so that a nearly instant message does not bring playback to a halt. */
+/** A floor on the latency from which the pace is computed, so that a nearly instant message cannot halt playback. */
 const MIN_PACED_LATENCY_US = 200
 
 /**
- * The driver's fixed pace, if it has one. Otherwise the fastest visible message takes `MESSAGE_TRAVEL_S`, but
- * repetitive traffic plays at least in real time. Null if there is no fixed pace and no visible message.
+ * How much simulated time to play in a real second, before any speed-up. This is the driver's fixed pace, if it has
+ * one. Otherwise it is slow enough to follow the fastest visible message, or null if no message is visible.
  */
 const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: ActivePlayback<Run>): number | null => {
   const fixed = driver.fixedPaceUsPerS(run)
@@ -139,7 +154,8 @@ const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: ActivePlayback<Run>):
   const latencies = driver.latenciesUs(run)
   if (latencies.length === 0) return null
   const followablePace = Math.max(MIN_PACED_LATENCY_US, Math.min(...latencies)) / MESSAGE_TRAVEL_S
-  // Background traffic never adds story lines. It is not hurried, because the learner has asked to see it.
+  // If messages have long gone by without adding a story line, stop playing them in slow motion. The exception is
+  // background traffic, such as heartbeats: it never adds story lines, but the learner has asked to watch it.
   const isRepetitive = run.sinceStoryLineMs > REPETITIVE_AFTER_MS && !driver.showsBackgroundTraffic(run)
   return isRepetitive ? Math.max(followablePace, REAL_TIME_US_PER_S) : followablePace
 }
@@ -165,26 +181,27 @@ const advanceAtPace = <Run>(
 
 /** How long playback waits, at its initial speed, for the learner to read a new story line. */
 const READING_MS = 900
-/** How long `spaceKeepsPlaying` stays true. */
+/** For this long after one of the lab's keys has started a run, space is taken to mean "play" and does not pause. */
 const SPACE_KEEPS_PLAYING_MS = 1500
 /** After playing for this long without a key press, a run starts to double its speed every `SPEED_DOUBLING_MS`. */
 const SPEEDUP_AFTER_MS = 6000
 const SPEED_DOUBLING_MS = 1000
 /**
- * The most times that the automatic speed-up doubles the initial speed. This is enough to play the thousand calls of
- * the lesson on latency in about fifteen seconds.
+ * A run that is left playing keeps doubling its speed, so that even a long run soon ends. This is the most doublings.
+ * It is enough to play the thousand calls of the lesson on latency in about fifteen seconds.
  */
 const MAX_SPEED_DOUBLINGS = 10
 /**
- * Replaces `MAX_SPEED_DOUBLINGS` while background traffic is shown. Heartbeats go on for ever, so top speed would reach
- * no end, and only make them too fast to follow.
+ * The most times that playback doubles its speed while background traffic, such as heartbeats, is shown. A high speed
+ * is meant to get to the end of a run. Heartbeats never end, so it would only make them too fast to follow.
  */
 const MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC = 4
 
 /**
- * Advances a playing run by `elapsedMs` of real time, and leaves it playing even if nothing is left to show. Unless the
- * driver sets a fixed pace, playback waits `READING_MS` after each new story line, and hurries while there is nothing
- * to see.
+ * Advances a playing run by `elapsedMs` of real time, and leaves it playing even if nothing is left to show.
+ *
+ * Unless the driver sets a fixed pace, playback waits `READING_MS` after each new story line, and hurries while there
+ * is nothing to see. On top of that, everything gets faster the longer the run plays, including the waits for reading.
  */
 export const tickPlaybackWithoutAutoPause = <Run>(
   driver: PlaybackDriver<Run>,
@@ -192,6 +209,7 @@ export const tickPlaybackWithoutAutoPause = <Run>(
   elapsedMs: number,
 ): ActivePlayback<Run> => {
   const watchedMs = run.watchedMs + elapsedMs
+  // Space means "play" only for a moment after another key has started the run. After that it pauses as usual.
   const spaceKeepsPlaying = run.spaceKeepsPlaying && watchedMs <= SPACE_KEEPS_PLAYING_MS
   const maxDoublings = driver.showsBackgroundTraffic(run)
     ? MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC
@@ -208,15 +226,14 @@ export const tickPlaybackWithoutAutoPause = <Run>(
 export const hasPlaybackBecomeRepetitive = ({ watchedMs, sinceStoryLineMs }: PlaybackTimers): boolean =>
   watchedMs > SPEEDUP_AFTER_MS + MAX_SPEED_DOUBLINGS * SPEED_DOUBLING_MS && sinceStoryLineMs > REPETITIVE_AFTER_MS
 
-/** Advances a run if it is playing, and pauses it once there is nothing more to see or read. */
+/** Advances a run if it is playing, and pauses it once there is nothing more to see. */
 export const tickPlayback = <Run>(
   driver: PlaybackDriver<Run>,
-  run: Playback<Run>,
+  playback: Playback<Run>,
   elapsedMs: number,
 ): Playback<Run> => {
-  if (!run.playing) return run
-  const next = tickPlaybackWithoutAutoPause<Run>(driver, run, elapsedMs)
-  return run.readingLeftMs <= 0 && driver.isDone(next)
-    ? { ...pausePlayback<Run>(driver, next), autoPaused: true }
-    : next
+  if (!playback.playing) return playback
+  const isTickSpentReading = playback.readingLeftMs > 0
+  const next = tickPlaybackWithoutAutoPause<Run>(driver, playback, elapsedMs)
+  return !isTickSpentReading && driver.isDone(next) ? { ...pausePlayback<Run>(driver, next), autoPaused: true } : next
 }

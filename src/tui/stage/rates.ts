@@ -20,8 +20,9 @@ interface Series {
 export interface RateChartView {
   readonly intervalUs: number
   /**
-   * The exclusive end of the intervals in `counts`, as an index from the start of the run. During a long idle period it
-   * lags behind the current time, so that the last event stays in view.
+   * How many intervals lie between the start of the run and the end of the series. For example, it is 10 if the last
+   * count of each series is for the run's tenth interval. During a long idle period it stops growing, so that the last
+   * event stays in view.
    */
   readonly endInterval: number
   /** The lab's whole duration, in units of `intervalUs`. */
@@ -75,27 +76,29 @@ const withoutIdleTail = (view: RateChartView, width: number): RateChartView => {
   return { ...view, endInterval: view.endInterval - excess, series }
 }
 
-interface RatePlots {
+interface DrawnRateChart {
+  /** The screen rows of the whole chart. */
   readonly lines: readonly Line[]
-  /** Those of `lines` that give a series' label and total. */
+  /** A short form, for when the chart does not fit: one screen row for each series, with its label and total. */
   readonly labelLines: readonly Line[]
 }
 
 /**
- * Draws a column chart for each series, above a shared time axis. The charts scroll when the run outgrows the width.
+ * Draws a chart with a plot of columns for each series, above a shared time axis. The plots scroll when the run
+ * outgrows the width.
  */
-export const drawRateChart = (view: RateChartView, width: number, height: number, theme: Theme): RatePlots => {
+export const drawRateChart = (view: RateChartView, width: number, height: number, theme: Theme): DrawnRateChart => {
   const { series, endInterval, intervalsInFullRun, intervalUs } = withoutIdleTail(view, width)
-  const slots = Math.min(width, MAX_CHART_INTERVALS, Math.max(intervalsInFullRun, endInterval))
-  const first = Math.max(0, endInterval - slots)
-  const peak = Math.max(0, ...series.flatMap(({ counts }) => counts.slice(-slots)))
+  const intervalsOnAxis = Math.min(width, MAX_CHART_INTERVALS, Math.max(intervalsInFullRun, endInterval))
+  const first = Math.max(0, endInterval - intervalsOnAxis)
+  const peak = Math.max(0, ...series.flatMap(({ counts }) => counts.slice(-intervalsOnAxis)))
   const rows = Math.max(1, Math.min(MAX_SERIES_ROWS, Math.floor((height - 1) / series.length) - 1))
   const blocks = verticalBarGlyphs(theme.unicode)
-  const edge = (slot: number): number => Math.round((slot * width) / slots)
+  const edge = (index: number): number => Math.round((index * width) / intervalsOnAxis)
   const rowOf = ({ counts, isBad }: Series, level: number): Line => {
-    const cells = counts.slice(-slots).map((count, slot) => {
+    const cells = counts.slice(-intervalsOnAxis).map((count, index) => {
       const eighths = Math.ceil((count * rows * 8) / Math.max(1, peak)) - level * 8
-      return (blocks[Math.max(0, Math.min(8, eighths))] ?? ' ').repeat(edge(slot + 1) - edge(slot))
+      return (blocks[Math.max(0, Math.min(8, eighths))] ?? ' ').repeat(edge(index + 1) - edge(index))
     })
     // The unfinished interval is dimmed, so that it is not taken for a fall in the rate.
     return [
@@ -103,14 +106,14 @@ export const drawRateChart = (view: RateChartView, width: number, height: number
       { text: cells.at(-1) ?? '', style: 'dim' },
     ]
   }
-  const [from, to] = [`${(first * intervalUs) / 1e6} s `, ` ${((first + slots) * intervalUs) / 1e6} s`]
+  const [from, to] = [`${(first * intervalUs) / 1e6} s `, ` ${((first + intervalsOnAxis) * intervalUs) / 1e6} s`]
   const scale = `peak ${Number(((peak * 1e6) / intervalUs).toPrecision(3))} a second`
   const totalOf = ({ total }: Series): string => `${total} in all`
   // The peak rate is printed above the series that reaches it or, if there is no room, on the axis.
   const highest = series.find(
     oneSeries =>
       peak > 0 &&
-      oneSeries.counts.slice(-slots).includes(peak) &&
+      oneSeries.counts.slice(-intervalsOnAxis).includes(peak) &&
       stringWidth(`${oneSeries.label} ${scale}, ${totalOf(oneSeries)}`) <= width,
   )
   const middle = peak === 0 || highest ? '' : ` ${scale} `
