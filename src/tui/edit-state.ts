@@ -4,17 +4,19 @@ import { Immer } from 'immer'
 const { produce } = new Immer({ autoFreeze: false })
 
 /**
- * A writable version of `T`, for use inside `editState`. Arrays, Maps and a lab's run (recognised by its `session`)
- * keep their read-only types, so they can be replaced but not modified.
+ * A writable version of `T`, for use inside `editState`. Arrays and Maps keep their read-only types, so they can be
+ * replaced but not modified. So does a simulated run (any object with a `session`), which is too large to edit through
+ * Immer's proxies.
  */
 type Draft<T> = T extends { readonly session: unknown } | Iterable<unknown>
   ? T
   : { -readonly [K in keyof T]: Draft<T[K]> }
 
 /**
- * Returns a copy of `base` with the changes that `edit` makes to an Immer draft.
+ * Returns a copy of `base` with the changes that `edit` makes to a draft. This is Immer's `produce`, with a narrower
+ * draft type and without freezing the result.
  *
- * Inside `edit`, read a lab's run from `base`. Through the draft, Immer would make a proxy for every part of the run
- * that is read, which is slow.
+ * A lesson's or a sandbox's state holds a whole simulation in `run`. Inside `edit`, read that from `base`, because the
+ * draft makes a proxy for every object that is read through it, which is slow.
  */
 export const editState = <T>(base: T, edit: (draft: Draft<T>) => void): T => produce(base, edit)

@@ -11,14 +11,22 @@ import { pressLessonLabKey } from '../lesson/lesson-keys.ts'
 import { pressSandboxLabKey } from '../sandbox/sandbox-keys.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { advanceAfterLesson, applyLessonTransition } from './lesson-transitions.ts'
-import { type AppModel, type AppScreenOf, currentScreen, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
+import {
+  type AppModel,
+  type AppScreenOf,
+  currentScreen,
+  isMenu,
+  popScreen,
+  pushScreen,
+  replaceCurrentScreen,
+} from './model.ts'
 import { openAtlasSystem, openGoToScreen, openIncident, openQuiz } from './open.ts'
 import { onRouteEndChoice, openRoute } from './route-transitions.ts'
 
 /** Remembers which entry of the current menu is highlighted. Does nothing if the current screen is not a menu. */
 export const onMenuHighlighted = (model: AppModel, value: string): AppModel => {
   const screen = currentScreen(model)
-  return 'highlighted' in screen ? replaceCurrentScreen(model, { ...screen, highlighted: value }) : model
+  return isMenu(screen) ? replaceCurrentScreen(model, { ...screen, highlighted: value }) : model
 }
 
 /**

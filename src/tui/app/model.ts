@@ -48,8 +48,9 @@ export interface AppModel extends ScreenContext {
   /** The stack of open screens, with the home screen first and the current one last. */
   readonly screens: readonly [AppScreen, ...AppScreen[]]
   /**
-   * The lesson that the home screen previews and "Continue" resumes: the one most recently left, or else the one loaded
-   * at start-up. Reaching the end of a lesson or a route resets it to null.
+   * The lesson that the home screen previews and "Continue" resumes. At start-up it is the lesson that the learner's
+   * progress suggests, and later the one that they left last. Reaching the end of a lesson or a route resets it to
+   * null.
    */
   readonly lastLesson: LessonState | null
   /** The sandboxes that the learner has left, kept so that they can be resumed. */
@@ -100,7 +101,9 @@ export const createAppModel = (
   screens: [HOME_SCREEN],
 })
 
-export const currentScreen = (model: AppModel): AppScreen => model.screens.at(-1) ?? model.screens[0]
+export const isMenu = (screen: AppScreen): screen is MenuState => !('state' in screen)
+
+export const currentScreen = (model: AppModel): AppScreen => model.screens.at(-1)!
 
 export const replaceCurrentScreen = (model: AppModel, screen: AppScreen): AppModel => {
   const [first, ...others] = model.screens
@@ -124,7 +127,10 @@ export const withWorkshopChanges = (model: AppModel, patch: Partial<WorkshopStat
   workshop: { ...model.workshop, ...patch },
 })
 
-/** Sets the user's role in a workshop. The instructor's screen is assumed to be on a projector. */
+/**
+ * Sets the user's role in a workshop. The instructor's screen is assumed to be on a projector. That fact is stored with
+ * the terminal's `size`, because both decide the layout: a projector shows one pane at a time.
+ */
 export const withWorkshopRole = (model: AppModel, role: WorkshopRole): AppModel =>
   editState(model, ({ workshop, size }) => {
     workshop.role = role
@@ -182,18 +188,21 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
 }
 
 /**
- * The background work that should be running now. It belongs to the topmost screen that has such work, even if another
- * screen covers that one.
+ * The long-running job that should be running now, if any: judging an exercise, a sweep over many seeds, or a search
+ * for a finding.
+ *
+ * Only one job runs at a time, that of the topmost screen that has one. So opening the help menu does not stop an
+ * exercise's judge, but a sweep on a higher screen does.
  */
 export const backgroundWork = (model: AppModel): BackgroundWork | undefined => model.screens.flatMap(workOf).at(-1)
 
-/**
- * Whether something on the screen is playing, and so needs timer ticks. Nothing plays while it is hidden by the "too
- * small" message, the share dialogue or a workshop's full-screen banner.
- */
+/** Whether something on the screen is playing, and so needs timer ticks. Nothing plays while it is covered. */
 export const isScreenPlaying = (model: AppModel): boolean => {
   const screen = currentScreen(model)
-  if (isBelowMinTerminalSize(model.size) || model.sharedRunCode !== null || model.workshop.banner !== null) return false
+  const isShareDialogueOpen = model.sharedRunCode !== null
+  const showsTooSmallMessage = isBelowMinTerminalSize(model.size)
+  const isCovered = showsTooSmallMessage || isShareDialogueOpen || model.workshop.banner !== null
+  if (isCovered) return false
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.simulation.nowMs
   if (screen.kind === 'quiz') return screen.state.predictionPage?.run.playing ?? false
   if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)

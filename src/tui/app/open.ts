@@ -23,7 +23,7 @@ export const openIncident = (model: AppModel, id: string): AppModel => {
   })
 }
 
-/** Opens a real system's page in the atlas, simulating its first configuration. An unknown id changes nothing. */
+/** Opens a real system's page in the atlas, with its first preset chosen. An unknown id changes nothing. */
 export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
   const system = model.atlas.find(candidate => candidate.id === id)
   return system

@@ -5,8 +5,9 @@ import type { AppModel } from './model.ts'
 import { effectToOpenRoutePage } from './route-transitions.ts'
 
 /**
- * Requests the page that "Continue" leads to, for the home screen to preview. A first-time user who is not on a route
- * is taken straight to that page.
+ * Starts the app when the command line names nothing to open. The home screen appears, and previews the lesson page
+ * that "Continue" leads to. A first-time user who is not on a route skips the home screen, and goes straight to that
+ * page.
  */
 export const requestContinuePageAtStartup = (model: AppModel): AppUpdateResult => {
   const { course, progress } = model

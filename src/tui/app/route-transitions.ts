@@ -16,16 +16,16 @@ export const effectToOpenRoutePage = (
   { lesson, page }: RoutePageRef,
 ): Extract<AppEffect, { type: 'open-lesson' }> => ({ type: 'open-lesson', id: lesson, route: { id, page } })
 
+/** Closes every screen but the home screen, where "Continue" then no longer resumes the route's last lesson. */
+const closeRouteLesson = (model: AppModel): AppModel => ({ ...model, lastLesson: null, screens: [HOME_SCREEN] })
+
 /**
  * Opens the menu of where to go after a route. If the learner has not finished the route's quiz, the quiz is opened on
  * top of that menu.
  */
 const openRouteEnd = (model: AppModel, route: Route): AppUpdateResult => {
   const highlighted = menuEntriesAtRouteEnd(model, route.id)[0]?.value ?? ''
-  const end = pushScreen(
-    { ...model, lastLesson: null, screens: [HOME_SCREEN] },
-    { kind: 'route-end', route: route.id, highlighted },
-  )
+  const end = pushScreen(closeRouteLesson(model), { kind: 'route-end', route: route.id, highlighted })
   return statusOfRoute(route, model.progress) === 'finished'
     ? [end, []]
     : openQuiz(end, quizTopicOfRoute(route, model.course))
@@ -38,8 +38,9 @@ const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['p
 
 /**
  * Opens a route at `startPage`. Without `startPage`, the learner's progress decides:
+ * - If the lesson that they left last was opened on this route, it resumes exactly as it was.
  * - A new route opens at its introduction.
- * - A started route opens where the learner left off.
+ * - A started route opens at the page that their saved progress has reached.
  * - A fully read route opens at its quiz or its closing menu.
  */
 export const openRoute = (model: AppModel, id: string, startPage?: RoutePageRef): AppUpdateResult => {
@@ -54,9 +55,10 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePageRef)
 }
 
 /**
- * Turns to the route's next or previous page when that page lies outside the current stop. A stop is the route's
- * excerpt of one lesson. The route's last page is followed by its summary (if any), its quiz, and the menu of where to
- * go next.
+ * Opens the route's next page (`direction` 1) or its previous one (-1). A route shows a few pages from each of several
+ * lessons, and the lesson screen calls this when the learner turns past those of the current lesson.
+ *
+ * The route's last page is followed by its summary (if any), its quiz, and the menu of where to go next.
  */
 export const leaveRouteStop = (
   model: AppModel,
@@ -64,28 +66,30 @@ export const leaveRouteStop = (
   state: LessonState,
   direction: 1 | -1,
 ): AppUpdateResult => {
-  const page =
-    pagesOfRoute(route)[pageIndexInRoute(route, { lesson: state.lesson.id, page: currentPageOf(state).id }) + direction]
+  const currentIndex = pageIndexInRoute(route, { lesson: state.lesson.id, page: currentPageOf(state).id })
+  const page = pagesOfRoute(route)[currentIndex + direction]
   if (page !== undefined) return [model, [effectToOpenRoutePage(route, page)]]
   if (direction === -1) return [model, []]
-  return hasRouteSummary(route)
-    ? openOverview({ ...model, lastLesson: null, screens: [HOME_SCREEN] }, route, 'summary')
-    : openRouteEnd(model, route)
+  return hasRouteSummary(route) ? openOverview(closeRouteLesson(model), route, 'summary') : openRouteEnd(model, route)
 }
 
-/** Handles a key on a route's introduction or summary. Enter moves on, and backspace goes back from the summary. */
+/**
+ * Handles a key on a route's introduction or summary. Enter (the action `next`) moves on, backspace goes back from the
+ * summary, and the up and down arrows scroll.
+ */
 export const onRouteOverviewKey = (
   model: AppModel,
   state: RouteOverviewState,
-  { id, action }: PressedKey,
+  { id: keyName, action }: PressedKey,
 ): AppUpdateResult => {
   const { route, part } = state
   if (action === 'next')
     return part === 'introduction'
       ? openRoute(popScreen(model), route.id, pagesOfRoute(route)[0])
       : openRouteEnd(model, route)
-  if (id === 'backspace' && part === 'summary') return openRoute(popScreen(model), route.id, pagesOfRoute(route).at(-1))
-  const scrolledRows = scrollWindowOfRouteOverview(state, model).topAfter(id)
+  if (keyName === 'backspace' && part === 'summary')
+    return openRoute(popScreen(model), route.id, pagesOfRoute(route).at(-1))
+  const scrolledRows = scrollWindowOfRouteOverview(state, model).topAfter(keyName)
   return [replaceCurrentScreen(model, { kind: 'route-overview', state: { ...state, scrolledRows } }), []]
 }
 

@@ -19,11 +19,14 @@ import { TypeAheadGuard } from './type-ahead-guard.ts'
 import { isMenuVisible, updateApp } from './update.ts'
 
 /**
- * The app's interface to the outside world. If `record`, `saveSettings`, `exportRun` or `perform` throws, the error's
- * message is shown as a notice.
+ * The app's interface to the outside world. If `record`, `saveSettings`, `exportRun` or `perform` throws, the app
+ * carries on, and shows the error's message as a notice.
  */
 export interface AppPorts {
-  /** Saves the events durably and returns the new progress. `notice` is set if they could not be saved. */
+  /**
+   * Adds the events to the learner's progress, saves them to disk, and returns the new progress. A failed write does
+   * not throw, because the new progress is still usable. Instead, `notice` tells the learner about it.
+   */
   record(events: readonly NewProgressEvent[]): Promise<{ readonly progress: Progress; readonly notice: string | null }>
   saveSettings(settings: UserSettings): Promise<void>
   /** Copies text to the clipboard. Resolves to true only if the copy is known to have worked. */
@@ -42,7 +45,10 @@ export interface AppPorts {
   searchForFinding(job: FindingSearchJob, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
   /** Watches the learner's solution file until `signal` aborts, and judges it after every save. */
   judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
-  /** Performs an effect that has no method above, such as loading a lesson, and returns the resulting message. */
+  /**
+   * Performs any other effect, such as loading a lesson, and returns the message to dispatch. The effects above have
+   * methods of their own because `runApp` schedules them specially, or builds their messages itself.
+   */
   perform(
     effect: Exclude<AppEffect, { type: 'record' | 'save-settings' | 'copy' | 'export-run' | 'quit' }>,
   ): Promise<AppMessage>
@@ -93,11 +99,14 @@ export const runApp = (
   let model = initialModel
   let tickTimer: NodeJS.Timeout | undefined
   let lastTickMs = 0
-  let work: { job?: BackgroundWork['job'] | undefined; stop: AbortController } = { stop: new AbortController() }
-  let queue = Promise.resolve()
+  let runningWork: { job?: BackgroundWork['job'] | undefined; stop: AbortController } = { stop: new AbortController() }
+  let effectQueue = Promise.resolve()
+  // Every frame is drawn through this guard, so it also knows when the first one has been drawn.
   const typeAheadGuard = new TypeAheadGuard()
   const crash = (error: unknown): void => terminal.crash(error)
 
+  // The extra turn of the event loop lets the frame reach the terminal before slow work blocks the process.
+  const waitForFirstFrameOnScreen = (): Promise<void> => typeAheadGuard.firstFrameDrawn.then(() => nextTurn())
   const perform = async (effect: AppEffect): Promise<void> => {
     if (effect.type === 'quit') return terminal.close()
     if (effect.type === 'copy') {
@@ -105,14 +114,14 @@ export const runApp = (
       // The clipboard can be slow. If a later key press has shown a notice in the meantime, keep that notice.
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // Loading the spaced-repetition code would delay the first frame, so wait for that frame. An effect that starts a
-    // review must not wait, because the review's screen may itself be the first frame.
-    if (effect.type === 'schedule-review' && !effect.startsReview)
-      await typeAheadGuard.firstFrame.then(() => nextTurn())
+    // Computing the review schedule loads a lot of code, which would delay the first frame. If the learner has asked
+    // for a review, though, that frame may need the schedule, so waiting for it would be a deadlock.
+    if (effect.type === 'schedule-review' && !effect.startsReview) await waitForFirstFrameOnScreen()
     try {
       if (effect.type === 'record') {
         const { events } = effect
-        await typeAheadGuard.firstFrame
+        // Saving at start-up must not delay the first frame.
+        await typeAheadGuard.firstFrameDrawn
         dispatch({ type: 'recorded', events, ...(await ports.record(events)) })
       } else if (effect.type === 'save-settings') {
         // Writing to disk blocks the process, so let the frame be drawn first.
@@ -130,7 +139,7 @@ export const runApp = (
   const enqueue = (effects: readonly AppEffect[]): void => {
     for (const effect of effects) {
       if (skipsQueue(effect)) void perform(effect).catch(crash)
-      else queue = queue.then(() => perform(effect)).catch(crash)
+      else effectQueue = effectQueue.then(() => perform(effect)).catch(crash)
     }
   }
   const dispatch = (message: AppMessage): void => {
@@ -139,7 +148,7 @@ export const runApp = (
     const changed = next !== model
     const isNewPage = currentPageId(next) !== currentPageId(model)
     model = next
-    if (typeAheadGuard.phase === 'loading' ? message.type !== 'resize' : changed) draw(isNewPage)
+    if (typeAheadGuard.phase === 'no-frame-yet' ? message.type !== 'resize' : changed) draw(isNewPage)
     syncTickTimer()
     syncBackgroundWork().catch(crash)
     // Only the sandbox uses the mouse. Mouse reporting is off while a run code is shown, so that the user can select
@@ -153,12 +162,12 @@ export const runApp = (
       .catch(crash)
   const syncBackgroundWork = async (): Promise<void> => {
     const wanted = backgroundWork(model)
-    if (wanted?.job === work.job) return
-    work.stop.abort()
-    work = { job: wanted?.job, stop: new AbortController() }
+    if (wanted?.job === runningWork.job) return
+    runningWork.stop.abort()
+    runningWork = { job: wanted?.job, stop: new AbortController() }
     if (wanted === undefined) return
     const { kind, job } = wanted
-    const { signal } = work.stop
+    const { signal } = runningWork.stop
     if (kind === 'judge')
       return ports.judge(job, signal, attempt => dispatch({ type: 'judging-progress', judgingSetup: job, attempt }))
     if (kind === 'search') {
@@ -186,7 +195,7 @@ export const runApp = (
 
   terminal.onClose(() => {
     clearInterval(tickTimer)
-    work.stop.abort()
+    runningWork.stop.abort()
   })
   // If an initial effect opens a screen, draw nothing until that screen is open, so that the home screen does not flash
   // up first.

@@ -17,7 +17,14 @@ import { onGoToKey } from '../workshop/go-to.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
 import { applyExerciseTransition, applyLessonTransition } from './lesson-transitions.ts'
-import { type AppModel, currentScreen, replaceCurrentScreen, type StateByScreen, underlyingScreenOf } from './model.ts'
+import {
+  type AppModel,
+  currentScreen,
+  isMenu,
+  replaceCurrentScreen,
+  type StateByScreen,
+  underlyingScreenOf,
+} from './model.ts'
 import { onRouteOverviewKey } from './route-transitions.ts'
 
 /** How an open screen responds to keys and to the passing of time. */
@@ -95,7 +102,7 @@ const handlersOf = <Kind extends keyof StateByScreen>(
 
 export const currentScreenHandlers = (model: AppModel): ScreenHandlers => {
   const screen = currentScreen(model)
-  return 'state' in screen
-    ? handlersOf(model, screen.kind, screen.state)
-    : { onKey: key => [onMenuKey(model, screen, key), []] }
+  return isMenu(screen)
+    ? { onKey: key => [onMenuKey(model, screen, key), []] }
+    : handlersOf(model, screen.kind, screen.state)
 }

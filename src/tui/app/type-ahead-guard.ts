@@ -2,43 +2,51 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { KeyAction } from '../keymap.ts'
 
 /**
- * Stops keys that were typed ahead from acting on a frame that the learner has not seen yet. It delays the first frame
- * (phase `opening`) and each new page of a lesson (`changing-page`) until the input waiting in the terminal has been
- * read and filtered by `allows`.
+ * Waits until Node.js has polled for input, which it does once in each turn of the event loop. The current turn may
+ * have polled already, so this waits for the end of the next turn too.
+ */
+const waitForInputPoll = async (): Promise<void> => {
+  await nextTurn()
+  await nextTurn()
+}
+
+/**
+ * Stops keys that were typed ahead from acting on a frame that the learner has not seen yet. It briefly delays the
+ * app's first frame and each new page of a lesson. Meanwhile the keys waiting in the terminal are read, and `allows`
+ * rejects those that would do harm.
  *
- * loading ──► opening ──► open ◄──► changing-page
+ * no-frame-yet ──► delaying-first-frame ──► drawn ◄──► delaying-page
  */
 export class TypeAheadGuard {
-  phase: 'loading' | 'opening' | 'open' | 'changing-page' = 'loading'
-  #resolveFirstFrame = (): void => {}
-  readonly firstFrame = new Promise<void>(resolve => {
-    this.#resolveFirstFrame = resolve
+  phase: 'no-frame-yet' | 'delaying-first-frame' | 'drawn' | 'delaying-page' = 'no-frame-yet'
+  #resolveFirstFrameDrawn = (): void => {}
+  readonly firstFrameDrawn = new Promise<void>(resolve => {
+    this.#resolveFirstFrameDrawn = resolve
   })
 
   /**
-   * Calls `draw`. Before the first frame or a new page, it first waits while Node.js reads any keys that were typed
-   * ahead, so that `allows` can reject them. The wait lasts two turns of the event loop, which ensures that input has
-   * been polled.
+   * Calls `draw`, after a short delay if this is the first frame or a new page. Keys that are read during the delay
+   * were pressed before the learner could see that frame.
    *
-   * Further calls during the wait are ignored, so `draw` must always draw the latest state.
+   * Further calls during the delay are ignored, so `draw` must always draw the latest state.
    */
   async drawWhenReady(draw: () => void, isNewPage: boolean): Promise<void> {
-    if (this.phase === 'opening' || this.phase === 'changing-page') return
-    if (this.phase === 'loading' || isNewPage) {
-      this.phase = this.phase === 'loading' ? 'opening' : 'changing-page'
-      await nextTurn()
-      await nextTurn()
-      this.phase = 'open'
+    if (this.phase === 'delaying-first-frame' || this.phase === 'delaying-page') return
+    if (this.phase === 'no-frame-yet' || isNewPage) {
+      this.phase = this.phase === 'no-frame-yet' ? 'delaying-first-frame' : 'delaying-page'
+      await waitForInputPoll()
+      this.phase = 'drawn'
     }
     draw()
-    this.#resolveFirstFrame()
+    this.#resolveFirstFrameDrawn()
   }
 
   /**
-   * Whether a key with this action should be handled rather than dropped. Before the first frame, only `quit` is
-   * handled. During a page change, only `next` is dropped, because it would skip a page that the learner has not seen.
+   * Whether a key with this action should be handled rather than dropped. Before the first frame, the learner cannot
+   * know what a key will do, so only `quit` is handled. Before a new page, only `next` is dropped, because it would
+   * skip that page unseen.
    */
   allows(action: KeyAction | undefined): boolean {
-    return this.phase === 'open' || (this.phase === 'changing-page' ? action !== 'next' : action === 'quit')
+    return this.phase === 'drawn' || (this.phase === 'delaying-page' ? action !== 'next' : action === 'quit')
   }
 }

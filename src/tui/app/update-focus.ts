@@ -1,17 +1,18 @@
 import { type AppModel, currentScreen, isScreenPlaying, stageRunOfScreen } from './model.ts'
 
-/**
- * What `proseIdOf` returns while the prose pane shows a puzzle's explanation. It is a fixed, arbitrary string, so that
- * `updateFocus` can recognise this case for any puzzle.
- */
-const PUZZLE_EXPLANATION_ID = 'the reasons of a puzzle'
+/** Whether a puzzle's explanation is up for reading. It is not while the puzzle's run is playing. */
+const showsPuzzleExplanation = (model: AppModel): boolean => {
+  const screen = currentScreen(model)
+  if (screen.kind !== 'lesson') return false
+  const { task } = screen.state
+  return task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)
+}
 
 /**
- * Returns an id for the current content of the prose pane. When the id changes, there is something new to read, and
- * `updateFocus` switches a small screen to that pane. In a lesson, the id changes with each page, question and reached
- * goal.
+ * A fingerprint of what the learner has to read: it differs between two models if the second has new text. For example,
+ * it changes with each page of a lesson, each question of a quiz, and each tip in an exercise.
  */
-const proseIdOf = (model: AppModel): string => {
+const proseFingerprintOf = (model: AppModel): string => {
   const screen = currentScreen(model)
   const { kind } = screen
   if (kind === 'quiz')
@@ -21,9 +22,10 @@ const proseIdOf = (model: AppModel): string => {
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
   const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // Reaching a goal does not change the id on a projected screen, so that the room can still see the run.
+  // A projector shows one pane at a time, and new text would replace the run that the room is watching. So the text
+  // that follows a reached goal does not count as new there.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
-  if (task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
+  if (showsPuzzleExplanation(model)) return 'puzzle explanation'
   const positionInTask =
     task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.questionIndex : ''
   return `${model.screens.length} ${kind} ${page} ${positionInTask}`
@@ -35,13 +37,15 @@ const isSweeping = ({ screens }: AppModel): boolean =>
   screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')
 
 /**
- * Chooses the pane that a small screen shows after an update. New text to read brings up the prose. Otherwise, changing
- * the run, playing it or repeating it with many seeds brings up the stage. A timer tick never switches to the stage.
+ * Sets `focus`, the one pane that a small screen shows, after an update from `before` to `next`. New text to read
+ * brings up the prose. Otherwise, changing the run, playing it or repeating it with many seeds brings up the stage. A
+ * timer tick never switches to the stage.
  */
 export const updateFocus = (before: AppModel, next: AppModel, isTick: boolean): AppModel => {
-  // Playing a puzzle's run again changes the prose's id, but the learner wants to watch the stage.
-  const resumesPuzzle = proseIdOf(before) === PUZZLE_EXPLANATION_ID && isScreenPlaying(next)
-  if (proseIdOf(before) !== proseIdOf(next) && !resumesPuzzle) return { ...next, focus: 'prose' }
+  const hasNewText = proseFingerprintOf(before) !== proseFingerprintOf(next)
+  // A learner who plays a puzzle's run from its explanation wants to watch the run, even though the text changes.
+  const playsExplainedRun = showsPuzzleExplanation(before) && isScreenPlaying(next)
+  if (hasNewText && !playsExplainedRun) return { ...next, focus: 'prose' }
   const actsOnRun =
     !isTick &&
     (sessionOf(before) !== sessionOf(next) ||

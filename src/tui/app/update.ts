@@ -32,6 +32,7 @@ import {
   type AppScreen,
   type AppScreenOf,
   currentScreen,
+  isMenu,
   keyScopesOf,
   popScreen,
   pushScreen,
@@ -89,7 +90,8 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       return onLessonLoaded(model, message)
     case 'lab-opened': {
       const saved = model.sandboxes[message.lab.id]
-      // Resume the saved sandbox only if the lab's file has not changed since the learner left it.
+      // Resume the saved sandbox only if the lab's file is unchanged since the learner left it. Even the order of its
+      // keys counts, because that gives the order of the knobs.
       const isSame =
         saved !== undefined && isSameJsonIncludingKeyOrder(saved.run.session.lab.definition, message.lab.definition)
       const state = isSame ? saved : initialSandboxState(message.lab, message.run, message.atUs)
@@ -230,10 +232,10 @@ const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppMo
 
 /**
  * Whether a menu is visible, in which case Ink handles its cursor keys. The help menu is hidden while one of its texts,
- * such as the lesson's sources, is open. On a small screen, every menu is hidden while the stage has the focus.
+ * such as the lesson's sources, is open. Menus are drawn in the prose pane, which a small screen may be hiding.
  */
 export const isMenuVisible = (model: AppModel): boolean => {
   const screen = currentScreen(model)
-  if (!('highlighted' in screen) || (screen.kind === 'help' && screen.openText !== null)) return false
+  if (!isMenu(screen) || (screen.kind === 'help' && screen.openText !== null)) return false
   return model.focus === 'prose' || layoutOf(model.size).isSideBySide
 }

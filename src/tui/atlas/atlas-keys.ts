@@ -19,12 +19,12 @@ const STEP_BY_ACTION: { readonly [action: string]: number } = {
   up: -1,
 }
 
-/**
- * Moves an index among `count` pages or rows in the direction of the pressed key, wrapping around at both ends. The
- * lookup includes the `lab` scope, because the keymap defines the arrow keys there.
- */
-const moveIndex = (from: number, count: number, { id }: PressedKey): number =>
-  (from + count + (STEP_BY_ACTION[keyActionOf(id, ['everywhere', 'lab']) ?? ''] ?? 0)) % count
+/** Moves an index among `count` pages or rows in the direction of the pressed key, wrapping around at both ends. */
+const moveIndex = (from: number, count: number, { id }: PressedKey): number => {
+  // The keymap binds the arrow keys only for labs, so the atlas borrows those bindings.
+  const action = keyActionOf(id, ['everywhere', 'lab'])
+  return (from + count + (STEP_BY_ACTION[action ?? ''] ?? 0)) % count
+}
 
 /** Opens a sandbox that plays this preset's partition experiment. */
 const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments): SandboxState =>
@@ -63,8 +63,9 @@ export const onAtlasSystemKey = (
 }
 
 /**
- * Handles a key on the screen that compares two systems. `1` switches the left system to its next preset configuration,
- * and `2` switches the right one. Enter, backspace and the arrows choose the row.
+ * Handles a key on the screen that compares two systems under a partition. `1` simulates the left system again with its
+ * next preset configuration, and `2` does so for the right one. The arrows select a row of the results table; enter
+ * acts like down, and backspace like up.
  */
 export const onComparisonKey = (
   { leftAndRight, row }: AtlasComparisonScreenState,
@@ -73,5 +74,6 @@ export const onComparisonKey = (
   const [left, right] = leftAndRight
   if (key.id === '1') return { state: { row, leftAndRight: [runExperimentsOnNextPreset(left), right] } }
   if (key.id === '2') return { state: { row, leftAndRight: [left, runExperimentsOnNextPreset(right)] } }
-  return { state: { leftAndRight, row: moveIndex(row, left.partitioned.rows.length, key) } }
+  const rowCount = left.partitioned.rows.length
+  return { state: { leftAndRight, row: moveIndex(row, rowCount, key) } }
 }

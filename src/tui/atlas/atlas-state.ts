@@ -21,6 +21,10 @@ export const runExperimentsOnPreset = (system: AtlasSystem, index: number): Pres
   return { system, preset, partitioned: runPartitionExperiment(preset), faultFree: runFaultFreeExperiment(preset) }
 }
 
+/**
+ * Simulates the same system in its next preset configuration, once with a partition and once without. After the last
+ * preset comes the first.
+ */
 export const runExperimentsOnNextPreset = ({ system, preset }: PresetExperiments): PresetExperiments =>
   runExperimentsOnPreset(system, system.presets.indexOf(preset) + 1)
 
@@ -40,14 +44,17 @@ export type AtlasSystemScreenState = { readonly experiments: PresetExperiments; 
  * row, and the maps show the cluster at the time of that request's result.
  */
 export type AtlasComparisonScreenState = {
+  /** Each side's system, its chosen preset configuration, and the results of simulating that. */
   readonly leftAndRight: readonly [PresetExperiments, PresetExperiments]
   readonly row: number
 }
 
-/** The state of the menu that chooses a second system. `first` is the one being viewed, with its results to compare. */
+/** The state of the menu in which the learner chooses a second system, to compare with the one they were viewing. */
 export type ComparisonMenuState = {
   readonly kind: 'compare-with'
+  /** The system that they were viewing, as simulated in the configuration that they chose. It goes on the left. */
   readonly first: PresetExperiments
+  /** The id of the system under the menu's cursor. */
   readonly highlighted: string
 }
 

@@ -7,7 +7,13 @@ import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { AtlasComparisonScreenState, PresetExperiments } from './atlas-state.ts'
-import { drawExperimentMap, experimentRequestCell, experimentResponseCell, PHASE_AND_REQUEST_WIDTH } from './results.ts'
+import {
+  drawExperimentMap,
+  experimentRequestCell,
+  experimentResponseCell,
+  PARTITION_EXPERIMENT_CAPTION,
+  PHASE_AND_REQUEST_WIDTH,
+} from './results.ts'
 
 const centreLine = (text: Line, width: number): Line => [
   { text: ' '.repeat(Math.max(0, Math.floor((width - lineWidth(text)) / 2))) },
@@ -72,7 +78,7 @@ export const ComparisonScreen = ({ context, state }: ScreenComponentProps<AtlasC
   <Screen
     context={context}
     title="The same cut"
-    indicator={<StyledText style="dim">The price is $200. Alice and n1 are cut off.</StyledText>}
+    indicator={<StyledText style="dim">{PARTITION_EXPERIMENT_CAPTION}</StyledText>}
     fullWidth={context.theme.screenReader ? describeComparison(state) : drawComparison(state, context)}
     keys={state.leftAndRight.flatMap(({ system }, index) =>
       system.presets.length > 1

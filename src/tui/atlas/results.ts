@@ -8,6 +8,9 @@ import { drawMap } from '../stage/map.ts'
 import { buildMapViewOfRun } from '../stage/map-of-run.ts'
 import type { Theme } from '../theme.ts'
 
+/** Sets the scene of the partition experiment, whose clients read and write one value: a price, at first $200. */
+export const PARTITION_EXPERIMENT_CAPTION = 'The price is $200. Alice and n1 are cut off.'
+
 const PHASE_TEXT_WIDTH = 7
 const REQUEST_TEXT_WIDTH = 18
 /** The width, in characters, of the table cell that shows an experiment's phase and then its request. */

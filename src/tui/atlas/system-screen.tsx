@@ -22,7 +22,12 @@ import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 import type { AtlasSystemScreenState } from './atlas-state.ts'
 import { type AtlasSystemPageName, type PresetExperiments, systemPagesOf } from './atlas-state.ts'
-import { drawExperimentMap, experimentRequestCell, experimentResponseCell } from './results.ts'
+import {
+  drawExperimentMap,
+  experimentRequestCell,
+  experimentResponseCell,
+  PARTITION_EXPERIMENT_CAPTION,
+} from './results.ts'
 
 const proseOf = (system: AtlasSystem, page: AtlasSystemPageName): readonly ProseBlock[] => {
   const heading = (text: string): ProseBlock => paragraphBlock({ text, style: 'strong' })
@@ -71,9 +76,7 @@ const experimentPanels = (
   const width = layout.stageColumns - 1
   const experiment = isPartitioned ? experiments.partitioned : experiments.faultFree
   const { rows } = experiment
-  const setUp = isPartitioned
-    ? 'The price is $200. Alice and n1 are cut off.'
-    : 'The price is $200. The reads follow the OK.'
+  const setUp = isPartitioned ? PARTITION_EXPERIMENT_CAPTION : 'The price is $200. The reads follow the OK.'
   const table = rows.map((row, index) => [
     ...experimentRequestCell(row, rows[index - 1], theme),
     { text: ' ' },

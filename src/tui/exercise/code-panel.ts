@@ -11,9 +11,9 @@ import { wrapText } from '../wrap-text.ts'
 const MAX_LINE_LENGTH = 10_000
 
 /**
- * Draws the learner's code around line `lineNumber`, with the common indentation removed. That line is wrapped rather
- * than truncated, and its extra rows replace neighbouring lines. If it needs more than `height` rows by itself, the
- * result is taller than `height`.
+ * Draws the learner's code around line `lineNumber`, aiming for `height` rows. The indentation that the nearby lines
+ * share is removed. Line `lineNumber` is wrapped rather than truncated, and its extra rows replace neighbouring lines.
+ * If it needs more than `height` rows by itself, the result is taller than `height`.
  */
 const drawCode = (text: string, lineNumber: number, width: number, height: number, theme: Theme): Line[] => {
   const first = Math.max(1, lineNumber - Math.floor((height - 1) / 2))
@@ -39,9 +39,13 @@ const drawCode = (text: string, lineNumber: number, width: number, height: numbe
   return [...above, ...current, ...others.slice(lineNumber - first + 1).slice(0, spare - above.length)]
 }
 
+/** Draws line `lineNumber` alone and without indentation, wrapped into as many rows as it needs. */
+const drawUnindentedLine = (text: string, lineNumber: number, width: number, theme: Theme): Line[] =>
+  drawCode(text, lineNumber, width, 1, theme)
+
 /**
- * A panel with the learner's code (`text`) around line `lineNumber`, which counts from 1. The panel prefers a height of
- * `rows.default`. It asks for enough rows to show that whole line when wrapped, but never for more than `rows.max`.
+ * A panel with the learner's code (`text`) around line `lineNumber`, which counts from 1. It normally takes up to
+ * `rows.default` rows. If that line alone wraps into more, the panel grows to fit it, but never beyond `rows.max`.
  */
 export const codePanel = (
   text: string,
@@ -50,16 +54,15 @@ export const codePanel = (
   theme: Theme,
 ): Panel => ({
   heightRange: width => {
-    const min = Math.min(rows.max, drawCode(text, lineNumber, width, 1, theme).length)
-    return {
-      min,
-      max: Math.min(rows.max, Math.max(rows.default, drawCode(text, lineNumber, width, rows.default, theme).length)),
-    }
+    const rowsOfLineAlone = drawUnindentedLine(text, lineNumber, width, theme).length
+    const rowsWithNeighbours = Math.max(rows.default, drawCode(text, lineNumber, width, rows.default, theme).length)
+    return { min: Math.min(rows.max, rowsOfLineAlone), max: Math.min(rows.max, rowsWithNeighbours) }
   },
   draw: (width, height) => {
     const lines = drawCode(text, lineNumber, width, Math.min(height, rows.default), theme)
-    // If that is too tall, draw only the current line. It then loses its indentation, and may wrap into fewer rows.
-    return (lines.length > height ? drawCode(text, lineNumber, width, 1, theme) : lines).slice(0, height)
+    if (lines.length <= height) return lines
+    // The current line wraps into more rows than there are. Without its indentation, it may need fewer.
+    return drawUnindentedLine(text, lineNumber, width, theme).slice(0, height)
   },
   describe: () => [
     line(

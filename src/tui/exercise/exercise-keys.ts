@@ -10,10 +10,10 @@ import {
   currentExerciseTips,
   type ExerciseState,
   hasPassedExercise,
-  showsTextInsteadOfReplay,
+  showsFullWidthText,
   startReplay,
 } from './exercise-state.ts'
-import { linesShownInsteadOfReplay } from './full-width-text.ts'
+import { fullWidthTextLines } from './full-width-text.ts'
 import {
   isAtReplayEnd,
   playbackAtReplayEnd,
@@ -53,7 +53,7 @@ const onFullWidthTextKey = (
   context: ScreenContext,
 ): ExerciseTransition => {
   const { rows } = layoutOf(context.size)
-  const maxScroll = Math.max(0, linesShownInsteadOfReplay(state, context).length - rows)
+  const maxScroll = Math.max(0, fullWidthTextLines(state, context).length - rows)
   const leave: ExerciseTransition = { ...switchMode(state, 'run'), focus: state.mode === 'step' ? 'stage' : 'prose' }
   const scrollBy = (by: number): ExerciseTransition => ({
     state: { ...state, scrolledRows: Math.max(0, Math.min(maxScroll, state.scrolledRows + by)) },
@@ -96,7 +96,8 @@ const onReplayKey = (
     return { state: { ...state, playback: undoStack.at(-1) ?? playback, undoStack: undoStack.slice(0, -1) } }
   const key = judgingSetup.exercise.keys.find(candidate => candidate.key === id)
   if (key === undefined) return { state }
-  // Rerun the scenario with this key's fault added at the current time, or at time 0 if the run is already over.
+  // Rerun the scenario with this key's fault added at the current time. At the end of the run a fault would come too
+  // late to matter, so it is added at the start instead.
   const scenario = withLearnerInjectedFault(
     playback.replay.scenario,
     key,
@@ -113,9 +114,14 @@ const onReplayKey = (
  * instructions, so there is no earlier mode to return to.
  */
 export const exerciseHandlesEscape = (state: ExerciseState): boolean =>
-  showsTextInsteadOfReplay(state) && !(state.mode === 'task' && state.attempt.isStarter)
+  showsFullWidthText(state) && !(state.mode === 'task' && state.attempt.isStarter)
 
-/** Handles a key in an exercise. `restart` resets the learner's file, but only if it is pressed twice in a row. */
+/**
+ * Handles a key in an exercise.
+ * - `restart` (`!`) resets the learner's file, but only if it is pressed twice in a row.
+ * - `next-exercise-or-activity` (`>`) opens the project's next exercise. Failing that, it opens the next lesson or
+ *   exercise in a workshop's plan.
+ */
 export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
   const state = { ...before, awaitsResetConfirmation: false }
   const { judgingSetup, attempt, playback, mode, tipIndex } = state
@@ -137,7 +143,7 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
     case 'next-exercise-or-activity':
       return openNextExerciseOfProject(state, context) ?? { state, advancesInPlan: true }
   }
-  if (showsTextInsteadOfReplay(state)) return onFullWidthTextKey(state, key, context)
+  if (showsFullWidthText(state)) return onFullWidthTextKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return switchMode(state, 'solution')
   return playback === null ? { state } : onReplayKey(state, playback, key)
 }

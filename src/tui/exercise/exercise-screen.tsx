@@ -9,8 +9,8 @@ import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { lessonBeforeExercise, shortLabelOfWhatFollows } from '../workshop/plan-order.ts'
 import { drawExerciseStage, tabKeyDestinationInExercise } from './exercise-stage.ts'
-import { type ExerciseState, hasPassedExercise, showsTextInsteadOfReplay } from './exercise-state.ts'
-import { linesShownInsteadOfReplay } from './full-width-text.ts'
+import { type ExerciseState, hasPassedExercise, showsFullWidthText } from './exercise-state.ts'
+import { fullWidthTextLines } from './full-width-text.ts'
 import { VerdictProse } from './verdict-prose.tsx'
 
 const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])
@@ -51,8 +51,8 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
   // offered even without a pass, because the class moves on together.
   const canAdvance = continuesProject ? hasPassedExercise(state, context.progress) : nextLabel !== null
   const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
-  if (showsTextInsteadOfReplay(state)) {
-    const lines = linesShownInsteadOfReplay(state, context)
+  if (showsFullWidthText(state)) {
+    const lines = fullWidthTextLines(state, context)
     const next =
       scrolledRows + rows < lines.length
         ? 'read on'
@@ -82,7 +82,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
       {...common}
       {...(mode === 'timeline' && hasRun ? { fullWidth: stage } : { stage })}
       screenReaderGetsFullStage
-      prose={<VerdictProse state={state} isRoomy={isWide} />}
+      prose={<VerdictProse state={state} isWide={isWide} />}
       keys={[
         ...hint('e', 'edit'),
         ...hint('r', 'task'),

@@ -12,11 +12,11 @@ import type { Playback } from '../stage/playback.ts'
 import { drawPanelStack, panelStackHeightRange } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { codePanel } from './code-panel.ts'
-import { type ExerciseState, showsTextInsteadOfReplay } from './exercise-state.ts'
+import { type ExerciseState, showsFullWidthText } from './exercise-state.ts'
 import { inspectedListPanel } from './list-panel.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
 import { storyPanelOfReplay } from './replay-story.ts'
-import { buildMapViewOfReplay, sequenceDiagramOfReplay } from './replay-views.ts'
+import { buildMapViewOfReplay, sequenceDiagramViewOfReplay } from './replay-views.ts'
 import { hasMachineStateToShow, machineStatePanel } from './state-panel.ts'
 
 const MIN_STORY_ROWS = 4
@@ -26,6 +26,7 @@ const MIN_MAP_ROWS = 5
 const MIN_MAP_ROWS_WITH_STACKED_CLIENTS = 7
 /** The height of a card with one line of text and a border. */
 const CARD_ROWS = 3
+/** On a wide screen, a map that is alone above the story gets this many rows more than it needs. A rough choice. */
 const EXTRA_ROWS_OF_ROOMY_MAP = 4
 /**
  * From this stage height upwards, two panels of the cluster's state (see `StatePanelKind`) fit above the story and the
@@ -73,9 +74,9 @@ const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => 
 type StatePanelKind = 'list' | 'map' | 'variables'
 
 /**
- * Arranges the map, variables and list panels into the groups that `tab` cycles through. One group is shown at a time.
- * It has one panel on a small stage, and two on a large one. A replay without variables or disk contents has only the
- * map.
+ * The panels of the cluster's state do not all fit above the story, so `tab` cycles through groups of them. A group has
+ * one panel on a small stage, and two on a large one. For example, an exercise with a log may give `[['list',
+ * 'variables'], ['list', 'map']]`. A replay without variables or disk contents has only the map.
  */
 const statePanelGroupsOf = (
   { panel }: Exercise,
@@ -96,28 +97,32 @@ interface ExerciseTabDestination extends Pick<ExerciseState, 'mode' | 'panelGrou
 }
 
 /**
- * Where the next press of `tab` leads: to each of `statePanelGroupsOf` in turn, then to the sequence diagram (mode
- * `timeline`), and then, on a small screen, to the prose. Null if no run is shown.
+ * Where the next press of `tab` leads, or null if no run is shown. The cycle is:
+ * 1. The story, below each choice of panels in turn, such as the machines' variables and then the map.
+ * 2. The sequence diagram, which the footer calls "timeline".
+ * 3. On a small screen, the prose pane ("words"), from which `tab` leads back to the stage ("picture").
  */
 export const tabKeyDestinationInExercise = (
   state: ExerciseState,
   { size, focus }: Pick<ScreenContext, 'size' | 'focus'>,
 ): ExerciseTabDestination | null => {
-  if (state.playback === null || showsTextInsteadOfReplay(state)) return null
+  if (state.playback === null || showsFullWidthText(state)) return null
   const { exercise } = state.judgingSetup
   const layout = layoutOf(size)
   const groups = statePanelGroupsOf(exercise, state.playback.replay, layout)
   const labelOf = (kind: StatePanelKind): string => (kind === 'list' ? exercise.panel!.title : kind)
-  const run = { mode: 'run', panelGroupIndex: 0, focus: 'stage' } as const
-  if (!layout.isSideBySide && focus === 'prose') return { ...run, label: 'picture' }
+  const firstView = { mode: 'run', panelGroupIndex: 0, focus: 'stage' } as const
+  if (!layout.isSideBySide && focus === 'prose') return { ...firstView, label: 'picture' }
   if (state.mode === 'timeline')
-    return layout.isSideBySide ? { ...run, label: labelOf(groups[0]![0]!) } : { ...run, focus: 'prose', label: 'words' }
+    return layout.isSideBySide
+      ? { ...firstView, label: labelOf(groups[0]![0]!) }
+      : { ...firstView, focus: 'prose', label: 'words' }
   const panelGroupIndex = state.panelGroupIndex + 1
-  // From one group to the next only the lower panel changes, so the label names that one.
+  // When two panels are shown at once, the upper one is always the list. So the label names the lower one.
   const newPanel = groups[panelGroupIndex]?.at(-1)
   return newPanel === undefined
-    ? { ...run, mode: 'timeline', label: 'timeline' }
-    : { ...run, panelGroupIndex, label: labelOf(newPanel) }
+    ? { ...firstView, mode: 'timeline', label: 'timeline' }
+    : { ...firstView, panelGroupIndex, label: labelOf(newPanel) }
 }
 
 /** The panels of a run, from the top: the cluster's state, the story, and the code that ran most recently. */
@@ -163,7 +168,7 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
   }
   if (state.mode !== 'timeline') return runPanels(state, playback, layout, theme)
   const rows = { min: MIN_STORY_ROWS, max: MIN_STORY_ROWS }
-  return [storyPanelOfReplay(state, playback, sequenceDiagramOfReplay(exercise, playback.replay), rows)]
+  return [storyPanelOfReplay(state, playback, sequenceDiagramViewOfReplay(exercise, playback.replay), rows)]
 }
 
 /**
@@ -172,6 +177,8 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
  */
 export const drawExerciseStage = (state: ExerciseState, { size, theme }: ScreenContext): Line[] => {
   const layout = layoutOf(size)
-  const width = state.mode === 'timeline' && state.playback !== null ? size.columns - 2 : layout.stageColumns
+  // The sequence diagram takes the whole screen, except for a margin of one column on each side.
+  const showsDiagram = state.mode === 'timeline' && state.playback !== null
+  const width = showsDiagram ? size.columns - 2 : layout.stageColumns
   return drawPanelStack(panelsOf(state, layout, theme), width, layout.rows, theme)
 }

@@ -14,14 +14,17 @@ export interface ExerciseState {
    * What the screen shows:
    * - `task`: the exercise's instructions.
    * - `solution`: the reference solution.
-   * - `run`: the replay's story, below a group of panels.
+   * - `run`: the replay's story, below panels that show the cluster's state.
    * - `timeline`: the replay as a sequence diagram.
    * - `step`: the details of the replay's current step.
    */
   readonly mode: 'task' | 'run' | 'timeline' | 'step' | 'solution'
-  /** Which group of `statePanelGroupsOf` the `run` mode shows. */
+  /**
+   * Which panels the `run` mode shows above the story, counting from 0. The map, the variables and a list such as a log
+   * do not all fit at once, so `tab` cycles through groups of one or two of them.
+   */
   readonly panelGroupIndex: number
-  /** The first visible row of a full-width text (see `showsTextInsteadOfReplay`). */
+  /** How far the learner has scrolled down in the text of the `task`, `step` or `solution` mode. */
   readonly scrolledRows: number
   /** The replay on the stage and the position in it. Null while the verdict has no replay. */
   readonly playback: Playback<ReplayCursor> | null
@@ -37,12 +40,17 @@ export interface ExerciseState {
   readonly awaitsResetConfirmation: boolean
   /**
    * Whether the exercise starts from the learner's file of the previous exercise in the same project. That file differs
-   * from the starter code, but still counts as unedited.
+   * from the starter code, but is treated like it: until it is edited, the instructions stay open and the tips are the
+   * general ones.
    */
   readonly inheritsPreviousFile: boolean
 }
 
-/** The screen's state when an exercise opens. It shows the instructions, and has no verdict yet. */
+/**
+ * The screen's state when an exercise opens. It shows the instructions, and has no verdict yet. `inheritsPreviousFile`
+ * is true if the learner starts from their own solution to the project's previous exercise, instead of the starter
+ * code.
+ */
 export const initialExerciseState = (judgingSetup: JudgingSetup, inheritsPreviousFile: boolean): ExerciseState => ({
   judgingSetup,
   attempt: { version: 0, text: '', isStarter: true, verdict: PENDING_VERDICT },
@@ -71,12 +79,12 @@ const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean =
 export const currentExerciseTips = (state: ExerciseState): readonly string[] =>
   exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : (state.playback?.replay.rule ?? null))
 
-/** Whether the instructions, a replay step's details or the reference solution fill the screen. */
-export const showsTextInsteadOfReplay = ({ mode }: ExerciseState): boolean =>
+/** Whether a text fills the screen: the instructions (`task`), a replay step's details, or the reference solution. */
+export const showsFullWidthText = ({ mode }: ExerciseState): boolean =>
   mode === 'task' || mode === 'step' || mode === 'solution'
 
 export const isExerciseReplayPlaying = (state: ExerciseState): boolean =>
-  !showsTextInsteadOfReplay(state) && state.playback?.playing === true
+  !showsFullWidthText(state) && state.playback?.playing === true
 
 /** A pass counts only if the judge is set to try at least the exercise's own number of runs. `--runs` can set fewer. */
 export const hasEnoughRunsToPass = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
@@ -111,12 +119,15 @@ export const startReplay = (state: ExerciseState, replayIndex: number): Exercise
 }
 
 /**
- * Stores `attempt`, whose verdict may still be pending. A changed file restarts the replay, and an edit also switches
- * to the `run` mode.
+ * Stores the judge's latest report on the learner's file, whose verdict may still be pending.
+ *
+ * A new version of the file restarts the replay, and switches to the `run` mode to show it. The exception is the code
+ * that the learner starts from: they have not edited it, and may still be reading the instructions.
  */
 export const onExerciseAttemptUpdated = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
   const stored = { ...state, attempt, tipIndex: isNew ? null : state.tipIndex }
+  // Even a return to the starter code makes the details of a step out of date.
   const showsStepOfOldReplay = isNew && state.mode === 'step'
   const isNewEdit = isNew && !isUnedited(stored)
   const switchesToRun = isNewEdit || showsStepOfOldReplay
@@ -145,10 +156,10 @@ export const playReplayWithAddedFault = (
 }
 
 /**
- * The progress events to record for a verdict. There is at most one event, and none for the starter code or once the
- * exercise has been passed.
- * - A pass is recorded unless `--runs` made the judge try too few runs.
+ * The list of events for a `record` effect after a verdict. It has one event or none:
+ * - A pass is recorded, unless `--runs` made the judge try too few runs.
  * - A failure is recorded if it breaks a different rule from the last recorded failure.
+ * - Nothing is recorded for the starter code, or once the exercise has been passed.
  */
 export const progressEventsOfAttempt = (
   judgingSetup: JudgingSetup,
@@ -159,6 +170,7 @@ export const progressEventsOfAttempt = (
   const recorded = progress.exercises.get(exercise.id)
   if (verdict.status === 'judging' || verdict.status === 'unusable' || isStarter || recorded?.passed) return []
   const rule = verdict.status === 'passed' ? null : (verdict.replays[0]?.rule ?? CODE_ERROR_PSEUDO_RULE)
-  const shouldRecord = rule === null ? hasEnoughRunsToPass(judgingSetup) : rule !== recorded?.stoppedBy
+  const lastBrokenRule = recorded?.stoppedBy
+  const shouldRecord = rule === null ? hasEnoughRunsToPass(judgingSetup) : rule !== lastBrokenRule
   return shouldRecord ? [{ kind: 'exercise-judged', exercise: exercise.id, rule }] : []
 }

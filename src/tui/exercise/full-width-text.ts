@@ -63,10 +63,12 @@ const adviceIfStuck = ({ id, continues }: Exercise, exercises: readonly Exercise
   ].join('')
 
 /**
- * The instructions, a replay step's details, or the reference solution with its explanation, depending on `mode`. Call
- * it only if `showsTextInsteadOfReplay` is true.
+ * The text that fills the screen if `showsFullWidthText` is true. It depends on `mode`:
+ * - `task`: the exercise's instructions.
+ * - `step`: the details of the replay's current step.
+ * - `solution`: why the reference solution is right, followed by its code.
  */
-export const linesShownInsteadOfReplay = (
+export const fullWidthTextLines = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,
   { size, course }: ScreenContext,
 ): Line[] => {
@@ -77,5 +79,6 @@ export const linesShownInsteadOfReplay = (
       `${exercise.task}\n\nYour code is in ${file}.${adviceIfStuck(exercise, course.exercises)}`,
       columns,
     )
-  return [...proseLines(exercise.reasons, columns), blankLine, ...codeLines(exercise.files.solution.text, columns)]
+  const { reasons: solutionExplanation, files } = exercise
+  return [...proseLines(solutionExplanation, columns), blankLine, ...codeLines(files.solution.text, columns)]
 }

@@ -79,13 +79,13 @@ interface GridContext {
    * The distinct values of the items' `colourBy` field, in order of first appearance in the run. A value's index
    * selects its colour.
    */
-  readonly colourByValues: readonly unknown[]
+  readonly valuesInColourOrder: readonly unknown[]
   /** The 1-based position in the list at which the judge found a violation, such as a log index. */
-  readonly marked: number | undefined
+  readonly offendingPosition: number | undefined
 }
 
 const rowOf = (
-  { exercise, spec, clusterState, colourByValues, marked }: GridContext,
+  { exercise, spec, clusterState, valuesInColourOrder, offendingPosition }: GridContext,
   id: string,
   numbers: readonly number[],
 ): GridRow => {
@@ -93,11 +93,13 @@ const rowOf = (
   const items = itemsOf(spec, clusterState, id)
   const solidUpTo = spec.solidUpTo === undefined ? Infinity : Number(variables[spec.solidUpTo])
   const cellOf = (number: number): GridCell | undefined => {
-    if (number > items.length) return number === marked ? { text: 'none', tint: 'bad' } : undefined
+    if (number > items.length) return number === offendingPosition ? { text: 'none', tint: 'bad' } : undefined
     const item = items[number - 1]
     const [text = '', detail] = spec.item.map(template => fillTemplate(template, item))
     const hue =
-      CATEGORICAL_COLOURS[colourByValues.indexOf(findField(item, spec.colourBy ?? '')) % CATEGORICAL_COLOURS.length]
+      CATEGORICAL_COLOURS[
+        valuesInColourOrder.indexOf(findField(item, spec.colourBy ?? '')) % CATEGORICAL_COLOURS.length
+      ]
     return {
       text,
       detail: detail === undefined ? undefined : { text: detail },
@@ -110,22 +112,25 @@ const rowOf = (
 }
 
 const gridOf = (context: GridContext): GridShape => {
-  const { exercise, spec, clusterState, marked } = context
+  const { exercise, spec, clusterState, offendingPosition } = context
   const machines = machinesRunningLearnerCode(exercise)
-  const end = Math.max(1, marked ?? 0, ...machines.map(id => itemsOf(spec, clusterState, id).length))
-  const focus = marked ?? end
+  const end = Math.max(1, offendingPosition ?? 0, ...machines.map(id => itemsOf(spec, clusterState, id).length))
+  const focus = offendingPosition ?? end
   const first = Math.max(1, Math.min(focus - 1, end - MAX_LIST_ITEMS + 1))
   const numbers = Array.from({ length: Math.min(MAX_LIST_ITEMS, end - first + 1) }, (_, index) => first + index)
   return {
     kind: 'grid',
     headWidth: 'term 1, cut off'.length,
-    columns: numbers.map(number => ({ text: `${number}`, tint: number === marked ? 'highlight' : undefined })),
+    columns: numbers.map(number => ({
+      text: `${number}`,
+      tint: number === offendingPosition ? 'highlight' : undefined,
+    })),
     rows: machines.map(id => rowOf(context, id, numbers)),
     sequence: { focus: focus - first, earlier: first - 1, later: end - first + 1 - numbers.length },
   }
 }
 
-const colourByValuesOf = memoizeLast(
+const valuesInColourOrderOf = memoizeLast(
   (spec: PanelSpec, clusterStates: readonly RecordedClusterState[]): readonly unknown[] => {
     const lists = new Set(
       clusterStates.flatMap(clusterState =>
@@ -143,13 +148,13 @@ const colourByValuesOf = memoizeLast(
 export const inspectedListPanel = (exercise: Exercise, spec: PanelSpec, cursor: ReplayCursor): Panel => {
   const { replay, step, nowUs } = cursor
   const clusterState = clusterStateAt(replay, step, nowUs)
-  const marked = isAtReplayEnd(cursor) ? replay.offendingListPosition : undefined
+  const offendingPosition = isAtReplayEnd(cursor) ? replay.offendingListPosition : undefined
   const grid = gridOf({
     exercise,
     spec,
     clusterState,
-    colourByValues: colourByValuesOf(spec, replay.clusterStates),
-    marked,
+    valuesInColourOrder: valuesInColourOrderOf(spec, replay.clusterStates),
+    offendingPosition,
   })
   const panel = panelFromPicture({ title: spec.title, aside: spec.legend, shapes: [grid] })
   // Keep the height the same at every step. The title and the list positions take a row each. Each machine takes two

@@ -1,11 +1,17 @@
 import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import type { RecordedClusterState, RecordedPacketFlight, ReplayStep } from '../../exercise/run/recording.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import { type Playback, type PlaybackDriver, pausePlayback, startPlayback } from '../stage/playback.ts'
+import {
+  type Playback,
+  type PlaybackDriver,
+  type PlaybackTickOptions,
+  pausePlayback,
+  startPlayback,
+} from '../stage/playback.ts'
 
 /**
- * A position in a `JudgedRecording`, with the flags that affect how the story up to that position is told. A replay is
- * a list of steps, each of which is an event with one sentence in the story.
+ * A position in a replay, with the flags that affect how the story up to that position is told. A replay is the judge's
+ * recording of one run. It is a list of steps, each of which is an event with one sentence in the story.
  */
 export interface ReplayCursor {
   readonly replay: JudgedRecording
@@ -25,10 +31,10 @@ export interface ReplayCursor {
 }
 
 /**
- * Playback skips the middle of a long stretch in which the story has no events, and plays only this much simulated time
- * at each end.
+ * When two steps of the story are far apart, playback skips the middle of the gap. It plays only this much simulated
+ * time after the first step, and as much before the second.
  */
-const IDLE_EDGE_US = 1e6
+const GAP_MARGIN_US = 1e6
 
 /**
  * A step is visible unless the summary hides it. The story shows only visible steps, and the cursor stops only there.
@@ -42,7 +48,10 @@ export const visibleStepIndexesOf = memoizeLast(
 export const positionAmongVisibleSteps = ({ replay, showsSummary, step }: ReplayCursor): number =>
   visibleStepIndexesOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
 
-/** Finds the latest visible step, at or before the cursor, that passes `test`. */
+/**
+ * Finds the latest step, at or before the cursor, that passes `test`. While the story is shortened to its summary,
+ * steps that the summary omits are skipped.
+ */
 export const latestVisibleStep = (
   cursor: ReplayCursor,
   test: (step: ReplayStep) => boolean = () => true,
@@ -57,16 +66,19 @@ export const latestVisibleStep = (
 
 export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >= replay.steps.length - 1
 
-/** The messages in flight at the cursor's time, except those that are lost or currently hidden. */
-export const recordedMessagesInFlight = ({
+/**
+ * The packets in flight at the cursor's time. Lost packets are left out. While the story is shortened to its summary,
+ * so are those that the summary omits, such as heartbeats.
+ */
+export const visiblePacketsInFlight = ({
   replay,
   nowUs,
   showsSummary,
 }: ReplayCursor): readonly RecordedPacketFlight[] =>
-  replay.messages.filter(
-    ({ sentUs, arrivesUs, isHiddenInSummary }) =>
-      sentUs <= nowUs && nowUs < (arrivesUs ?? 0) && !(showsSummary && isHiddenInSummary),
-  )
+  replay.messages.filter(({ sentUs, arrivesUs, isHiddenInSummary }) => {
+    const isLost = arrivesUs === null
+    return !isLost && sentUs <= nowUs && nowUs < arrivesUs && !(showsSummary && isHiddenInSummary)
+  })
 
 /**
  * The cluster's latest state up to `nowUs`, ignoring the replay's steps after index `step`. Both limits matter: the
@@ -93,7 +105,21 @@ const cursorAt = (
 const toStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
   cursorAt(cursor.replay, cursor.showsSummary, positionAmongVisibleSteps(cursor) + direction, direction < 0)
 
-/** Lets the stage's playback controls move through an exercise's replay. */
+/** Moves the cursor forwards by one tick of playback, which normally covers `us` of simulated time. */
+const advanceCursor = (cursor: ReplayCursor, { us, maxStoryLines }: PlaybackTickOptions): ReplayCursor => {
+  const { replay, nowUs, showsSummary } = cursor
+  const position = positionAmongVisibleSteps(cursor)
+  const gapStartUs = cursorAt(replay, showsSummary, position).nowUs
+  const gapEndUs = cursorAt(replay, showsSummary, position + 1).nowUs
+  const skipsMiddleOfGap = nowUs - gapStartUs >= GAP_MARGIN_US
+  const targetUs = Math.max(nowUs + us, skipsMiddleOfGap ? gapEndUs - GAP_MARGIN_US : 0)
+  // A tick passes only a few steps of the story, so that the learner can see which line of their code each one ran.
+  const furthest = cursorAt(replay, showsSummary, position + maxStoryLines)
+  if (furthest.nowUs <= targetUs) return furthest
+  return { ...furthest, step: replay.steps.findLastIndex(({ atUs }) => atUs <= targetUs), nowUs: targetUs }
+}
+
+/** Lets the stage's playback controls move through an exercise's replay. The driver's "run" is the cursor. */
 export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
   withoutPlaybackState: ({ replay, step, nowUs, showsSummary, hasSteppedBack }) => ({
     replay,
@@ -104,22 +130,12 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
   }),
   storyLineCount: cursor => positionAmongVisibleSteps(cursor) + 1,
   showsBackgroundTraffic: () => false,
+  // 0 means no fixed pace: playback adapts to the packets' latencies.
   fixedPaceUsPerS: () => 0,
-  latenciesUs: cursor =>
-    recordedMessagesInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
-  advance: (cursor, { us, maxStoryLines }) => {
-    const { replay, nowUs, showsSummary } = cursor
-    const position = positionAmongVisibleSteps(cursor)
-    const at = (offset: number): ReplayCursor => cursorAt(replay, showsSummary, position + offset)
-    const isIdle = nowUs - at(0).nowUs >= IDLE_EDGE_US
-    const targetUs = Math.max(nowUs + us, isIdle ? at(1).nowUs - IDLE_EDGE_US : 0)
-    // One call adds at most `maxStoryLines` to the story, so that the code panel has time to show each one's source.
-    const limit = at(maxStoryLines)
-    const run =
-      limit.nowUs <= targetUs
-        ? limit
-        : { ...limit, step: replay.steps.findLastIndex(({ atUs }) => atUs <= targetUs), nowUs: targetUs }
-    return { run, isAtVisibleEvent: positionAmongVisibleSteps(run) > position }
+  latenciesUs: cursor => visiblePacketsInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
+  advance: (cursor, options) => {
+    const next = advanceCursor(cursor, options)
+    return { run: next, isAtVisibleEvent: positionAmongVisibleSteps(next) > positionAmongVisibleSteps(cursor) }
   },
   isDone: isAtReplayEnd,
   stepEvent: toStep,
@@ -139,5 +155,8 @@ export const playReplayFrom = (
     : startPlayback(replayPlaybackDriver, cursor)
 }
 
-export const playbackAtReplayEnd = (replay: JudgedRecording, showsSummary: boolean): Playback<ReplayCursor> =>
-  playReplayFrom(replay, replay.steps.length - 1, showsSummary)
+/** Playback that is paused at the replay's last step. `showsSummary` shortens the story to its main steps. */
+export const playbackAtReplayEnd = (replay: JudgedRecording, showsSummary: boolean): Playback<ReplayCursor> => {
+  const lastPosition = visibleStepIndexesOf(replay, showsSummary).length - 1
+  return pausePlayback(replayPlaybackDriver, cursorAt(replay, showsSummary, lastPosition))
+}

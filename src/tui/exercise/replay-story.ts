@@ -6,13 +6,14 @@ import { formatCount } from '../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { createStoryArrow, type StoryArrow } from '../../lab/story/arrows.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
-import { line, takeColumns } from '../line.ts'
+import { type Line, line, takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Panel } from '../stage/panel.ts'
 import type { Playback } from '../stage/playback.ts'
 import type { SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { storyPanel } from '../stage/story-panel.ts'
 import { describeStoryForScreenReader, type StoryView } from '../stage/story-rows.ts'
+import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
 import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
@@ -23,16 +24,16 @@ import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-curso
  */
 const MIN_WIDTH_FOR_CODE_LINE_NUMBERS = 60
 const MAX_SENTENCE_ROWS = 3
+/** The rows of the panel that a long sentence must leave free: one for the heading, and two for other sentences. */
+const RESERVED_ROWS = 3
+/** Beside a sequence diagram the story has the stage's full height, and so room for long sentences. A rough choice. */
+const MAX_SENTENCE_LENGTH_BESIDE_DIAGRAM = 300
 /**
  * An estimate of the columns in a story row that a sentence cannot use. It allows for the cursor, the timestamp, and
  * the ragged right edge of wrapped text.
  */
 const RESERVED_COLUMNS = 16
 
-/**
- * For a screen reader, the story is cut into blocks of this many lines, and the latest two blocks are shown. A window
- * that slid line by line would be read out again on every step.
- */
 const SCREEN_READER_BLOCK_LINES = 50
 
 /** A recorded message's arrow in the sequence diagram. Fields that a recording lacks get placeholder values. */
@@ -143,6 +144,30 @@ const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number
   return best
 })
 
+/**
+ * The story for a screen reader, up to the current line. A long story is cut into blocks, and only the current block
+ * and the one before it are given. Dropping one old line at each step would make the screen reader repeat all the rest.
+ */
+const describeRecentStory = ({ lines, current, ...rest }: StoryView, theme: Theme): Line[] => {
+  const currentBlock = Math.floor(current / SCREEN_READER_BLOCK_LINES)
+  const first = Math.max(0, currentBlock - 1) * SCREEN_READER_BLOCK_LINES
+  return describeStoryForScreenReader(
+    { ...rest, lines: lines.slice(first, current + 1), current: current - first },
+    theme,
+  )
+}
+
+/**
+ * Whether to hide the middle of a long story, so that its earlier faults stay on the screen beside the broken rule.
+ * This is for the summary of a failed run, once it has played to the end. Before that, the learner is following it step
+ * by step.
+ */
+const shouldKeepFaultsInView = ({ judgingSetup }: ExerciseState, cursor: ReplayCursor): boolean => {
+  // An `outline` in exercise.yaml already limits the summary to the faults and a few key events.
+  if (judgingSetup.exercise.outline !== undefined) return false
+  return cursor.showsSummary && cursor.replay.rule !== null && isAtReplayEnd(cursor)
+}
+
 const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCursor): string => {
   if (undoStack.length > 0) return 'the run with your faults'
   if (replay.rule === null)
@@ -152,13 +177,14 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
 
 /**
  * The panel with a replay's story. If `diagram` is given, that sequence diagram is drawn beside it, as in the
- * `timeline` mode. The panel's minimum height is the number of rows that the story needs, clamped to `rowLimits`.
+ * `timeline` mode. The panel asks for as many rows as the story needs, within `requestedRows`, and takes more if any
+ * are spare.
  */
 export const storyPanelOfReplay = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,
   diagram: SequenceDiagramView | null,
-  rowLimits: { readonly min: number; readonly max: number },
+  requestedRows: { readonly min: number; readonly max: number },
 ): Panel => {
   const { replay, step, nowUs, showsSummary, hasSteppedBack, playing } = playback
   const rule = state.judgingSetup.exercise.rules[replay.rule ?? '']
@@ -171,8 +197,8 @@ export const storyPanelOfReplay = (
     playing,
   })
   const linesAt = (width: number, height: number): readonly StoryLine[] => {
-    const maxLength =
-      diagram === null ? (width - RESERVED_COLUMNS) * Math.max(1, Math.min(MAX_SENTENCE_ROWS, height - 3)) : 300
+    const sentenceRows = Math.max(1, Math.min(MAX_SENTENCE_ROWS, height - RESERVED_ROWS))
+    const maxLength = diagram === null ? (width - RESERVED_COLUMNS) * sentenceRows : MAX_SENTENCE_LENGTH_BESIDE_DIAGRAM
     return shortenLines(
       storyLinesOf(replay, showsSummary, width >= MIN_WIDTH_FOR_CODE_LINE_NUMBERS),
       maxLength,
@@ -181,29 +207,20 @@ export const storyPanelOfReplay = (
   }
   return {
     heightRange: width => {
-      const needed = 1 + countRows(linesAt(width, rowLimits.max).slice(0, rowLimits.max), width)
-      const min = Math.max(rowLimits.min, Math.min(rowLimits.max, needed))
+      const needed = 1 + countRows(linesAt(width, requestedRows.max).slice(0, requestedRows.max), width)
+      const min = Math.max(requestedRows.min, Math.min(requestedRows.max, needed))
       return { min, ideal: min, max: Infinity }
     },
     draw: (width, height, theme) => {
       const lines = linesAt(width, height)
-      // With an `outline` in exercise.yaml, the summary is already limited to the faults and a few key events, so
-      // no steps need to be hidden to keep the faults in view.
-      const hasOutline = state.judgingSetup.exercise.outline !== undefined
-      const keepsFaultsInView =
-        !hasOutline && diagram === null && showsSummary && isAtReplayEnd(playback) && replay.rule !== null
+      // Hiding a line would also remove its arrow from a sequence diagram.
+      const keepsFaultsInView = diagram === null && shouldKeepFaultsInView(state, playback)
       const view = viewOf(keepsFaultsInView ? withFaultsInView(lines, width, height - 1) : lines)
       return storyPanel(view, diagram).draw(width, height, theme)
     },
-    // A screen reader reads out only new lines. Stepping back adds none, so in that case a final "back at …" line
-    // repeats the current step.
     describe: theme => {
-      const { lines, current, ...rest } = viewOf(storyLinesOf(replay, showsSummary, true))
-      const first = Math.max(0, Math.floor(current / SCREEN_READER_BLOCK_LINES) - 1) * SCREEN_READER_BLOCK_LINES
-      const spoken = describeStoryForScreenReader(
-        { ...rest, lines: lines.slice(first, current + 1), current: current - first },
-        theme,
-      )
+      const spoken = describeRecentStory(viewOf(storyLinesOf(replay, showsSummary, true)), theme)
+      // A screen reader reads out only new lines, and a step back adds none. So repeat the current step in a new line.
       return hasSteppedBack ? [...spoken, [...line('back at '), ...spoken.at(-1)!]] : spoken
     },
   }

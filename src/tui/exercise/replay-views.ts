@@ -1,13 +1,15 @@
 import { formatNodeId } from '../../check/format.ts'
-import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
+import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
+import type { RecordedClusterState } from '../../exercise/run/recording.ts'
 import { takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { DirectedCutLink, MapView, MessageOnMap } from '../stage/map-view.ts'
 import { formatLinkDelay } from '../stage/network-of-run.ts'
 import { computeCutMarkers, type SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { exerciseCardLines } from './list-panel.ts'
-import { clusterStateAt, latestVisibleStep, type ReplayCursor, recordedMessagesInFlight } from './replay-cursor.ts'
+import { clusterStateAt, latestVisibleStep, type ReplayCursor, visiblePacketsInFlight } from './replay-cursor.ts'
+import { machinesRunningLearnerCode } from './state-panel.ts'
 
 /** Nothing on the map of a replay can be selected, so nothing has a shortcut letter either. */
 const NOT_SELECTABLE = { selected: false, letter: null }
@@ -47,13 +49,15 @@ const usedLinksOf = memoizeLast(
 )
 
 /** A replay's sequence diagram, with a lane for each machine that takes part, from left to right as on the map. */
-export const sequenceDiagramOfReplay = memoizeLast(
+export const sequenceDiagramViewOfReplay = memoizeLast(
   (exercise: Exercise, replay: JudgedRecording): SequenceDiagramView => {
     const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
     const servers = lanes.filter(({ client }) => !client).map(({ id }) => id)
+    // A client's `at` names the server that it is located next to.
+    const homeServerOf = (id: string): string => exercise.machines[id]?.at ?? id
     return {
       lanes,
-      cutMarkersOf: cuts => computeCutMarkers(cuts, lanes, servers, id => exercise.machines[id]?.at ?? id),
+      cutMarkersOf: cuts => computeCutMarkers(cuts, lanes, servers, homeServerOf),
     }
   },
 )
@@ -65,7 +69,7 @@ export const sequenceDiagramOfReplay = memoizeLast(
 const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): readonly MessageOnMap[] => {
   const { nowUs } = cursor
   const current = latestVisibleStep(cursor)?.arrow
-  const inFlight = recordedMessagesInFlight(cursor)
+  const inFlight = visiblePacketsInFlight(cursor)
   return [...(current?.arrivesUs === null ? [current] : []), ...inFlight].map(
     ({ from, to, label, sentUs, arrivesUs }, index) => ({
       id: `${index}`,
@@ -79,30 +83,46 @@ const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): 
   )
 }
 
-/** The map of a replay at the playback position. Clients that share a position on the map are drawn as one. */
+/**
+ * The text on a server's card. The first of these that is not empty wins:
+ * 1. what its code has passed to `machine.show`
+ * 2. the exercise's `card` templates, filled in with its variables, unless it is down
+ * 3. "down", or "yours" if it runs the learner's code
+ */
+const serverCardLines = (exercise: Exercise, state: RecordedClusterState, id: string): readonly string[] => {
+  const shownByCode = state.cards[id] ?? []
+  if (shownByCode.length > 0) return shownByCode
+  if (state.statuses[id] === 'down') return ['down']
+  const fromTemplates = exerciseCardLines(exercise, state.machineStates[id]?.variables ?? {})
+  if (fromTemplates.length > 0) return fromTemplates
+  return [machinesRunningLearnerCode(exercise).includes(id) ? 'yours' : '']
+}
+
+/**
+ * The map of a replay at the cursor. Each server is a card. Clients that share a `spot` (a position on the map) are
+ * drawn as one.
+ */
 export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView => {
   const { replay } = cursor
-  const { cards, statuses, cuts, machineStates } = clusterStateAt(replay, cursor.step, cursor.nowUs)
+  const clusterState = clusterStateAt(replay, cursor.step, cursor.nowUs)
+  const { cards: shownLinesById, statuses, cuts } = clusterState
   const participants = participantsOf(exercise, replay)
   const machinesAtSameSpot = (id: string) =>
     participants.filter(
       ({ spot }) => spot.x === exercise.mapPositions[id]?.x && spot.y === exercise.mapPositions[id]?.y,
     )
   const displayIdOf = (id: string): string => machinesAtSameSpot(id)[0]?.id ?? id
-  const isCard = (id: string): boolean => exercise.machines[id]?.client === false
+  const isServer = (id: string): boolean => exercise.machines[id]?.client === false
   return {
     cards: participants
       .filter(({ client }) => !client)
-      .map(({ id, name, spot, runs }) => {
+      .map(({ id, name, spot }) => {
         const status = statuses[id] ?? 'up'
-        const defaultLine = status === 'down' ? 'down' : runs === RUNS_LEARNER_CODE ? 'yours' : ''
-        const inspected = status === 'down' ? [] : exerciseCardLines(exercise, machineStates[id]?.variables ?? {})
-        const lines = [cards[id], inspected].find(candidate => candidate?.length) ?? [defaultLine]
         return {
           id,
           name,
           spot,
-          lines,
+          lines: serverCardLines(exercise, clusterState, id),
           isLeader: false,
           fault: status === 'up' ? null : status,
           hasJustChanged: false,
@@ -116,12 +136,12 @@ export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): 
         name: machinesAtSameSpot(id).length > 1 ? `${machinesAtSameSpot(id).length} users` : name,
         spot,
         homeServer: at,
-        statusText: statuses[id] === 'paused' ? 'frozen' : takeColumns(cards[id]?.[0] ?? '', 10),
+        statusText: statuses[id] === 'paused' ? 'frozen' : takeColumns(shownLinesById[id]?.[0] ?? '', 10),
         style: 'plain',
         ...NOT_SELECTABLE,
       })),
     messages: messagesOf(cursor, displayIdOf),
-    cuts: cuts.filter(({ from, to }) => isCard(from) && isCard(to)),
+    cuts: cuts.filter(({ from, to }) => isServer(from) && isServer(to)),
     uncutLinks: usedLinksOf(exercise, replay)
       .filter(link => !cuts.some(cut => connects(cut, link.from, link.to)))
       .map(link => ({ ...link, from: displayIdOf(link.from), to: displayIdOf(link.to) })),

@@ -23,8 +23,8 @@ type MachineStates = RecordedClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
 /**
- * The cell widths needed to show machines side by side. `min` is enough for short values. At `ample`, long values are
- * legible when abbreviated.
+ * The cell widths needed to show machines side by side. `min` is enough if all values are short. `ample` is enough for
+ * any values: long ones still have to be abbreviated, but remain legible.
  */
 const CELL_WIDTH = { min: 9, ample: 18 }
 /**
@@ -222,7 +222,7 @@ export const machineStatePanel = (exercise: Exercise, cursor: ReplayCursor, maxR
     // Each value has its own line, so that a screen reader reads out only the values that have changed.
     describe: () => [
       ...(replay.inspectProblem === null ? [] : [line(replay.inspectProblem)]),
-      ...machineStateRows(all, ...currentAndPreviousMachineStates(cursor), false).flatMap(({ name, cells }) =>
+      ...machineStateRows(all, ...currentAndPreviousMachineStates(cursor)).flatMap(({ name, cells }) =>
         cells.flatMap((cell, index) => {
           const labels =
             cell === undefined

@@ -41,19 +41,19 @@ const isSmallFlatObject = (value: unknown): value is Readonly<Record<string, unk
   return fields.length > 0 && fields.length <= MAX_FIELDS && fields.every(isSimple)
 }
 
-const valuesOf = ({ variables }: RecordedMachineState, isNarrow: boolean): ReadonlyMap<string, unknown> =>
+const valuesOf = ({ variables }: RecordedMachineState, hasNarrowCells: boolean): ReadonlyMap<string, unknown> =>
   new Map(
     Object.entries(variables).flatMap(([name, value]): [string, unknown][] =>
-      isNarrow && isSmallFlatObject(value)
+      hasNarrowCells && isSmallFlatObject(value)
         ? Object.entries(value).map(([field, fieldValue]) => [`${name}.${field}`, fieldValue])
         : [[name, value]],
     ),
   )
 
-const variableCells = (state: RecordedMachineState, before: RecordedMachineState, isNarrow: boolean): Cells => {
-  const old = valuesOf(before, isNarrow)
+const variableCells = (state: RecordedMachineState, before: RecordedMachineState, hasNarrowCells: boolean): Cells => {
+  const old = valuesOf(before, hasNarrowCells)
   return new Map(
-    [...valuesOf(state, isNarrow)].map(([name, value]): [string, MachineStateCell] => [
+    [...valuesOf(state, hasNarrowCells)].map(([name, value]): [string, MachineStateCell] => [
       name,
       state.hasLostVariables
         ? { value: undefined, placeholder: '', isChanged: false, remark: { text: 'lost', tint: 'bad', value } }
@@ -62,11 +62,11 @@ const variableCells = (state: RecordedMachineState, before: RecordedMachineState
   )
 }
 
-const remarkOf = ({ unsynced, lost }: DiskEntry, isNarrow: boolean): MachineStateCell['remark'] => {
+const remarkOf = ({ unsynced, lost }: DiskEntry, hasNarrowCells: boolean): MachineStateCell['remark'] => {
   if (lost?.value !== undefined) return { text: 'crash wiped', tint: 'bad', value: lost.value }
   if (lost !== undefined) return { text: 'crash undid its removal', tint: 'bad' }
   if (unsynced === undefined) return undefined
-  return unsynced.durable === undefined || isNarrow
+  return unsynced.durable === undefined || hasNarrowCells
     ? { text: 'not synced', tint: 'magenta' }
     : { text: 'not synced; was', tint: 'magenta', value: unsynced.durable }
 }
@@ -74,7 +74,7 @@ const remarkOf = ({ unsynced, lost }: DiskEntry, isNarrow: boolean): MachineStat
 const diskCells = (
   { disk, omittedKeyCount }: RecordedMachineState,
   before: RecordedMachineState,
-  isNarrow: boolean,
+  hasNarrowCells: boolean,
 ): Cells => {
   const cells = disk.map((entry): [string, MachineStateCell] => [
     `disk ${entry.key}`,
@@ -82,7 +82,7 @@ const diskCells = (
       value: entry.value,
       placeholder: entry.value === undefined ? 'nothing' : undefined,
       isChanged: !before.disk.includes(entry),
-      remark: remarkOf(entry, isNarrow),
+      remark: remarkOf(entry, hasNarrowCells),
     },
   ])
   const more = { value: undefined, placeholder: formatCount(omittedKeyCount, 'more key'), isChanged: false }
@@ -93,19 +93,24 @@ type MachineStates = Readonly<Record<string, RecordedMachineState>>
 
 /**
  * Builds the table rows for some machines: first their variables, then their disk keys. Values that differ from
- * `before` are marked as changed. If `isNarrow`, each field of a small object gets its own row, and unsynced keys are
+ * `before` are marked as changed.
+ *
+ * `hasNarrowCells` puts less into each cell. A small object is split into a row for each field, and unsynced keys are
  * shown without their durable value.
  */
 export const machineStateRows = (
   machines: readonly string[],
   states: MachineStates,
   before: MachineStates,
-  isNarrow: boolean,
+  hasNarrowCells = false,
 ): readonly MachineStateRow[] => {
   const pairs = machines.map(
     id => [states[id] ?? EMPTY_RECORDED_MACHINE_STATE, before[id] ?? EMPTY_RECORDED_MACHINE_STATE] as const,
   )
-  const parts = [pairs.map(pair => variableCells(...pair, isNarrow)), pairs.map(pair => diskCells(...pair, isNarrow))]
+  const parts = [
+    pairs.map(pair => variableCells(...pair, hasNarrowCells)),
+    pairs.map(pair => diskCells(...pair, hasNarrowCells)),
+  ]
   return parts.flatMap(columns =>
     [...new Set(columns.flatMap(cells => [...cells.keys()]))].map(name => ({
       name: replaceUnprintable(name),

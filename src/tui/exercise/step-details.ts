@@ -31,7 +31,7 @@ const bodyLines = ({ title, json, fullLength }: RecordedPacketBody, columns: num
 
 const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
   const machines = machinesRunningLearnerCode(exercise)
-  const rows = machineStateRows(machines, ...currentAndPreviousMachineStates(cursor), false)
+  const rows = machineStateRows(machines, ...currentAndPreviousMachineStates(cursor))
   const hint = 'To see your variables at each step, add machine.inspect(() => ({ a, b })).'
   if (rows.length === 0) return cursor.replay.usesInspect ? [] : wrapText(line(hint, 'dim'), columns, columns)
   return rows.flatMap(({ name, cells }) => [

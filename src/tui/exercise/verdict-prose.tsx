@@ -16,16 +16,14 @@ interface Props {
 
 const BAR_COLUMNS = 16
 /**
- * The most characters that a remark, such as a tip or an error, can have while leaving room for a list of rules on a
- * small screen. With a longer remark, only the rule that the current replay breaks is listed.
+ * A rough limit on the characters of the pane's last paragraph, such as a tip or an error. On a small screen, a longer
+ * one leaves no room for a list of rules.
  */
 const MAX_SHORT_REMARK_LENGTH = 110
-
-/**
- * A small screen lists all of an exercise's rules if there are at most this many. Otherwise it lists only the first two
- * broken rules, and the rule that the current replay breaks.
- */
+/** The most rules that a small screen lists in full. */
 const MAX_LISTED_RULES = 5
+/** The most broken rules that a small screen picks from a longer list, besides the one that the replay breaks. */
+const MAX_LISTED_BROKEN_RULES = 2
 
 const Paragraph = ({ style = 'plain', children }: { readonly style?: Style; readonly children: string }): ReactNode => (
   <WrappedText>
@@ -91,18 +89,25 @@ const remarkOf = (state: ExerciseState): readonly [Style, string] => {
   return ['plain', 'That is good evidence, though not a proof. Press enter to compare your code with ours.']
 }
 
+/** The rules for which a small screen has room above `remark`. They always include the one that the replay breaks. */
+const rulesForSmallScreen = ({ judgingSetup, attempt, playback }: ExerciseState, remark: string): readonly string[] => {
+  const allRules = Object.keys(judgingSetup.exercise.rules)
+  const isBrokenByReplay = (id: string): boolean => id === playback?.replay.rule
+  if (remark.length > MAX_SHORT_REMARK_LENGTH) return allRules.filter(isBrokenByReplay)
+  if (allRules.length <= MAX_LISTED_RULES) return allRules
+  const firstBroken = allRules.filter(id => attempt.verdict.broken[id]).slice(0, MAX_LISTED_BROKEN_RULES)
+  return allRules.filter(id => isBrokenByReplay(id) || firstBroken.includes(id))
+}
+
 /**
- * The prose pane of an exercise. It shows the judge's progress, the rules that are checked, and a tip or an explanation
- * of what went wrong. Unless the terminal is large (`isRoomy`), some rules may be left out.
+ * The prose pane of an exercise. It shows the judge's progress, the rules that are checked, and a closing remark, such
+ * as a tip or an explanation of what went wrong. Only a wide screen is sure to list all the rules.
  */
-export const VerdictProse = ({ state, isRoomy }: Props & { readonly isRoomy: boolean }): ReactNode => {
+export const VerdictProse = ({ state, isWide }: Props & { readonly isWide: boolean }): ReactNode => {
   const [style, remark] = remarkOf(state)
-  const { status, broken } = state.attempt.verdict
+  const { status } = state.attempt.verdict
   const allRules = Object.keys(state.judgingSetup.exercise.rules)
-  const hasRoom = isRoomy || remark.length <= MAX_SHORT_REMARK_LENGTH
-  const listsAll = isRoomy || (hasRoom && allRules.length <= MAX_LISTED_RULES)
-  const brokenRules = hasRoom ? allRules.filter(id => broken[id]).slice(0, 2) : []
-  const rules = allRules.filter(id => listsAll || id === state.playback?.replay.rule || brokenRules.includes(id))
+  const rules = isWide ? allRules : rulesForSmallScreen(state, remark)
   return (
     <Box flexDirection="column" rowGap={1} flexShrink={0}>
       <Status state={state} />
