@@ -13,25 +13,23 @@ export type ObjectModelName = 'register' | 'kv' | 'counter' | 'set' | 'mutex'
 export type ObjectState = string
 
 /**
- * What one operation does to the state of its object. `apply` defines that completely. All other fields are hints with
- * which the searches for a legal order of operations save work.
+ * What one operation does to the state of its object. `apply` defines that completely. The other fields describe the
+ * operation, so that a search for a legal order of operations can take shortcuts.
  */
 export interface ObjectTransition {
   /** The state after the operation, or undefined if the operation's recorded response is impossible in `state`. */
   apply(state: ObjectState): ObjectState | undefined
   readonly isReadOnly: boolean
-  /** For a blind write (a write or a put, which replaces any state): the new state. */
+  /** The new state, if the operation is a blind write: a write or a put, whose result ignores the old state. */
   readonly overwritesWith?: ObjectState
   /**
-   * Set for a blind write or an append, both of which are legal in every state and return nothing. The linearizability
-   * search may treat such an operation as overwritten by a concurrent blind write. For example, `append b` may have
-   * happened just before a concurrent `put c`, and then nobody sees the `b`.
+   * Set if the operation is legal in every state and returns nothing: a blind write, or an append, which builds on the
+   * old state. Such an operation can go unnoticed. For example, `append b` may have happened just before a concurrent
+   * `put c`, and then nobody sees the `b`.
    */
   readonly isWriteOnly?: true
-  /**
-   * For a cas whose comparison failed: the state that the cas expected. The object must have been in some other state.
-   */
-  readonly mismatchedState?: ObjectState
+  /** For a cas whose comparison failed: the state that it expected, which the object cannot have been in. */
+  readonly excludedState?: ObjectState
   /** For a cas that changes the value: the state that it requires (`from`), and the state that results (`to`). */
   readonly swap?: { readonly from: ObjectState; readonly to: ObjectState }
   /** Transitions with the same id are interchangeable, because they do the same to every state. */
@@ -48,6 +46,7 @@ export interface ObjectTransition {
  */
 export interface ObjectModel {
   readonly name: ObjectModelName
+  /** The kinds of operation that a history of this object may contain. */
   readonly kinds: readonly OperationKind[]
   /** The state of an object before the first operation. `initial` overrides the default initial value. */
   init(initial?: Json): ObjectState
@@ -57,11 +56,11 @@ export interface ObjectModel {
    */
   transitionOf(op: Operation): ObjectTransition | undefined
   /**
-   * Lets the linearizability search drop an order of operations early, when a later read's result (`target`) rules it
-   * out. True if no `append` or `add` operations can turn `state` into `target`, as with "ab" and "ac". Only `kv` and
-   * `set` have this test.
+   * Whether `append` or `add` operations could turn `state` into `target`. For example, "a" can grow into "ab", but
+   * "ac" cannot. The linearizability search uses this to drop a state that cannot lead to the result of a later read.
+   * Only the `kv` and `set` models define it, because their appends and adds never remove anything.
    */
-  readonly cannotGrowInto?: (state: ObjectState, target: ObjectState) => boolean
+  readonly canGrowInto?: (state: ObjectState, target: ObjectState) => boolean
 }
 
 /** Whether a completed `cas` swapped. Only the outputs `false` and `{swapped: false}` mean that it did not. */
@@ -104,7 +103,7 @@ export const withoutResponse = ({ reason: _, ...op }: Operation): Operation => (
   returnedUs: null,
 })
 
-/** Whether a cas acquires or releases a mutex; undefined for every other operation. */
+/** The mutex operation that a cas stands for, `acquire` or `release`; undefined if `op` is neither. */
 export const mutexOperationOf = (op: Operation): keyof typeof MUTEX_CAS_INPUTS | undefined => {
   if (op.kind !== 'cas') return undefined
   const { from, to } = casInput(op)
@@ -134,7 +133,7 @@ const blindWrite = (value: ObjectState): ObjectTransition => ({
 const registerTransition = (op: Operation): ObjectTransition | undefined => {
   if (isCasMismatch(op)) {
     const from = canonicalJson(casInput(op).from)
-    return { ...readOnlyTransition(state => state !== from, `n${from}`), mismatchedState: from }
+    return { ...readOnlyTransition(state => state !== from, `n${from}`), excludedState: from }
   }
   if (op.outcome === 'fail') return undefined
   switch (op.kind) {
@@ -218,19 +217,18 @@ const setTransition = (op: Operation): ObjectTransition | undefined => {
   return { apply, isReadOnly: false, effectId: `+${addedElement}`, addedElement }
 }
 
-const hasElementMissingFrom = (state: ObjectState, target: ObjectState): boolean => {
-  if (state === '' || state === target) return false
+const isSubset = (state: ObjectState, target: ObjectState): boolean => {
+  if (state === '' || state === target) return true
   const targetElements = new Set(target === '' ? [] : target.split('\n'))
-  return state.split('\n').some(element => !targetElements.has(element))
+  return state.split('\n').every(element => targetElements.has(element))
 }
 
-/**
- * The sequential specification of each kind of object, by name. `register` accepts histories with `txn` operations, but
- * the checkers use `multiRegisterModel` to apply those.
- */
+/** The sequential specification of each kind of object, by name. */
 export const objectModels: { readonly [name in ObjectModelName]: ObjectModel } = {
   register: {
     name: 'register',
+    // A history of registers may contain transactions. They span keys, so a checker that finds one switches to
+    // `multiRegisterModel` (transaction.ts), whose state holds several registers.
     kinds: ['read', 'write', 'cas', 'txn'],
     init: (initial = null) => canonicalJson(initial),
     transitionOf: registerTransition,
@@ -247,7 +245,7 @@ export const objectModels: { readonly [name in ObjectModelName]: ObjectModel } =
     kinds: ['get', 'put', 'append'],
     init: (initial = '') => toKvString(initial),
     transitionOf: kvTransition,
-    cannotGrowInto: (state, observedState) => !observedState.startsWith(state),
+    canGrowInto: (state, target) => target.startsWith(state),
   },
   counter: {
     name: 'counter',
@@ -260,6 +258,6 @@ export const objectModels: { readonly [name in ObjectModelName]: ObjectModel } =
     kinds: ['add', 'read'],
     init: (initial = []) => setState(initial),
     transitionOf: setTransition,
-    cannotGrowInto: hasElementMissingFrom,
+    canGrowInto: isSubset,
   },
 }

@@ -1,34 +1,41 @@
 import type { History, Operation } from '../kernel/operation.ts'
 
 /**
- * One client's completed operations in program order, divided into overlap groups. Each group finished before the next
- * started. Most groups hold a single operation, but a client may invoke an operation before an earlier one has
- * returned. If A overlaps B in time, and B overlaps C, then all three form one group.
+ * Operations of one client that overlap in time, in order of invocation. Most groups hold a single operation, but a
+ * client may invoke an operation before an earlier one has returned. If A overlaps B, and B overlaps C, then all three
+ * form one group. So each of a client's groups finishes before the next one starts.
  */
-export type ClientProgram = readonly (readonly Operation[])[]
+export type OverlapGroup = readonly Operation[]
 
 /** An operation without a response, and its place in its client's program order. */
 export interface IndeterminateOperation {
   readonly op: Operation
-  /** The client's number, which is its index in `ProgramOrder.programs`. */
+  /** The index of the operation's client in `ProgramOrder.programs`. */
   readonly client: number
-  /** How many of the client's overlap groups had finished when this operation was invoked. */
+  /**
+   * How much of its client's program must come before this operation. A program is a list of overlap groups, each a
+   * single operation or several that overlap in time. This is the number of groups that had finished at the invocation.
+   */
   readonly precedingOverlapGroups: number
 }
 
 /**
- * A history arranged by client. `programs` has each client's operations with a response, and `indeterminate` has all
- * the others. Nothing is filtered out: each checker must drop the operations that constrain nothing.
+ * A history arranged by client. It keeps every operation, even those that tell a checker nothing, such as a rejected
+ * write or a read without a response.
  */
 export interface ProgramOrder {
-  readonly programs: readonly ClientProgram[]
+  /** For each client, its operations that succeeded or failed, in order. Those that overlap in time share a group. */
+  readonly programs: readonly (readonly OverlapGroup[])[]
+  /** The operations whose outcome is unknown. */
   readonly indeterminate: readonly IndeterminateOperation[]
 }
 
 /**
- * Derives each client's program order. An operation without a response comes after whatever its client had finished
- * before. No operation comes after it, because it may take effect at any later time, even after operations that its
- * client invoked later.
+ * Derives each client's program order. A client's operations that overlap in time are put into one group, and each
+ * group precedes the next.
+ *
+ * An operation without a response comes after whatever its client had finished before. No operation comes after it,
+ * because it may take effect at any later time, even after operations that its client invoked later.
  */
 export const programOrderOf = (history: History): ProgramOrder => {
   const clients = new Map<string, Operation[]>()

@@ -15,22 +15,26 @@ import type {
 } from './verdict.ts'
 
 /**
- * The report of `netsplit check`. It is also the JSON output, so the field names cannot change. `exit` is the exit
- * code: 0 if all verdicts hold, 1 if any is violated, and otherwise 3 if any is unknown.
+ * The report of `netsplit check`. It is also the JSON output, on which users' scripts rely, so the field names cannot
+ * change.
  */
 export interface CheckReport {
+  /** The exit code: 0 if all verdicts hold, 1 if any is violated, and otherwise 3 if any is unknown. */
   readonly exit: 0 | 1 | 3
   readonly file: string
   readonly format: ParsedHistory['format']
-  /** The unit of the operations' times. */
+  /** What the operations' times are measured in: microseconds, or positions in a file that has no timestamps. */
   readonly times: ParsedHistory['timeUnit']
-  /** The kind of object, such as a register. */
+  /** The kind of object that the history is about, such as a register. */
   readonly model: ObjectModelName
-  /** The consistency model that the user asked for with `--consistency`. */
+  /**
+   * The question that the report answers, such as "is the history linearizable?": the value of `--consistency`. The
+   * name is a key of the JSON output.
+   */
   readonly question: RequestedConsistency
-  /** The number of operations in the history, including those that the check ignores. */
+  /** The number of operations in the history, including those that the check ignores, such as failed ones. */
   readonly operations: number
-  /** The number of distinct keys of those operations. */
+  /** The number of distinct keys in the history. */
   readonly keys: number
   /** One verdict, or one for each session guarantee with `--consistency sessions`. */
   readonly verdicts: readonly ConsistencyVerdict[]
@@ -38,6 +42,7 @@ export interface CheckReport {
   readonly variants?: { readonly CCv: ConsistencyVerdict['answer']; readonly CM: ConsistencyVerdict['answer'] }
   /** How many of `operations` the file records as ok. */
   readonly succeeded: number
+  /** How many of the file's entries the parser or the check ignored, by reason. */
   readonly leftOut: IgnoredEntryCounts
 }
 

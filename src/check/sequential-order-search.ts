@@ -7,19 +7,17 @@ import type { ProgramOrder } from './program-order.ts'
  * A state of the search for a sequential order, which builds the order by appending (placing) one operation at a time.
  * It records which operations have been placed, and the resulting value of each key.
  *
- * A client may have several operations in progress at once, which form an overlap group (see
- * `ClientProgram`). The groups are placed one after the other. Within a group, two operations may go in
- * either order unless one finished before the other began.
+ * A client may invoke an operation before an earlier one has returned. Its operations that overlap in time form an
+ * overlap group, and its groups are placed one after the other. Within a group, two operations may go in either order
+ * unless one finished before the other began.
  */
 interface SearchState {
   /**
-   * For each client, the index in its `ClientProgram` of the first overlap group that is not fully placed.
+   * For each client, the index of its current group: the first that is not yet wholly in the sequential order. A group
+   * is one operation, or several if the client invoked some without waiting for earlier responses.
    */
   readonly overlapGroupIndexes: readonly number[]
-  /**
-   * For each client, a bit mask over its current group of overlapping operations (`overlapGroupIndexes[client]`). A bit
-   * is set if that operation has been placed in the sequential order.
-   */
+  /** For each client, which operations of its current group are in the sequential order: bit i stands for the i-th. */
   readonly placedMasks: readonly number[]
   readonly objectStates: ReadonlyMap<string, ObjectState>
   /** A bit mask of the operations without a response that have been placed in the sequential order. */
@@ -29,7 +27,7 @@ interface SearchState {
 type Placeable = { readonly op: Operation; readonly transition: ObjectTransition; readonly key: string }
 
 const DEFAULT_STATES_PER_YIELD = 100
-/** The memory that a visited search state takes: a fixed part, and a part for each client. */
+/** A rough estimate of the memory that a visited search state takes: a fixed part, and a part for each client. */
 const BYTES_PER_SEARCH_STATE = 500
 const BYTES_PER_CLIENT = 16
 
@@ -73,9 +71,9 @@ export class SequentialOrderSearch {
   }
 
   /**
-   * Continues the search, and yields each time that it has generated `yieldEvery` search states. Returns `found` or
-   * `none` once it knows whether an order exists. Returns `unfinished` if `steps` reaches `maxSteps` first, or memory
-   * runs out.
+   * Continues the search. One step takes a search state and generates all its successors, and the search yields each
+   * time that it has generated `yieldEvery` states. Returns `found` or `none` once it knows whether an order exists.
+   * Returns `unfinished` if `steps` reaches `maxSteps` first, or memory runs out.
    */
   *runUntil(
     maxSteps: number,
@@ -104,17 +102,16 @@ export class SequentialOrderSearch {
   }
 
   /**
-   * Appends one operation to the order: the one at index `at` of the client's current overlap group (see
-   * `ClientProgram`). Returns undefined if the operation's response would be illegal there, or if an
-   * operation that precedes it in program order is not placed yet.
-   *
-   * Program order matters even within a group. If A overlaps both B and C, the three form one group, although B may
-   * have finished before C began.
+   * Appends one of a client's next operations to the order. A client has several next operations if they overlap in
+   * time, and `at` is the index among them. Returns undefined if the operation's response would be illegal there, or if
+   * an operation that precedes it in program order is not placed yet.
    */
   #place(current: SearchState, client: number, at: number): SearchState | undefined {
     const group = this.#programs[client]?.[current.overlapGroupIndexes[client] as number] as readonly Placeable[]
     const mask = current.placedMasks[client] as number
     const { op, transition, key } = group[at] as Placeable
+    // Program order matters even within a group. If A overlaps both B and C, the three form one group. If B finished
+    // before C began, B must still be placed before C.
     const mustWait = group.some(
       (other, nth) =>
         (mask & (1 << nth)) === 0 && nth !== at && (other.op.returnedUs ?? Infinity) <= op.invokedUs && nth < at,
@@ -131,11 +128,12 @@ export class SequentialOrderSearch {
   }
 
   /**
-   * Appends every read-only operation that can come next and whose response is legal now. A read changes no state, so
-   * placing it at once rules out no order. Also moves a client past an overlap group (see `SearchState`) that is fully
-   * placed.
+   * Makes all moves that rule out no order, so that the search need not branch on them:
+   * - It appends a read-only operation that can come next and whose response is legal now, as that changes no state.
+   * - It moves a client on to its next group of operations, once all of the current group are placed. A group is one
+   *   operation, or several if the client invoked some without waiting for earlier responses.
    */
-  #placeReads(start: SearchState): SearchState {
+  #makeSafeMoves(start: SearchState): SearchState {
     let current = start
     for (let moved = true; moved; ) {
       moved = false
@@ -166,7 +164,7 @@ export class SequentialOrderSearch {
 
   #push(current: SearchState): void {
     this.#generatedSinceYield += 1
-    const settled = this.#placeReads(current)
+    const settled = this.#makeSafeMoves(current)
     const states = JSON.stringify([...settled.objectStates].sort(([a], [b]) => (a < b ? -1 : 1)))
     const key = `${settled.overlapGroupIndexes.join()} ${settled.placedMasks.join()} ${states}`
     const known = this.#visited.get(key)
@@ -207,7 +205,8 @@ export class SequentialOrderSearch {
 }
 
 /**
- * The largest group of overlapping operations that one client may have. `SearchState.placedMasks` has a bit for each
- * operation, and `1 << size` must stay positive as a signed 32-bit integer.
+ * The largest group of overlapping operations that one client may have; with a larger one the verdict is `unknown`.
+ * `SearchState.placedMasks` has a bit for each operation, and `1 << size` must stay positive as a signed 32-bit
+ * integer.
  */
 export const MAX_OVERLAP_GROUP_SIZE = 30

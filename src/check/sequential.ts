@@ -21,13 +21,18 @@ import type { ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
 export interface SequentialConsistencyOptions {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
-  /** How many search steps to take before giving up. */
+  /**
+   * How many search steps to take before giving up. A step tries all ways to add one operation to an unfinished order.
+   */
   readonly budget?: number
-  /** How many search states to generate between two yields. At each yield, the caller can check its deadline. */
+  /**
+   * How many unfinished orders (search states) to generate between two yields; one step may generate many. At each
+   * yield, the caller can check its deadline.
+   */
   readonly yieldEvery?: number
   /**
-   * Passed on to the linearizability check (see `LinearizabilityOptions`). That check runs first, because a
-   * linearizable history is also sequentially consistent.
+   * Speeds up the linearizability check, which runs first. A history of a set or of transactions with at least this
+   * many operations is first checked in a single pass, because a search takes quadratic time on it (default: never).
    */
   readonly minOpsForOnePassCheck?: number
 }
@@ -86,35 +91,52 @@ const createViolationTest = (
 }
 
 /**
- * Narrows the operations' intervals by less than a microsecond, so that each response precedes its client's next
- * invocation even if the two have the same timestamp. Linearizability would otherwise treat the two as concurrent, and
- * a linearizable history might then break program order.
+ * Breaks ties in time, so that each response is strictly before its client's next invocation. The linearizability check
+ * treats operations with equal timestamps as concurrent. It could otherwise accept an order that swaps two operations
+ * of one client, which sequential consistency forbids. Times move by less than a microsecond.
  */
 const withTiesInProgramOrder = (history: History): History => {
-  // Responses move 0.5 µs earlier, but never before their invocation. So after an operation of zero length, the
-  // client's next invocations at that time are delayed instead, by growing amounts below 0.5 µs.
   const instantOpCounts = new Map<string, number>()
   return history.map(op => {
     const clientAndTime = `${op.client} ${op.invokedUs}`
     const count = instantOpCounts.get(clientAndTime) ?? 0
     if (op.returnedUs === op.invokedUs) instantOpCounts.set(clientAndTime, count + 1)
-    const invokedUs = op.invokedUs + (0.5 * count) / (count + 1)
+    // The response of an operation that took no time cannot move earlier, so the client's next invocation is delayed
+    // instead. Several such operations in a row start 0, 0.25, 0.33, … µs late. The delays grow to keep them in order,
+    // and stay below 0.5 µs to keep them before the responses of the next microsecond.
+    const delayUs = (0.5 * count) / (count + 1)
+    const invokedUs = op.invokedUs + delayUs
+    // A response moves 0.5 µs earlier, but not before its own invocation.
     return { ...op, invokedUs, returnedUs: op.returnedUs === null ? null : Math.max(invokedUs, op.returnedUs - 0.5) }
   })
 }
 
+/**
+ * Checks linearizability as a shortcut, because it implies sequential consistency. A violation proves nothing about
+ * sequential consistency, so no time is spent on a counterexample.
+ */
+const tryLinearizability = (history: History, model: ObjectModel, budget: number, options: LinearizabilityOptions) =>
+  checkLinearizableInterruptibly(withTiesInProgramOrder(history), model, {
+    ...options,
+    budget: Math.min(budget, defaultLinearizabilityBudget(history)),
+    findsCounterexample: false,
+  })
+
 const DEFAULT_BUDGET = 200_000
 /**
  * A search that is still undecided after this many steps falls back on the causal check, because a history that fails
- * it cannot be sequentially consistent. If the history passes, the search continues with any remaining budget.
+ * it cannot be sequentially consistent. With the default budget, that check is the last resort. With a larger one, the
+ * search continues if the history passes.
  */
 const STEPS_BEFORE_CAUSAL_CHECK = DEFAULT_BUDGET
 const MAX_SHRINKING_STEPS = DEFAULT_BUDGET
 
 /**
  * Checks sequential consistency (Lamport 1979): whether some order of all operations respects each client's program
- * order and makes every response legal, regardless of real time. The property is not compositional, so the whole
- * history is searched at once.
+ * order and makes every response legal, regardless of real time.
+ *
+ * It checks linearizability first, which implies sequential consistency and is quicker to decide, one key at a time.
+ * Sequential consistency is not compositional, so the search that follows takes the whole history at once.
  *
  * The counterexample is a set of operations, shrunk as far as the budget allows. It cannot be a prefix of the history,
  * as it is for linearizability, because a later write may explain an earlier read.
@@ -126,16 +148,8 @@ export function* checkSequentialInterruptibly(
 ): InterruptibleWork<ConsistencyVerdict> {
   const consistency = 'sequential'
   let steps = 0
-  const unknown = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
-  const quickOptions: LinearizabilityOptions = {
-    ...options,
-    budget: Math.min(budget, defaultLinearizabilityBudget(history)),
-    findsCounterexample: false,
-  }
-  const linearizable = yield* runNestedWork(
-    checkLinearizableInterruptibly(withTiesInProgramOrder(history), model, quickOptions),
-    unknown,
-  )
+  const unknownVerdict = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
+  const linearizable = yield* runNestedWork(tryLinearizability(history, model, budget, options), unknownVerdict)
   steps = linearizable.steps
   if (linearizable.answer === 'holds') return { answer: 'holds', consistency, steps }
   const hasTransactions = history.some(op => op.kind === 'txn')
@@ -148,22 +162,26 @@ export function* checkSequentialInterruptibly(
       hasTransactions,
     )
   if (programOrderOf(history).programs.some(program => program.some(group => group.length > MAX_OVERLAP_GROUP_SIZE)))
-    return unknown(`one client has more than ${MAX_OVERLAP_GROUP_SIZE} operations open at once`)
+    return unknownVerdict(`one client has more than ${MAX_OVERLAP_GROUP_SIZE} operations open at once`)
   const search = searchFor(history)
-  let result = yield* runNestedWork(search.runUntil(Math.min(budget, STEPS_BEFORE_CAUSAL_CHECK), yieldEvery), unknown)
+  let result = yield* runNestedWork(
+    search.runUntil(Math.min(budget, STEPS_BEFORE_CAUSAL_CHECK), yieldEvery),
+    unknownVerdict,
+  )
   if (result === 'unfinished') {
-    // A history that is not even causally consistent cannot be sequentially consistent, and that is quick to check.
+    // A history that violates causal memory (CM) cannot be sequentially consistent, and that is quick to check. CM
+    // finds more violations than plain causal consistency does.
     const causal = yield* runNestedWork(
       checkCausalInterruptibly(history, model, { ...options, variant: 'CM' }),
-      unknown,
+      unknownVerdict,
     )
     if (causal.answer === 'violated') return { ...causal, consistency, steps: steps + search.steps }
-    result = yield* runNestedWork(search.runUntil(budget, yieldEvery), unknown)
+    result = yield* runNestedWork(search.runUntil(budget, yieldEvery), unknownVerdict)
   }
   steps += search.steps
   if (result === 'found') return { answer: 'holds', consistency, steps }
   if (result === 'unfinished')
-    return unknown(
+    return unknownVerdict(
       search.isOutOfMemory
         ? outOfMemoryReason(MAX_SEARCH_BYTES)
         : `no order was found in ${steps} steps, and not all were tried`,

@@ -1,5 +1,5 @@
 import { canonicalJson, type Json, toKvString } from '../../kernel/json.ts'
-import { type History, isRead, type Operation } from '../../kernel/operation.ts'
+import { type History, isRead, type Operation, type OperationKind } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { explainAbortedRead } from '../aborted-read.ts'
 import {
@@ -13,11 +13,14 @@ import {
 import { casInput, isCasMismatch, type ObjectState } from '../model.ts'
 import type { Subhistory } from '../subhistory.ts'
 
-/** Whether `op` is a write, a put or a cas that may have taken effect. False for any transaction. */
+/**
+ * Whether `op` may have replaced its key's whole value: it is a write, a put or a cas that is not known to have failed.
+ * A transaction does not count, because it can write several keys and so has no single written value.
+ */
 export const mayHaveAssignedValue = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 
-/** The value that a write or a cas leaves if it takes effect. `op` must be one of these (`mayHaveAssignedValue`). */
+/** The value that `op` stores if it takes effect. `op` must be a write, a put or a cas. */
 export const intendedValueOf = (op: Operation): Json => (op.kind === 'cas' ? casInput(op).to : op.input)
 
 const formatInterval = (op: Operation, timeFormat: TimeFormat): string =>
@@ -32,24 +35,28 @@ const formatResult = (read: Operation): string =>
   formatHistoryValue(read.kind === 'get' ? (read.output ?? '') : read.output)
 
 /**
- * The state of the object in which `read` would return `value`. Values are compared as states rather than as formatted
- * text, which can be the same for different values, such as 1 and "1".
+ * Converts `value` to the text that the object's model stores. A `get` reads from a `kv` object, which holds strings,
+ * so 1 and "1" are the same there. Other objects hold JSON, which tells them apart.
  */
-const stateFor = (read: Operation, value: Json): ObjectState =>
-  read.kind === 'get' ? toKvString(value) : canonicalJson(value)
+const toObjectState = (value: Json, readKind: OperationKind): ObjectState =>
+  readKind === 'get' ? toKvString(value) : canonicalJson(value)
 
-const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean => stateFor(read, read.output) === initial
+const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean =>
+  toObjectState(read.output, read.kind) === initial
+
+const sawValue = (read: Operation, value: Json): boolean =>
+  toObjectState(read.output, read.kind) === toObjectState(value, read.kind)
 
 /**
  * Whether `read` may have got its result from `op`: `op` is a write or a cas that may have stored exactly the value
  * that `read` returned. Appends, adds and transactions are not considered.
  */
 export const mayHaveReadFrom = (read: Operation, op: Operation): boolean =>
-  mayHaveAssignedValue(op) && stateFor(read, intendedValueOf(op)) === stateFor(read, read.output)
+  mayHaveAssignedValue(op) && sawValue(read, intendedValueOf(op))
 
 /**
  * Finds the latest write that proves `read` stale: one that began after every write of the read's value had finished,
- * and finished before the read began. Stale reads are the most common violation.
+ * and finished before the read began.
  *
  * Returns undefined if the history has appends, adds or transactions, because these can produce the read's value
  * without a plain write of that value.
@@ -58,8 +65,8 @@ const overwriterOf = (read: Operation, history: History, subhistory: Subhistory)
   const hasOtherWriteKinds = history.some(op => op.kind === 'append' || op.kind === 'add' || op.kind === 'txn')
   if (hasOtherWriteKinds || !isRead(read)) return undefined
   const writers = history.filter(op => mayHaveReadFrom(read, op))
-  if (sawInitialValue(read, subhistory) ? writers.some(op => op.outcome === 'unknown') : writers.length === 0)
-    return undefined
+  const hasValueEverExisted = writers.length > 0 || sawInitialValue(read, subhistory)
+  if (!hasValueEverExisted) return undefined
   return history.findLast(
     op =>
       mayHaveAssignedValue(op) &&
@@ -69,7 +76,10 @@ const overwriterOf = (read: Operation, history: History, subhistory: Subhistory)
   )
 }
 
-/** Whether a read of a register returned a value that nobody had tried to write. */
+/**
+ * Whether a read of a register returned a value that nobody had tried to write. Always false in a history with
+ * transactions, because their writes are not examined here and one of them may have stored the value.
+ */
 const isThinAirRead = (read: Operation, history: History, subhistory: Subhistory): boolean =>
   isRead(read) &&
   subhistory.model.name === 'register' &&
@@ -109,7 +119,7 @@ const explainStale = (read: Operation, overwriter: Operation, history: History, 
 
 /**
  * Explains a violation of linearizability in sentences. `culprit` has the illegal response, and conflicts with
- * `others`. `subhistory` is the object's whole history, and `prefix` the part up to the violation.
+ * `others`. `subhistory` has all operations on the object concerned, and `prefix` those up to the violation.
  */
 export const explainConflict = (
   culprit: Operation,

@@ -5,13 +5,16 @@ interface FrontierEntry {
   readonly responseIndex: number
   readonly partial: PartialLinearization
   /** How many operations without a response `partial` has linearized. */
-  readonly indeterminateTotal: number
+  readonly usedIndeterminateCount: number
 }
 
 /**
- * The partial linearizations that are waiting to be extended. Those that have passed the most responses come out first,
- * so the search is depth-first. Among them, the lowest `indeterminateTotal` wins, because it has the most operations
- * without a response left over for later reads. Ties are last in, first out.
+ * The partial linearizations that are waiting to be extended, as a priority queue. `pop` chooses by these rules, in
+ * order:
+ * - The one that has got furthest through the history, which makes the search depth-first.
+ * - The one that has used up the fewest indeterminate operations, such as timed-out writes. Each of these can take
+ *   effect only once, and an unused one may still explain a later read.
+ * - The one that was pushed last.
  */
 export class Frontier {
   readonly #stackByResponse: FrontierEntry[][] = []
@@ -20,10 +23,10 @@ export class Frontier {
   push(responseIndex: number, partial: PartialLinearization): void {
     this.#stackByResponse[responseIndex] ??= []
     const stack = this.#stackByResponse[responseIndex]
-    const indeterminateTotal = sum(partial.indeterminateCounts)
+    const usedIndeterminateCount = sum(partial.indeterminateCounts)
     let at = stack.length
-    while (at > 0 && (stack[at - 1]?.indeterminateTotal ?? 0) < indeterminateTotal) at -= 1
-    stack.splice(at, 0, { responseIndex, partial, indeterminateTotal })
+    while (at > 0 && (stack[at - 1]?.usedIndeterminateCount ?? 0) < usedIndeterminateCount) at -= 1
+    stack.splice(at, 0, { responseIndex, partial, usedIndeterminateCount })
     if (responseIndex > this.#deepestStack) this.#deepestStack = responseIndex
   }
 

@@ -32,8 +32,12 @@ export interface IndexedHistory {
    * of response time. So it starts with `completed[i]`.
    */
   readonly inProgressAt: readonly (readonly CompletedOperation[])[]
-  /** `writeOnlyMaskAt[i]` is the bit mask of the blind writes and appends in `inProgressAt[i]`. */
+  /**
+   * `writeOnlyMaskAt[i]` marks the writes, puts and appends that are in progress just before the i-th response. It is
+   * the bitwise OR of their `bit` fields.
+   */
   readonly writeOnlyMaskAt: readonly bigint[]
+  /** The operations that have no response, grouped by their effect on the object. */
   readonly indeterminateGroups: readonly IndeterminateGroup[]
 }
 
@@ -52,7 +56,11 @@ const groupIndeterminate = (operations: readonly RankedOperation[]): readonly In
   }))
 }
 
-/** Builds the index that the linearizability search needs. `operations` must be in order of invocation. */
+/**
+ * Lists the responses of one object's history in order of time, with the operations in progress at each. It gives each
+ * operation that has a response a bit, so that the search can store a set of operations as a bit mask. `operations`
+ * must be in order of invocation.
+ */
 export const indexHistory = (operations: readonly RankedOperation[]): IndexedHistory => {
   const byInvocation = operations.filter(operation => operation.responseRank !== Number.POSITIVE_INFINITY)
   const byResponse = [...byInvocation].sort((a, b) => a.responseRank - b.responseRank)
@@ -60,38 +68,49 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
   const inProgressAt: CompletedOperation[][] = []
   const writeOnlyMaskAt: bigint[] = []
   const freeBits: bigint[] = []
-  let bits = 0n
-  let active: CompletedOperation[] = []
-  let next = 0
+  let bitCount = 0n
+  let inProgress: CompletedOperation[] = []
+  let invokedCount = 0
   for (const operation of byResponse) {
     const newlyInvoked: CompletedOperation[] = []
     for (
-      let invoked = byInvocation[next];
+      let invoked = byInvocation[invokedCount];
       invoked !== undefined && invoked.invocationRank < operation.responseRank;
-      invoked = byInvocation[next]
+      invoked = byInvocation[invokedCount]
     ) {
-      const bit = freeBits.pop() ?? 1n << bits++
+      const bit = freeBits.pop() ?? 1n << bitCount++
       newlyInvoked.push({ bit, ...invoked })
-      next += 1
+      invokedCount += 1
     }
-    if (newlyInvoked.length > 0) active = [...active, ...newlyInvoked].sort((a, b) => a.responseRank - b.responseRank)
-    const first = active[0] as CompletedOperation
-    completed.push(first)
-    inProgressAt.push(active)
-    writeOnlyMaskAt.push(active.reduce((mask, other) => (other.transition.isWriteOnly ? mask | other.bit : mask), 0n))
-    active = active.slice(1)
-    freeBits.push(first.bit)
+    if (newlyInvoked.length > 0)
+      inProgress = [...inProgress, ...newlyInvoked].sort((a, b) => a.responseRank - b.responseRank)
+    const responding = inProgress[0] as CompletedOperation
+    completed.push(responding)
+    inProgressAt.push(inProgress)
+    writeOnlyMaskAt.push(
+      inProgress.reduce((mask, other) => (other.transition.isWriteOnly ? mask | other.bit : mask), 0n),
+    )
+    inProgress = inProgress.slice(1)
+    // A mask only holds operations in progress, so a later operation can reuse the bit. That keeps the masks short.
+    freeBits.push(responding.bit)
   }
   return { completed, inProgressAt, writeOnlyMaskAt, indeterminateGroups: groupIndeterminate(operations) }
 }
 
-/** Whether `group` has an operation that is not yet linearized and was invoked before this response. */
-export const hasUnlinearizedIndeterminateAt = (
+/**
+ * Whether the search may linearize one more operation of `group` before the response at `responseIndex`. A group holds
+ * interchangeable operations that have no response, such as timed-out writes of one value. The search uses them in
+ * order of invocation, and has used `usedCount` so far. The next one must have been invoked before that response.
+ */
+export const canLinearizeOneMore = (
   history: IndexedHistory,
   responseIndex: number,
   group: IndeterminateGroup,
-  linearizedCount: number,
+  usedCount: number,
 ): boolean => {
-  const rank = group.invocationRanks[linearizedCount]
-  return rank !== undefined && rank < (history.completed[responseIndex] as CompletedOperation).responseRank
+  const nextInvocationRank = group.invocationRanks[usedCount]
+  return (
+    nextInvocationRank !== undefined &&
+    nextInvocationRank < (history.completed[responseIndex] as CompletedOperation).responseRank
+  )
 }

@@ -33,9 +33,9 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
 }
 
 /**
- * A shortcut for checking the linearizability of registers with transactions, for which a search is slow. It applies
- * the operations in order of invocation, with every register starting in the state `start`. A write without a response
- * takes effect only when a read needs it.
+ * A quick but incomplete linearizability check for a history of transactions over registers, on which a search is slow.
+ * It tries only one order, that of invocation, with every register starting in the state `start`. A write without a
+ * response takes effect only when a read needs it.
  *
  * If every response is legal, that order is a linearization. An illegal response normally gives `unknown`, because
  * another order may explain it. The answer is `violated` only if no operations have overlapped so far, and every
@@ -56,11 +56,16 @@ export const checkInInvocationOrder = (operations: History, start: ObjectState):
     return undefined
   }
   const indeterminateWrites = new Map<string, Map<Operation, RegisterAccess>>()
-  const used = new Set<Operation>()
-  const writerFor = ({ key, apply }: RegisterAccess): Operation | undefined =>
-    [...(indeterminateWrites.get(key) ?? [])].findLast(
-      ([op, write]) => !used.has(op) && apply(write.apply(stateOf(key)) ?? stateOf(key)) !== undefined,
-    )?.[0]
+  const usedWriters = new Set<Operation>()
+  /** Finds the latest write without a response that is still unused, and after which `access` would be legal. */
+  const findEnablingWriter = (access: RegisterAccess): Operation | undefined => {
+    const state = stateOf(access.key)
+    return [...(indeterminateWrites.get(access.key) ?? [])].findLast(([writer, write]) => {
+      if (usedWriters.has(writer)) return false
+      const stateAfterWrite = write.apply(state) ?? state
+      return access.apply(stateAfterWrite) !== undefined
+    })?.[0]
+  }
   const relevant = operations.filter(op => op.outcome !== 'fail' || isCasMismatch(op))
   let overlapped = false
   for (const [at, op] of relevant.entries()) {
@@ -71,13 +76,13 @@ export const checkInInvocationOrder = (operations: History, start: ObjectState):
     }
     const next = relevant[at + 1]
     overlapped ||= next !== undefined && next.invokedUs <= (op.returnedUs ?? Number.POSITIVE_INFINITY)
-    for (let stuck = tryApply(op); stuck !== undefined; stuck = tryApply(op)) {
-      const lastWriter = registers.get(stuck.key)?.writer
-      if (!overlapped && !indeterminateWrites.has(stuck.key))
+    for (let illegalAccess = tryApply(op); illegalAccess !== undefined; illegalAccess = tryApply(op)) {
+      const lastWriter = registers.get(illegalAccess.key)?.writer
+      if (!overlapped && !indeterminateWrites.has(illegalAccess.key))
         return { answer: 'violated', culprit: op, conflictsWith: lastWriter === undefined ? [] : [lastWriter] }
-      const writer = writerFor(stuck)
+      const writer = findEnablingWriter(illegalAccess)
       if (writer === undefined) return { answer: 'unknown' }
-      used.add(writer)
+      usedWriters.add(writer)
       tryApply(writer)
     }
   }

@@ -1,11 +1,13 @@
-import { type CompletedOperation, hasUnlinearizedIndeterminateAt, type IndexedHistory } from './indexed-history.ts'
+import { type CompletedOperation, canLinearizeOneMore, type IndexedHistory } from './indexed-history.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
 
 /**
- * Linearizes the operations in progress that can always safely go first, so that the search need not branch on them:
- * - a read-only operation that is legal in the current state, because it changes nothing;
- * - with a `lookahead`, an add to a set, once all reads that lack its element have been linearized.
+ * Extends `partial` with the operations that can safely come next, so that the search need not branch on them. It
+ * considers those in progress at `responseIndex`, the response that the search has reached. Two kinds are safe:
+ * - A read-only operation that is legal in the current state, because it changes nothing.
+ * - An add to a set, if all reads that are not yet linearized returned its element. Adding it now cannot make one of
+ *   them illegal. Only `lookahead` knows the results of later reads, so without it adds are left to the search.
  */
 export const linearizeEagerly = (
   history: IndexedHistory,
@@ -57,7 +59,7 @@ const linearizeReadsAndAdds = (
     }
     for (const [at, group] of history.indeterminateGroups.entries()) {
       const isUnusedAdd = group.transition.addedElement !== undefined && indeterminateCounts[at] === 0
-      if (!isUnusedAdd || !hasUnlinearizedIndeterminateAt(history, responseIndex, group, 0)) continue
+      if (!isUnusedAdd || !canLinearizeOneMore(history, responseIndex, group, 0)) continue
       const add = group.operations[0]
       if (add === undefined || !lookahead.isEverRead(add)) continue
       if (!lookahead.canLinearizeAdd(responseIndex, add, linearizedMask)) continue
@@ -66,9 +68,9 @@ const linearizeReadsAndAdds = (
       indeterminateCounts = indeterminateCounts.with(at, 1)
     }
   }
-  if (state === lookahead.unreadableState) {
-    // No later read can observe this state, so any write or append in progress could take effect here unseen. Mark them
-    // skippable: the search need not apply them when they respond.
+  if (state === lookahead.unobservableState) {
+    // No remaining read can observe this state, so a put must replace it before the next read. That put also erases any
+    // write or append that takes effect now. So the search may skip those in progress, as if they had happened here.
     skippableMask = (skippableMask | (history.writeOnlyMaskAt[responseIndex] as bigint)) & ~linearizedMask
   }
   const isUnchanged =

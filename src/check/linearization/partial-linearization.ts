@@ -8,14 +8,17 @@ import type { IndexedHistory } from './indexed-history.ts'
  */
 export interface PartialLinearization {
   readonly state: ObjectState
-  /** The operations that are still in progress at this point of the history, but have already been linearized. */
+  /**
+   * The operations that are still in progress at this point of the history, but have already been linearized. In both
+   * masks, an operation is represented by the `bit` that `indexHistory` gave it.
+   */
   readonly linearizedMask: bigint
   /**
-   * The writes and appends in progress that the search may leave unapplied when they respond.
+   * The writes and appends in progress that may count as done without being applied, because they could have been
+   * overwritten before anybody read them.
    *
    * Suppose that `write(1)` is in progress when `write(2)` is linearized. `write(1)` could have happened just before,
-   * and been overwritten unread, so it becomes skippable. The search can still apply it later, if a read needs its
-   * value.
+   * so it becomes skippable. The search can still apply it later instead, if a read needs its value.
    */
   readonly skippableMask: bigint
   /**
@@ -24,9 +27,11 @@ export interface PartialLinearization {
    */
   readonly indeterminateCounts: readonly number[]
   /**
-   * Whether the search has just linearized a write or an append early (before its own response forced it), and no read
-   * has seen it yet. The search does not try a blind write next: `write(1)` followed at once by `write(2)` ends in the
-   * same state as the branch with only `write(2)`, in which `write(1)` is skippable.
+   * Whether the last operation linearized is a write or an append that no read has seen yet. It is false for the
+   * operation whose response the search has reached, because that one cannot wait.
+   *
+   * While this is true, the search does not overwrite the value. `write(1)` followed at once by `write(2)` ends in the
+   * same state as `write(2)` alone, and another branch tries that.
    */
   readonly endsInUnreadWrite: boolean
 }

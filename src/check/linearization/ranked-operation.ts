@@ -11,7 +11,8 @@ export interface RankedOperation {
   readonly transition: ObjectTransition
   readonly invocationRank: number
   /**
-   * Infinity if there was no response. The operation may then take effect at any time after its invocation, or never.
+   * The position of the response among the object's invocations and responses. Infinity if there was no response: the
+   * operation may then take effect at any time after its invocation, or never.
    */
   readonly responseRank: number
 }
@@ -24,8 +25,9 @@ interface Endpoint {
 }
 
 /**
- * Prepares one object's operations for the linearizability search, and returns them in order of invocation. Operations
- * that constrain nothing, such as reads without a response, are left out.
+ * Replaces the times of one object's operations with ranks: it sorts all invocations and responses by time, and numbers
+ * them 0, 1, 2 and so on. Returns the operations in order of invocation. Those that neither change nor reveal the
+ * state, such as reads without a response, are left out.
  *
  * When times are equal, invocations rank before responses. So one operation precedes another only if it returned
  * strictly before the other was invoked.

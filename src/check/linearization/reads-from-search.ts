@@ -6,7 +6,8 @@ import type { RankedOperation } from './ranked-operation.ts'
  * and Korach call this pair a zone.
  *
  * Suppose that the earliest response is at 3 and the latest invocation at 8. One operation must take effect by 3 and
- * another after 8, so the group occupies at least the time from 3 to 8 in every linearization.
+ * another after 8, so the group occupies at least the time from 3 to 8 in every linearization. If the earliest response
+ * is the later of the two, all the operations overlap, and the group may take effect in a single moment.
  */
 interface TimeBounds {
   readonly earliestResponse: number
@@ -26,8 +27,8 @@ interface CasChain extends TimeBounds {
 interface Write {
   readonly ownBounds: TimeBounds
   /**
-   * The bounds of the group made up of this write and the reads matched with it so far. Gibbons and Korach call this
-   * group a cluster.
+   * The earliest response and the latest invocation among this write and the reads matched with it so far. Gibbons and
+   * Korach call such a group a cluster.
    */
   boundsWithReads: TimeBounds
   casChain: CasChain
@@ -41,10 +42,12 @@ interface Read extends TimeBounds {
   candidateWrites: readonly Write[]
   /** The writing half, if this read is part of a cas whose comparison did not fail. */
   readonly casWrite: Write | undefined
-  // False while the search still has to find a write for this read.
-  //
-  // A cas without a response may never have happened, so its reading half starts out resolved. It becomes unresolved if
-  // another read turns out to have seen the value that the cas wrote.
+  /**
+   * False while the search still has to find the write that this read saw.
+   *
+   * A cas without a response may never have happened, so its reading half starts out resolved. It becomes unresolved if
+   * another read turns out to have seen the value that the cas wrote.
+   */
   isResolved: boolean
 }
 
@@ -70,6 +73,10 @@ const lengthOf = ({ earliestResponse, latestInvocation }: TimeBounds): number =>
 /**
  * Whether two groups of operations would each have to precede the other. A group must precede another if one of its
  * operations completed before an operation of the other group was invoked.
+ *
+ * Longer cycles need no test, because each contains such a pair. Every group in a cycle has an invocation after some
+ * response in the cycle, and so after the earliest one. The group with that earliest response must therefore precede
+ * all the others, including the one that must precede it.
  */
 const conflicts = (a: TimeBounds, b: TimeBounds): boolean =>
   a.earliestResponse < b.latestInvocation && b.earliestResponse < a.latestInvocation
@@ -84,40 +91,44 @@ const createWrite = (ownBounds: TimeBounds): Write => {
 /** The most operations that `ReadsFromSearch` accepts, because it takes at least quadratic time. */
 const MAX_OPERATIONS = 10_000
 /**
- * How many comparisons of two `TimeBounds` count as one step of the search's budget. A step is the work of examining
- * one read, and this many comparisons take about as long.
+ * The search's budget is counted in steps, and a step is the work of examining one read. This many comparisons of two
+ * `TimeBounds` also count as a step, because they take roughly as long.
  */
 const COMPARISONS_PER_STEP = 300
 /**
- * The estimated cost of examining one write that a read may have seen, in comparisons of two `TimeBounds` (see
- * `COMPARISONS_PER_STEP`).
+ * What the search charges to its budget for examining one write that a read may have seen. It is a rough estimate: as
+ * much as for comparing two `TimeBounds` this many times.
  */
 const COMPARISONS_PER_CANDIDATE_WRITE = 2
 const BYTES_PER_CANDIDATE_WRITE = 8
 
 /**
- * Decides whether a register's history is linearizable by matching each read with the write that it saw (Gibbons and
- * Korach, "Testing Shared Memories", 1997).
+ * Decides whether a register's history is linearizable by searching for its reads-from relation, which matches each
+ * read with the write that it saw (Gibbons and Korach, "Testing Shared Memories", 1997).
  *
- * A write and its reads must be adjacent in a linearization, and a cas joins two such groups into a `CasChain`. Chain A
- * must precede chain B if A's earliest response is before B's latest invocation. Checking pairs finds every cycle: the
- * chain with the earliest response in a cycle must precede all the others, including its own predecessor.
+ * A write and its reads must be adjacent in a linearization, and a cas joins two such groups into a `CasChain`. A
+ * matching fails if real time requires two chains each to come before the other.
  *
- * If a value was written several times, the search backtracks, starting with the read that has the fewest candidates.
- * Overlapping operations and writes without a response, which slow down `WingGongSearch`, cost next to nothing here.
+ * If a value was written several times, a read of it has several candidate writes. The search then tries each and
+ * backtracks, starting with the read that has the fewest. Overlapping operations and writes without a response, which
+ * slow down `WingGongSearch`, cost next to nothing here.
  */
 export class ReadsFromSearch {
-  /** The work done so far: one step for each read examined, and one for every `COMPARISONS_PER_STEP` comparisons. */
+  /**
+   * The work done so far: one step for each read examined, and one for every `COMPARISONS_PER_STEP` comparisons of two
+   * `TimeBounds`.
+   */
   steps = 0
-  #unchargedComparisons = 0
+  #comparisonsNotYetInSteps = 0
   /** The approximate memory use, counting each read's list of the writes that it may have seen. */
   bytes = 0
   readonly #reads: Read[] = []
   /**
-   * The chains that must be in the linearization, because one of their writes has a response or has been read. Chains
-   * are immutable, so `#match` extends one by replacing it here.
+   * The chains that must be in the linearization, because one of their writes has a response or has been read. A chain
+   * is a write and the cas operations that build on it. Chains are immutable, so `#match` extends one by replacing it
+   * here.
    */
-  readonly #effectiveChains = new Set<CasChain>()
+  readonly #requiredChains = new Set<CasChain>()
   readonly #undoLog: (() => void)[] = []
   readonly #work = this.#search()
 
@@ -127,9 +138,10 @@ export class ReadsFromSearch {
    */
   static for(operations: readonly RankedOperation[], starts: readonly ObjectState[]): ReadsFromSearch | undefined {
     const isRegisterHistory = operations.every(
-      ({ transition }) =>
-        (transition.observedState ?? transition.mismatchedState ?? transition.overwritesWith ?? transition.swap) !==
-        undefined,
+      ({ transition: { observedState, overwritesWith, swap, excludedState } }) => {
+        const isCas = swap !== undefined || excludedState !== undefined
+        return observedState !== undefined || overwritesWith !== undefined || isCas
+      },
     )
     return isRegisterHistory && operations.length <= MAX_OPERATIONS
       ? new ReadsFromSearch(operations, starts)
@@ -150,7 +162,7 @@ export class ReadsFromSearch {
       const value = transition.overwritesWith ?? transition.swap?.to
       if (value === undefined) return undefined
       const write = addWrite(value, { earliestResponse: responseRank, latestInvocation: invocationRank })
-      if (responseRank !== Number.POSITIVE_INFINITY) this.#effectiveChains.add(write.casChain)
+      if (responseRank !== Number.POSITIVE_INFINITY) this.#requiredChains.add(write.casChain)
       return write
     })
     const writesByResponse = [...operations]
@@ -170,11 +182,11 @@ export class ReadsFromSearch {
         next += 1
       }
       const observedState = transition.observedState ?? transition.swap?.from
-      if (observedState === undefined && transition.mismatchedState === undefined) continue
+      if (observedState === undefined && transition.excludedState === undefined) continue
       const casWrite = written[at]
       const seen =
         observedState === undefined
-          ? [...writesByValue].flatMap(([value, all]) => (value === transition.mismatchedState ? [] : all))
+          ? [...writesByValue].flatMap(([value, all]) => (value === transition.excludedState ? [] : all))
           : writesByValue.get(observedState)
       const candidateWrites = (seen ?? []).filter(
         write =>
@@ -204,8 +216,8 @@ export class ReadsFromSearch {
     for (const end = this.steps + steps; this.steps < end; ) {
       const { done, value } = this.#work.next()
       if (done) return value ? 'found' : 'none'
-      const extraSteps = Math.floor(this.#unchargedComparisons / COMPARISONS_PER_STEP)
-      this.#unchargedComparisons -= extraSteps * COMPARISONS_PER_STEP
+      const extraSteps = Math.floor(this.#comparisonsNotYetInSteps / COMPARISONS_PER_STEP)
+      this.#comparisonsNotYetInSteps -= extraSteps * COMPARISONS_PER_STEP
       this.steps += 1 + extraSteps
     }
     return 'unfinished'
@@ -213,7 +225,7 @@ export class ReadsFromSearch {
 
   *#search(): Generator<void, boolean> {
     const choicePoints: ChoicePoint[] = []
-    let changedChains: ReadonlySet<CasChain> = this.#effectiveChains
+    let changedChains: ReadonlySet<CasChain> = this.#requiredChains
     for (;;) {
       const next = yield* this.#propagate(changedChains)
       if (next === 'found') return true
@@ -241,15 +253,8 @@ export class ReadsFromSearch {
       for (const read of this.#reads) {
         if (read.isResolved) continue
         yield
-        this.#unchargedComparisons += COMPARISONS_PER_CANDIDATE_WRITE * read.candidateWrites.length
-        // Suppose that a candidate write has certainly taken effect, and that this read would not widen its
-        // `boundsWithReads`. Matching the two then adds no ordering constraint, so no other candidate needs trying.
-        if (
-          read.casWrite === undefined &&
-          read.candidateWrites.some(
-            write => this.#effectiveChains.has(write.casChain) && covers(write.boundsWithReads, read),
-          )
-        ) {
+        this.#comparisonsNotYetInSteps += COMPARISONS_PER_CANDIDATE_WRITE * read.candidateWrites.length
+        if (this.#hasHarmlessMatch(read)) {
           this.#setWithUndo(read, 'isResolved', true)
           continue
         }
@@ -258,7 +263,7 @@ export class ReadsFromSearch {
         const [only] = candidateWrites
         if (only === undefined) return 'none'
         if (candidateWrites.length === 1) {
-          if (!this.#canMatch(read, only, this.#effectiveChains)) return 'none'
+          if (!this.#canMatch(read, only, this.#requiredChains)) return 'none'
           next.add(this.#match(read, only))
         } else if (best === undefined || candidateWrites.length < best.candidateWrites.length) best = read
       }
@@ -279,26 +284,48 @@ export class ReadsFromSearch {
   }
 
   /**
-   * A quicker `#canMatch`, which looks for conflicts only with `changedChains`. If the read's or the write's own chain
-   * has changed, it checks against all chains.
+   * Whether `read` can be matched with a write without constraining the order any further, so that no other candidate
+   * needs trying. The write must be known to have taken effect. The read must also leave unchanged the earliest
+   * response and the latest invocation among that write and its reads, because only those two times order them against
+   * others.
+   */
+  #hasHarmlessMatch(read: Read): boolean {
+    return (
+      read.casWrite === undefined &&
+      read.candidateWrites.some(
+        write => this.#requiredChains.has(write.casChain) && covers(write.boundsWithReads, read),
+      )
+    )
+  }
+
+  /**
+   * Whether `read` can still have seen `write`, which was possible before the latest matches. Those matches changed
+   * only `changedChains` (groups of operations that must be adjacent), so only these can cause a new conflict. If the
+   * read or the write itself belongs to one of them, its conflicts with all chains are checked again.
    */
   #canStillMatch(read: Read, write: Write, changedChains: ReadonlySet<CasChain>): boolean {
     const hasOwnChainChanged =
       changedChains.has(write.casChain) || (read.casWrite !== undefined && changedChains.has(read.casWrite.casChain))
-    return this.#canMatch(read, write, hasOwnChainChanged ? this.#effectiveChains : changedChains)
+    return this.#canMatch(read, write, hasOwnChainChanged ? this.#requiredChains : changedChains)
   }
 
   /**
-   * Whether `read` can have seen `write`. The read would join the write's `CasChain`, a group of operations that must
-   * be adjacent in a linearization. The match is impossible in two cases:
+   * Whether `read` can have seen `write`. The read would join the write's chain: the write, any cas operations linked
+   * to it, and their reads, which must all be adjacent in a linearization. The match is impossible in three cases:
+   * - The read is part of a cas, and another cas already follows `write`. Only one can replace the written value.
    * - The order within the chain would contradict real time.
-   * - With the read added, the chain would have to come both before and after one of the chains in `others`.
+   * - With the read added, the chain would have to come both before and after one of `chainsToCheck`.
    */
-  #canMatch(read: Read, write: Write, others: ReadonlySet<CasChain>): boolean {
+  #canMatch(read: Read, write: Write, chainsToCheck: ReadonlySet<CasChain>): boolean {
     const { casChain } = write
-    const tail = read.casWrite?.casChain
-    if (tail !== undefined) {
-      if (tail === casChain || casChain.writes.at(-1) !== write || tail.earliestResponse < casChain.latestInvocation)
+    // If `read` is part of a cas, that cas starts a chain of its own, which would be appended to `casChain`.
+    const appendedChain = read.casWrite?.casChain
+    if (appendedChain !== undefined) {
+      if (
+        appendedChain === casChain ||
+        casChain.writes.at(-1) !== write ||
+        appendedChain.earliestResponse < casChain.latestInvocation
+      )
         return false
     } else if (casChain.writes.length > 1) {
       const at = casChain.writes.indexOf(write)
@@ -307,50 +334,55 @@ export class ReadsFromSearch {
         (nth > at && boundsWithReads.earliestResponse < read.latestInvocation)
       if (casChain.writes.some(isOutOfOrder)) return false
     }
-    const bounds = union(casChain, tail ?? read)
-    this.#unchargedComparisons += others.size
-    for (const other of others) {
-      // Ignore a chain in `others` that is out of date, because it has been extended since. `#propagate` checks the
-      // extended chain next.
-      if (other !== casChain && other !== tail && conflicts(bounds, other) && this.#effectiveChains.has(other))
+    const bounds = union(casChain, appendedChain ?? read)
+    this.#comparisonsNotYetInSteps += chainsToCheck.size
+    for (const other of chainsToCheck) {
+      // A chain that has left `#requiredChains` was replaced by a longer one, which `#propagate` checks next.
+      if (other !== casChain && other !== appendedChain && conflicts(bounds, other) && this.#requiredChains.has(other))
         return false
     }
     return true
   }
 
   /**
-   * Records that `read` saw `write`. Replaces the write's `CasChain` with one whose time bounds include the read, and
-   * returns that new chain. If `read` is part of a cas, the chain of that cas's write is joined on at the end.
+   * Records that `read` saw `write`, so the two must be adjacent in a linearization. The write's `CasChain` is replaced
+   * with a longer one that includes the read, and that chain is returned. If `read` is part of a cas, the longer chain
+   * also includes that cas and whatever already follows it.
    */
   #match(read: Read, write: Write): CasChain {
     const { casChain } = write
-    const tail = read.casWrite?.casChain
-    if (write.casRead !== undefined && !this.#effectiveChains.has(casChain)) this.#requireMatch(write.casRead)
-    if (tail === undefined) this.#setWithUndo(write, 'boundsWithReads', union(write.boundsWithReads, read))
-    const writes = tail === undefined ? casChain.writes : [...casChain.writes, ...tail.writes]
-    const longer: CasChain = { ...union(casChain, tail ?? read), writes }
+    const appendedChain = read.casWrite?.casChain
+    // If `write` belongs to a cas without a response, this read proves that the cas took effect.
+    if (write.casRead !== undefined && !this.#requiredChains.has(casChain)) this.#requireMatch(write.casRead)
+    if (appendedChain === undefined) this.#setWithUndo(write, 'boundsWithReads', union(write.boundsWithReads, read))
+    const writes = appendedChain === undefined ? casChain.writes : [...casChain.writes, ...appendedChain.writes]
+    const longer: CasChain = { ...union(casChain, appendedChain ?? read), writes }
     for (const write of writes) this.#setWithUndo(write, 'casChain', longer)
     this.#removeChain(casChain)
-    if (tail !== undefined) this.#removeChain(tail)
-    this.#effectiveChains.add(longer)
-    this.#undoLog.push(() => this.#effectiveChains.delete(longer))
+    if (appendedChain !== undefined) this.#removeChain(appendedChain)
+    this.#requiredChains.add(longer)
+    this.#undoLog.push(() => this.#requiredChains.delete(longer))
     this.#setWithUndo(read, 'isResolved', true)
     return longer
   }
 
   /**
-   * Marks the reading half of a cas without a response as needing a match. It is called when some read has seen the
-   * value that the cas wrote, which shows that the cas took effect.
+   * Makes the search find the write that a cas saw; `read` is the reading half of that cas. The cas has no response, so
+   * the search has ignored it until now, as it might never have happened. Now another read has seen the value that it
+   * wrote.
    */
   #requireMatch(read: Read): void {
     this.#setWithUndo(read, 'isResolved', false)
     this.#narrowCandidates(
       read,
-      read.candidateWrites.filter(write => this.#canMatch(read, write, this.#effectiveChains)),
+      read.candidateWrites.filter(write => this.#canMatch(read, write, this.#requiredChains)),
     )
   }
 
-  /** Shortens a read's list of candidate writes. The undo log keeps the old list, so the memory estimate grows. */
+  /**
+   * Replaces a read's list of candidate writes with a shorter one. The undo log keeps the old list alive, so the new
+   * list adds its whole size to the memory estimate.
+   */
   #narrowCandidates(read: Read, candidateWrites: readonly Write[]): void {
     const bytes = BYTES_PER_CANDIDATE_WRITE * candidateWrites.length
     this.bytes += bytes
@@ -361,7 +393,7 @@ export class ReadsFromSearch {
   }
 
   #removeChain(casChain: CasChain): void {
-    if (this.#effectiveChains.delete(casChain)) this.#undoLog.push(() => this.#effectiveChains.add(casChain))
+    if (this.#requiredChains.delete(casChain)) this.#undoLog.push(() => this.#requiredChains.add(casChain))
   }
 
   #setWithUndo<T extends Read | Write, K extends keyof T>(target: T, name: K, value: T[K]): void {

@@ -6,45 +6,53 @@ const responseUsOf = (op: Operation): number => op.returnedUs ?? Number.POSITIVE
 const elementsOf = (list: Json): ReadonlySet<string> => new Set(Array.isArray(list) ? list.map(canonicalJson) : [])
 
 /**
- * Decides whether the history of a grow-only set is linearizable, without a search. The set never shrinks, so reads
- * take effect in order of size, and each contains the elements of the previous read.
+ * Checks the linearizability of a grow-only set without a search. Returns operations that conflict, starting with a
+ * read, or an empty list if the history is linearizable.
  *
- * Each read is linearized as early as possible (`earliestUs`): once it is invoked, the previous read is linearized, and
- * an add has been invoked for each element. That fails if the read has completed by then, or if it lacks an element
- * whose add has completed by then.
+ * The set never shrinks, so reads take effect in order of size, and each must contain the elements of the previous one.
+ * Each read is linearized at the earliest time (`earliestUs`) that meets three conditions:
+ * - The read has been invoked.
+ * - The previous read has been linearized.
+ * - For each element that it returned, an add has been invoked.
  *
- * Returns the conflicting operations, starting with a read, or an empty list if the history is linearizable.
+ * There is a conflict if the read has completed before that time, or lacks an element whose add has.
  */
 export const nonLinearizableOpsOfSet = ({ operations, initial }: Subhistory): History => {
   const adds = operations.filter(op => op.kind === 'add' && op.outcome !== 'fail')
   const firstAdd = new Map(adds.toReversed().map(op => [canonicalJson(op.input), op]))
-  const due = adds.filter(op => op.outcome === 'ok').sort((a, b) => responseUsOf(b) - responseUsOf(a))
+  // The successful adds that no read has had to contain yet. The first to complete is last, so that it can be popped.
+  const uncheckedAdds = adds.filter(op => op.outcome === 'ok').sort((a, b) => responseUsOf(b) - responseUsOf(a))
   const reads = operations
     .filter(op => op.kind === 'read' && op.outcome === 'ok')
     .map(read => ({ read, size: elementsOf(read.output).size }))
     .sort((a, b) => a.size - b.size || a.read.invokedUs - b.read.invokedUs)
-  let held: ReadonlySet<string> = new Set(initial === '' ? [] : initial.split('\n'))
-  let previous: History = []
+  let currentElements: ReadonlySet<string> = new Set(initial === '' ? [] : initial.split('\n'))
+  let previousRead: History = []
   let earliestUs = Number.NEGATIVE_INFINITY
-  // What last raised `earliestUs`: `[read]`, or `[add, the read that saw its element]`.
+  // The operations that keep the current read from being linearized before `earliestUs`. They are a read that was
+  // invoked at that time, or an add that was invoked then and a read that returned its element.
   let delayingOps: History = []
   for (const { read } of reads) {
-    const saw = elementsOf(read.output)
-    for (const element of held) if (!saw.has(element)) return [read, ...previous]
+    const returnedElements = elementsOf(read.output)
+    for (const element of currentElements) if (!returnedElements.has(element)) return [read, ...previousRead]
     if (read.invokedUs > earliestUs) [earliestUs, delayingOps] = [read.invokedUs, [read]]
-    for (const element of saw) {
-      if (held.has(element)) continue
+    for (const element of returnedElements) {
+      if (currentElements.has(element)) continue
       const add = firstAdd.get(element)
       if (add === undefined || add.invokedUs > responseUsOf(read)) return [read]
       if (add.invokedUs > earliestUs) [earliestUs, delayingOps] = [add.invokedUs, [add, read]]
     }
     if (earliestUs > responseUsOf(read)) return [read, ...delayingOps]
-    for (let add = due.at(-1); add !== undefined && responseUsOf(add) < earliestUs; add = due.at(-1)) {
-      if (!saw.has(canonicalJson(add.input))) return [...new Set([read, add, ...delayingOps])]
-      due.pop()
+    for (
+      let add = uncheckedAdds.at(-1);
+      add !== undefined && responseUsOf(add) < earliestUs;
+      add = uncheckedAdds.at(-1)
+    ) {
+      if (!returnedElements.has(canonicalJson(add.input))) return [...new Set([read, add, ...delayingOps])]
+      uncheckedAdds.pop()
     }
-    held = saw
-    previous = [read]
+    currentElements = returnedElements
+    previousRead = [read]
   }
   return []
 }

@@ -8,29 +8,30 @@ import { ReadsFromSearch } from './reads-from-search.ts'
 import { WingGongSearch } from './wing-gong-search.ts'
 
 /**
- * How many steps `WingGongSearch` runs alone before `ReadsFromSearch` starts taking turns with it. Nearly every
- * recorded history is decided by then.
+ * How many steps `WingGongSearch` runs alone before `ReadsFromSearch` starts taking turns with it. The numbers are
+ * rough choices, enough to decide nearly every history from a real test.
  */
 const headStartFor = (rankedOps: readonly RankedOperation[]): number => 2_000 + 4 * rankedOps.length
 
 /**
- * How many steps `ReadsFromSearch` gets for each step of `WingGongSearch`, once the two take turns. They do so only if
- * `WingGongSearch` has not decided the history alone (see `headStartFor`), and such a history is likelier to suit
- * `ReadsFromSearch`.
+ * How many steps `ReadsFromSearch` gets for each step of `WingGongSearch`, once the two take turns; a rough choice. By
+ * then `WingGongSearch` has run alone without an answer. That suggests many overlapping or unanswered operations, which
+ * `ReadsFromSearch` handles better, so it gets the larger share.
  */
 const READS_FROM_STEPS_PER_WING_GONG_STEP = 4
 
 /**
- * A memory limit for `IndexedHistory.inProgressAt`, which lists the operations in progress at each response. The total
- * length of those lists grows with the square of the concurrency.
+ * The most entries that the index for `WingGongSearch` may have, to limit its memory. The index lists the operations in
+ * progress at each response, so it grows with the square of the concurrency. A history that needs more entries is left
+ * to `ReadsFromSearch`.
  */
-const MAX_IN_PROGRESS_TOTAL = 20_000_000
+const MAX_INDEX_ENTRIES = 20_000_000
 
 /**
- * The number of operations in progress at each response, summed over all responses. This predicts the size of
- * `IndexedHistory.inProgressAt` without building it.
+ * Predicts the size of `IndexedHistory.inProgressAt` without building it: the number of operations in progress at each
+ * response, summed over all responses. Operations without a response do not count, because they are indexed separately.
  */
-const inProgressTotalOf = (rankedOps: readonly RankedOperation[]): number => {
+const countIndexEntries = (rankedOps: readonly RankedOperation[]): number => {
   const changes: number[] = []
   for (const { invocationRank, responseRank } of rankedOps) {
     if (responseRank === Number.POSITIVE_INFINITY) continue
@@ -56,6 +57,7 @@ const inProgressTotalOf = (rankedOps: readonly RankedOperation[]): number => {
  */
 export class SubhistoryChecker {
   readonly #subhistory: Subhistory
+  /** The operations, with each time replaced by its position among all invocations and responses. */
   readonly #rankedOps: readonly RankedOperation[]
   readonly #indexedHistory: IndexedHistory | undefined
   readonly #wingGongSearch: WingGongSearch | undefined
@@ -67,7 +69,9 @@ export class SubhistoryChecker {
     const { operations, model, initial } = subhistory
     this.#subhistory = subhistory
     this.#rankedOps = rankOperations(operations, model)
-    if (inProgressTotalOf(this.#rankedOps) > MAX_IN_PROGRESS_TOTAL) return
+    // If too many operations overlap, the index that `WingGongSearch` needs does not fit in memory. `run` then tries
+    // only `ReadsFromSearch`.
+    if (countIndexEntries(this.#rankedOps) > MAX_INDEX_ENTRIES) return
     this.#indexedHistory = indexHistory(this.#rankedOps)
     const start = emptyLinearization(this.#indexedHistory, initial)
     this.#wingGongSearch = new WingGongSearch(
@@ -98,8 +102,9 @@ export class SubhistoryChecker {
   }
 
   /**
-   * The first operation whose response is illegal in every order. Known only if `WingGongSearch` refuted the history
-   * and used no `Lookahead`, because a lookahead can give up before the search reaches that response.
+   * The operation whose response first makes the history non-linearizable: some order explains all earlier responses,
+   * but none explains this one too. It is known only if `WingGongSearch` refuted the history without a `Lookahead`. A
+   * lookahead drops branches because of later reads, so the search may end before it reaches that response.
    */
   get culprit(): Operation | undefined {
     const isExact = this.refutedBy === 'wing-gong' && !supportsLookahead(this.#subhistory.model)
@@ -107,8 +112,9 @@ export class SubhistoryChecker {
   }
 
   /**
-   * Continues the check. `WingGongSearch` gets up to `steps` steps while it runs alone. Once both searches run,
-   * `ReadsFromSearch` gets `steps`, and `WingGongSearch` another `steps / READS_FROM_STEPS_PER_WING_GONG_STEP`.
+   * Continues the check. At first `WingGongSearch` runs alone, and gets up to `steps` steps. Once it has used up its
+   * head start (a few thousand steps, more for a long history), `ReadsFromSearch` gets `steps`, and `WingGongSearch`
+   * another `steps / READS_FROM_STEPS_PER_WING_GONG_STEP`.
    *
    * Returns `found` if there is a linearization, `none` if there is not, and `unfinished` if more steps are needed.
    * Returns `intractable` if neither algorithm applies: too many operations overlap for `WingGongSearch`, and the

@@ -1,16 +1,18 @@
 import type { ObjectTransition } from '../model.ts'
 import { Frontier } from './frontier.ts'
-import { type CompletedOperation, hasUnlinearizedIndeterminateAt, type IndexedHistory } from './indexed-history.ts'
+import { type CompletedOperation, canLinearizeOneMore, type IndexedHistory } from './indexed-history.ts'
 import { linearizeEagerly } from './linearize-eagerly.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
+import type { RankedOperation } from './ranked-operation.ts'
 import { VisitedLinearizations } from './visited-linearizations.ts'
 
 /**
- * How many comparisons take about as long as one search step. A step extends one partial linearization. A comparison
- * examines one visited partial linearization or one candidate operation.
+ * The search's budget is counted in steps, and a step extends one partial linearization. A step may have to inspect
+ * many operations and visited linearizations, so this many inspections are charged as an extra step. The number is a
+ * rough estimate of how many take as long as a step.
  */
-const COMPARISONS_PER_STEP = 64
+const INSPECTIONS_PER_STEP = 64
 
 const overwritesUnreadWrite = (transition: ObjectTransition, from: PartialLinearization): boolean =>
   from.endsInUnreadWrite && transition.overwritesWith !== undefined
@@ -30,37 +32,45 @@ const hasUnlinearizedWithEffect = (
  * the just-in-time rule and the memoization of Lowe (2017). It goes through the responses in order of time. At each, it
  * linearizes the operation that responds, possibly after others that are in progress.
  *
+ * `run` stops at the first linearization. `findAll` collects the different ways to linearize a prefix of the history,
+ * so that a later search can continue from them when more operations have arrived.
+ *
  * Four rules keep the search small, and none changes the verdict:
- * - A read-only operation that is legal in the current state is linearized at once (`linearizeEagerly`).
+ * - A read-only operation that is legal in the current state is linearized at once.
  * - Of several operations with the same effect, the first to complete is linearized first.
- * - A write that is overwritten unread is assumed to take effect just before it is overwritten (`skippableMask`).
- * - A partial linearization is dropped if one that was already visited dominates it (`VisitedLinearizations`).
+ * - A write need not be applied if another write was linearized while it was in progress. It could have happened just
+ *   before that one, where no read would have seen it.
+ * - A partial linearization is dropped if one that was already visited can be extended in all the same ways.
  */
 export class WingGongSearch {
   /**
-   * The work done so far: one step for each partial linearization extended, and one for every `COMPARISONS_PER_STEP`
-   * comparisons.
+   * The work done so far: one step for each partial linearization extended, and one for every `INSPECTIONS_PER_STEP`
+   * operations or visited linearizations inspected.
    */
   steps = 0
   /**
-   * The index of the furthest response that the search has reached. After a failed search, this is the first response
-   * that is illegal in every order, unless a `Lookahead` pruned every branch before that response.
+   * The index of the furthest response that the search has reached. Some order explains all responses before it.
+   *
+   * If the search fails without a `Lookahead`, no order explains this response too, so it is the culprit. A lookahead
+   * drops branches because of later reads, so with one the culprit may be a later response.
    */
   furthestResponseIndex = 0
-  #candidateComparisons = 0
-  #stepsChargedForComparisons = 0
+  #inspectedOperations = 0
+  #stepsChargedForInspections = 0
   readonly #history: IndexedHistory
+  /** Prunes the search by the results of later reads; only for sets and appendable strings. */
   readonly #lookahead: Lookahead | undefined
   readonly #responseCount: number
   readonly #visited = new VisitedLinearizations()
+  /** The branches that are still to be explored. */
   readonly #frontier = new Frontier()
-  /** The partial linearizations found so far in which the first `#responseCount` responses are all legal. */
+  /** What the search is looking for: the orders found so far that explain the first `#responseCount` responses. */
   readonly #solutions: PartialLinearization[] = []
 
   /**
    * Creates a search for an order in which the first `responseCount` responses are legal. It may extend any of the
-   * partial linearizations in `starts`. There are several if the object's initial state is uncertain, or if the search
-   * continues from the results of an earlier one.
+   * partial linearizations in `starts`. There may be several if `history` is only the later part of a longer history,
+   * because the earlier part can end in different states.
    */
   constructor(
     history: IndexedHistory,
@@ -90,8 +100,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Runs the search to its end, and returns the linearizations that it finds, except any that an earlier one dominates.
-   * Returns undefined if the search takes more than `steps` steps.
+   * Runs the search to its end, and returns the linearizations that it finds. One is left out if an earlier one can be
+   * extended in all the same ways. Returns undefined if the search takes more than `steps` steps.
    */
   findAll(steps: number): readonly PartialLinearization[] | undefined {
     for (const end = this.steps + steps; this.steps < end; ) if (!this.#expandNext()) return this.#solutions
@@ -103,9 +113,11 @@ export class WingGongSearch {
     const next = this.#frontier.pop()
     if (next === undefined) return false
     this.#expand(next.responseIndex, next.partial)
-    const comparisonSteps = Math.floor((this.#candidateComparisons + this.#visited.comparisons) / COMPARISONS_PER_STEP)
-    this.steps += 1 + comparisonSteps - this.#stepsChargedForComparisons
-    this.#stepsChargedForComparisons = comparisonSteps
+    const inspectionSteps = Math.floor(
+      (this.#inspectedOperations + this.#visited.inspectedEntries) / INSPECTIONS_PER_STEP,
+    )
+    this.steps += 1 + inspectionSteps - this.#stepsChargedForInspections
+    this.#stepsChargedForInspections = inspectionSteps
     return true
   }
 
@@ -130,7 +142,10 @@ export class WingGongSearch {
       this.#visit(responseIndex, advanced)
   }
 
-  /** Moves past the response of an operation that `partial` has linearized, which frees the operation's bit. */
+  /**
+   * Moves past the response of an operation that `partial` has linearized. The operation's bit in `linearizedMask` is
+   * cleared, because an operation that is invoked later may reuse that bit.
+   */
   #passResponse(responseIndex: number, partial: PartialLinearization): void {
     const { state, skippableMask, indeterminateCounts } = partial
     const linearizedMask = partial.linearizedMask & ~this.#respondingAt(responseIndex).bit
@@ -152,13 +167,14 @@ export class WingGongSearch {
   }
 
   #linearizeEagerly(responseIndex: number, partial: PartialLinearization): PartialLinearization {
-    this.#candidateComparisons += this.#inProgressAt(responseIndex).length
+    this.#inspectedOperations += this.#inProgressAt(responseIndex).length
     return linearizeEagerly(this.#history, this.#lookahead, responseIndex, partial)
   }
 
   /**
-   * Whether the search must try the operation at different places in the order. `linearizeEagerly` places the rest:
-   * reads and, with a lookahead, adds to a set.
+   * Whether the search must try the operation at different places in the order. A read-only operation needs no such
+   * tries, because `linearizeEagerly` places it as soon as it is legal. Nor does an add to a set if there is a
+   * lookahead, which tells from the results of later reads when the element can safely be added.
    */
   #needsBranch({ isReadOnly, addedElement }: ObjectTransition): boolean {
     return !isReadOnly && (this.#lookahead === undefined || addedElement === undefined)
@@ -209,19 +225,19 @@ export class WingGongSearch {
     this.#continueFrom(
       responseIndex,
       { state, linearizedMask, skippableMask, indeterminateCounts: from.indeterminateCounts, endsInUnreadWrite: false },
-      operation === this.#respondingAt(responseIndex) ? undefined : transition,
+      operation,
     )
   }
 
   /** Tries linearizing the next operation of each `IndeterminateGroup`. */
   #expandIndeterminate(responseIndex: number, from: PartialLinearization): void {
     const inProgress = this.#inProgressAt(responseIndex)
-    this.#candidateComparisons += this.#history.indeterminateGroups.length
+    this.#inspectedOperations += this.#history.indeterminateGroups.length
     for (const [at, group] of this.#history.indeterminateGroups.entries()) {
       const { transition } = group
       if (overwritesUnreadWrite(transition, from) || !this.#needsBranch(transition)) continue
       const usedCount = from.indeterminateCounts[at] as number
-      if (!hasUnlinearizedIndeterminateAt(this.#history, responseIndex, group, usedCount)) continue
+      if (!canLinearizeOneMore(this.#history, responseIndex, group, usedCount)) continue
       const state = transition.apply(from.state)
       if (state === undefined) continue
       // Prefer an operation with the same effect that has a response, because that one must be linearized anyway.
@@ -235,28 +251,23 @@ export class WingGongSearch {
       this.#continueFrom(
         responseIndex,
         { state, linearizedMask: from.linearizedMask, skippableMask, indeterminateCounts, endsInUnreadWrite: false },
-        transition,
+        group.operations[usedCount] as RankedOperation,
       )
     }
   }
 
-  /**
-   * Continues the search after linearizing an operation. `earlyTransition` is set if the search has not yet reached
-   * that operation's response. An early write that nothing can observe ends the branch.
-   */
-  #continueFrom(
-    responseIndex: number,
-    reached: PartialLinearization,
-    earlyTransition: ObjectTransition | undefined,
-  ): void {
+  /** Continues the search from `reached`, the partial linearization to which `operation` has just been appended. */
+  #continueFrom(responseIndex: number, reached: PartialLinearization, operation: RankedOperation): void {
     const advanced = this.#linearizeEagerly(responseIndex, reached)
     const { state, linearizedMask, skippableMask, indeterminateCounts } = advanced
-    const endsInUnreadWrite = earlyTransition?.isWriteOnly === true && linearizedMask === reached.linearizedMask
+    const { isWriteOnly, overwritesWith } = operation.transition
+    const couldHaveWaited = operation !== this.#respondingAt(responseIndex)
+    const endsInUnreadWrite = couldHaveWaited && isWriteOnly === true && linearizedMask === reached.linearizedMask
     if (endsInUnreadWrite) {
-      const canOnlyBeOverwritten =
-        earlyTransition.overwritesWith !== undefined && !this.#canNextOperationUseState(responseIndex, advanced)
-      const isNeverRead = state === this.#lookahead?.unreadableState
-      // Another branch linearizes the write later, at the latest at its own response, where it is not pruned.
+      const canOnlyBeOverwritten = overwritesWith !== undefined && !this.#canStateBeUsedNext(responseIndex, advanced)
+      const isNeverRead = state === this.#lookahead?.unobservableState
+      // No operation would use the written value, so linearizing the write here explains no response. Dropping this
+      // branch loses nothing, because another branch leaves the write for later.
       if (canOnlyBeOverwritten || isNeverRead) return
     }
     if (this.#lookahead?.isDeadEnd(responseIndex, state, linearizedMask)) return
@@ -268,7 +279,7 @@ export class WingGongSearch {
    * Whether an operation that depends on the current state, such as a read, a cas or an append, could be linearized
    * next.
    */
-  #canNextOperationUseState(
+  #canStateBeUsedNext(
     responseIndex: number,
     { state, linearizedMask, indeterminateCounts }: PartialLinearization,
   ): boolean {
@@ -280,7 +291,7 @@ export class WingGongSearch {
     return this.#history.indeterminateGroups.some(
       (group, at) =>
         group.transition.overwritesWith === undefined &&
-        hasUnlinearizedIndeterminateAt(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
+        canLinearizeOneMore(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
         group.transition.apply(state) !== undefined,
     )
   }
