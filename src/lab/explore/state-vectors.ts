@@ -1,48 +1,50 @@
 import type { TimerRange } from '../../kernel/protocol.ts'
 import type { LocalTransition, LocalTransitionCache } from './local-transition-cache.ts'
 
-/**
- * The slot of a state vector (see `StateVectorCodec`) that holds the time in µs. The time stays 0 if every node's
- * protocol declares `ignoresClock`.
- */
+// A state vector is an array of integers, called slots. It starts with these four, in an arbitrary order.
+
+/** The slot that holds the time in µs. The time stays 0 if every node's protocol declares `ignoresClock`. */
 export const NOW_SLOT = 0
 /**
  * The slot of a state vector that says which links are blocked: 0 for none, or else 1 plus an index into
  * `StateSpace.blockedLinkSets`.
  */
 export const BLOCKED_LINKS_SLOT = 1
-/** The slot of a state vector (see `StateVectorCodec`) that counts the faults injected so far. */
+/** The slot of a state vector that counts the faults injected so far. */
 export const FAULT_COUNT_SLOT = 2
 /** The slot of a state vector that holds the id of the `FindingMonitor`'s state. */
 export const FINDING_MONITOR_SLOT = 3
 /**
- * Where the clients' slots start in a state vector (see `StateVectorCodec`). Each client that makes requests has one
- * slot. It holds twice the number of requests that the client has sent, plus 1 while the client waits for a response.
+ * Where the clients' slots start in a state vector: after the time, the blocked links, the fault count and the monitor.
+ * Each client that makes requests has one slot. It holds twice the number of requests that the client has sent, plus 1
+ * while the client waits for a response.
  */
 export const FIRST_CLIENT_SLOT = 4
 
 /**
- * The time remaining on a timer that cannot fire before the run ends. Unlike other remaining times, it does not
- * decrease as time passes.
+ * Stands for infinity as the time remaining on a timer, if the timer cannot fire before the run ends. It is the largest
+ * number that a state vector's Int32Array can hold. That is about 35 minutes, so the model checker cannot represent
+ * longer times.
  */
-export const NEVER_US = 0x3fffffff
-
-/** Room in `successorBuffer` for the timers and messages that a transition adds. */
-const SPARE_BUFFER_SLOTS = 1024
+export const NEVER_US = 2 ** 31 - 1
 
 const remainingUs = (us: number, elapsedUs: number): number =>
   us === NEVER_US ? NEVER_US : Math.max(0, us - elapsedUs)
 
-/** How a successor differs from the current state. */
+/**
+ * How a successor differs from the current state. `node` and `localTransition` are mutable because `StateSpace` fills
+ * them in last, once it has looked up how the node reacts.
+ */
 export interface StateDelta {
   /** The index of the node that handled a message, timer, request, crash or restart, if any. */
   node?: number
+  /** What that node does in response: its next local state, its timers and the messages that it sends. */
   localTransition?: LocalTransition
   /** The time from the current state to its successor (default 0). */
   readonly elapsedUs?: number
   /** The index in the state vector of a message to remove. */
   readonly removedMessageSlot?: number
-  /** The links that are blocked from now on: 0 for none, or else 1 plus an index into `StateSpace.blockedLinkSets`. */
+  /** The new value of `BLOCKED_LINKS_SLOT`, if the transition changes which links are blocked. 0 unblocks all. */
   readonly blockedLinksId?: number
   /** How many faults the transition injects. They count against the search's `maxFaults`. */
   readonly injectedFaults?: number
@@ -51,8 +53,10 @@ export interface StateDelta {
 }
 
 /**
- * Reads and writes state vectors. As in SPIN, a state vector is a global state of the model checker, packed into
- * integers so that it is small and quick to compare. Its slots (array elements) hold, in order:
+ * Knows the layout of state vectors: it reads their parts, and writes the vector that results from a `StateDelta`.
+ *
+ * As in SPIN, a state vector is a global state of the model checker, packed into integers so that it is small and quick
+ * to compare. Its slots (array elements) hold, in order:
  * - the simulated time, the blocked links, the number of faults so far and the `FindingMonitor`'s state;
  * - how many requests each client has made, and whether it is waiting;
  * - the id of each node's local state (local-transition-cache.ts);
@@ -60,13 +64,12 @@ export interface StateDelta {
  * - the ids of the messages in flight.
  */
 export class StateVectorCodec {
-  /** Holds the latest state that `writeSuccessor` or `withMessages` has built. */
-  successorBuffer = new Int32Array(SPARE_BUFFER_SLOTS)
+  #buffer = new Int32Array()
   readonly #localTransitions: LocalTransitionCache
   readonly #isTimed: boolean
   readonly #isFifo: readonly boolean[]
-  readonly #keepsMessages: boolean
-  readonly #timeLeftUs: number
+  readonly #allowsRedelivery: boolean
+  readonly #timeToEndOfRunUs: number
   /** The index in a state vector at which the first node's timers start. */
   readonly firstTimerSlot: number
   readonly #firstNodeSlot: number
@@ -90,11 +93,16 @@ export class StateVectorCodec {
     this.#localTransitions = options.localTransitions
     this.#isTimed = options.isTimed
     this.#isFifo = options.isFifo
-    this.#keepsMessages = options.keepsMessages
-    this.#timeLeftUs = options.timeLeftUs
+    this.#allowsRedelivery = options.keepsMessages
+    this.#timeToEndOfRunUs = options.timeLeftUs
     this.#firstNodeSlot = FIRST_CLIENT_SLOT + options.clientCount
     this.#nodeCount = options.localTransitions.compiledNodes.length
     this.firstTimerSlot = this.#firstNodeSlot + this.#nodeCount
+  }
+
+  /** Starts with the state that `writeSuccessor` has just written. Building another state overwrites it. */
+  get successorBuffer(): Int32Array {
+    return this.#buffer
   }
 
   localStateId(state: Int32Array, node: number): number {
@@ -109,7 +117,10 @@ export class StateVectorCodec {
     return this.#localTransitions.localState(node, this.localStateId(state, node)).timers
   }
 
-  /** The index in the state vector at which the messages in flight start. */
+  /**
+   * Where the messages in flight start. They follow the timers, each of which takes two slots: its earliest and its
+   * latest firing time.
+   */
   firstMessageSlot(state: Int32Array): number {
     let slot = this.firstTimerSlot
     for (let node = 0; node < this.#nodeCount; node++)
@@ -139,11 +150,16 @@ export class StateVectorCodec {
 
   /** Builds a state vector from the slots in `head`, followed by the `messages` in the order of `#sortKey`. */
   withMessages(head: readonly number[], messages: readonly number[]): Int32Array {
-    this.successorBuffer = new Int32Array(head.length + messages.length + SPARE_BUFFER_SLOTS)
-    this.successorBuffer.set(head)
+    this.#reserve(head.length + messages.length)
+    this.#buffer.set(head)
     let end = head.length
     for (const message of messages) end = this.#insert(message, head.length, end)
-    return this.successorBuffer.slice(0, end)
+    return this.#buffer.slice(0, end)
+  }
+
+  /** Replaces the buffer if it has fewer than `slots`, because a typed array silently ignores writes past its end. */
+  #reserve(slots: number): void {
+    if (slots > this.#buffer.length) this.#buffer = new Int32Array(2 * slots)
   }
 
   /**
@@ -152,9 +168,10 @@ export class StateVectorCodec {
    */
   writeSuccessor(state: Int32Array, change: StateDelta, isLost: ((message: number) => boolean) | null): number {
     const { node = -1, localTransition, elapsedUs = 0, removedMessageSlot = -1 } = change
-    if (state.length * 2 + 256 > this.successorBuffer.length)
-      this.successorBuffer = new Int32Array(state.length * 4 + 256)
-    const { successorBuffer: next, firstTimerSlot } = this
+    const maxAddedSlots = localTransition ? 2 * localTransition.timers.length + localTransition.sends.length : 0
+    this.#reserve(state.length + maxAddedSlots)
+    const next = this.#buffer
+    const { firstTimerSlot } = this
     for (let slot = 0; slot < firstTimerSlot; slot++) next[slot] = state[slot] as number
     if (this.#isTimed) next[NOW_SLOT] = (state[NOW_SLOT] as number) + elapsedUs
     if (change.blockedLinksId !== undefined) next[BLOCKED_LINKS_SLOT] = change.blockedLinksId
@@ -190,14 +207,14 @@ export class StateVectorCodec {
     elapsedUs: number,
     start: number,
   ): number {
-    const next = this.successorBuffer
+    const next = this.#buffer
     let to = start
     for (const timer of timers) {
       if (typeof timer === 'number') {
         next[to++] = remainingUs(state[from + 2 * timer] as number, elapsedUs)
         next[to++] = remainingUs(state[from + 2 * timer + 1] as number, elapsedUs)
       } else {
-        const isNever = timer.minUs > this.#timeLeftUs
+        const isNever = timer.minUs > this.#timeToEndOfRunUs
         next[to++] = isNever ? NEVER_US : timer.minUs
         next[to++] = isNever ? NEVER_US : timer.maxUs
       }
@@ -206,11 +223,11 @@ export class StateVectorCodec {
   }
 
   #insert(message: number, firstMessage: number, end: number): number {
-    const next = this.successorBuffer
+    const next = this.#buffer
     const sortKey = this.#sortKey(message)
     let slot = end
     while (slot > firstMessage && this.#sortKey(next[slot - 1] as number) > sortKey) slot--
-    if (this.#keepsMessages && slot > firstMessage && next[slot - 1] === message) return end
+    if (this.#allowsRedelivery && slot > firstMessage && next[slot - 1] === message) return end
     for (let k = end; k > slot; k--) next[k] = next[k - 1] as number
     next[slot] = message
     return end + 1

@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
+import { MINUTE_MS } from '../../../src/kernel/time.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { countInterleavings } from '../../../src/lab/explore/count-interleavings.ts'
 import { createSearchOrigin } from '../../../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../../../src/lab/explore/state-space.ts'
 import { StateSpaceSearch } from '../../../src/lab/explore/state-space-search.ts'
-import { decodeTransition, type SearchTransition } from '../../../src/lab/explore/transitions.ts'
+import {
+  decodeTransition,
+  type SearchTransition,
+  type StateSpaceOptions,
+} from '../../../src/lab/explore/transitions.ts'
 import { defineOptions, type ProtocolWithOptions, textListOption, textOption } from '../../../src/protocols/options.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 import { quietLab, raftLab } from '../mini-labs.ts'
@@ -37,7 +42,13 @@ const statesOfTwoPhase = (managers: number): number => {
       ['two-phase-rm', entry(resourceManager)],
     ]),
   )
-  const bounds = { finding: 'disagreement', requests: [], faults: [], maxFaults: 0, keepsMessages: true } as const
+  const bounds: StateSpaceOptions = {
+    finding: 'disagreement',
+    requests: [],
+    faults: [],
+    maxFaults: 0,
+    keepsMessages: true,
+  }
   const search = new StateSpaceSearch(new StateSpace(createSearchOrigin(lab, {}, 0), bounds), reach, 'exhaustive')
   expect([...search.counterexamples()].every(found => found === null)).toBe(true)
   expect(search.isDone).toBe(true)
@@ -85,4 +96,43 @@ test('a timer is attributed to its node in a lab with hundreds of nodes', () => 
   const transitions: SearchTransition[] = []
   space.expand(space.start, transition => transitions.push(decodeTransition(transition, space.tables)))
   expect(transitions).toEqual([{ type: 'timer', node: 'n1', timer: 'election' }])
+})
+
+/** The state space of two nodes, of which n1 handles its events with `on` and n2 does nothing. */
+const spaceOf = (on: typeof resourceManager.on, untilMs: number): StateSpace => {
+  const options = defineOptions({})
+  const lab = resolveLab(
+    {
+      id: 'test/pair',
+      title: 'A pair',
+      nodes: { n1: { role: 'active' }, n2: { role: 'idle' } },
+      roles: { active: { protocol: 'active' }, idle: { protocol: 'idle' } },
+      untilMs,
+    },
+    new Map<string, ProtocolWithOptions>([
+      ['active', { protocol: { ...resourceManager, name: 'active', on }, options }],
+      ['idle', { protocol: { ...resourceManager, name: 'idle', on: () => {} }, options }],
+    ]),
+  )
+  const bounds = { finding: 'disagreement', requests: [], faults: [], maxFaults: 0 } as const
+  return new StateSpace(createSearchOrigin(lab, {}, 0), bounds)
+}
+
+const afterMs = (ms: number) => ({ minUs: ms * 1000, maxUs: ms * 1000 })
+
+test('a state holds all the messages of a large burst', () => {
+  const space = spaceOf((_, event, out) => {
+    if (event.type === 'started') out.setTimer('prepare', afterMs(1))
+    else for (let count = 0; count < 2000; count++) out.send(nodeId('n2'), { type: 'Prepared' })
+  }, 1000)
+  expect(space.fireEarliest(space.start, 1000)?.state.length).toBeGreaterThan(2000)
+})
+
+test('a timer that outlasts the run does not block one that is due in 20 minutes', () => {
+  const space = spaceOf((_, event, out) => {
+    if (event.type !== 'started') return
+    out.setTimer('prepare', afterMs(20 * MINUTE_MS))
+    out.setTimer('abort', afterMs(60 * MINUTE_MS))
+  }, 30 * MINUTE_MS)
+  expect(space.fireEarliest(space.start, Infinity)?.elapsedUs).toBe(20 * MINUTE_MS * 1000)
 })
