@@ -5,20 +5,32 @@ import type { World } from '../../sim/world.ts'
 const PREFIX = '#sync '
 
 /**
- * The name of the timer that stands for an unfinished disk sync. The model checker has no separate event for the end of
- * a sync, and uses a timer instead. `position` is 0 for the node's oldest sync, so the name changes as older syncs
- * finish. Syncs overlap, but finish in order.
+ * The model checker treats an unfinished disk sync (fsync) as a timer that fires when the sync finishes. This is the
+ * name of that timer. `position` is the sync's place among the node's unfinished syncs, 0 for the oldest.
+ *
+ * When a sync finishes, `RecordingOutbox.finishSync` renumbers the others. With fixed ids, two otherwise equal states
+ * would differ just because more syncs had come before in one of them.
  */
 export const diskSyncTimerName = (position: number): string => `${PREFIX}${position}`
 
-/** Of a node's sync timers, only this one can fire, because syncs finish in order. */
+/**
+ * The name of the model checker's timer that fires when a node's oldest unfinished disk sync (fsync) finishes.
+ * Unfinished syncs are renumbered whenever one finishes, so the oldest is always number 0.
+ */
 export const OLDEST_DISK_SYNC_TIMER_NAME = diskSyncTimerName(0)
 
-/** Whether the timer stands for a disk sync that has to wait for an older one. */
+/**
+ * Whether this timer would finish a disk sync out of turn, and so may not fire yet. The model checker gives each
+ * unfinished sync (fsync) a timer, and syncs must finish in order. When the oldest finishes, the timer of the next
+ * takes over the name `OLDEST_DISK_SYNC_TIMER_NAME`.
+ */
 export const isBlockedDiskSyncTimer = (timer: string): boolean =>
   timer !== OLDEST_DISK_SYNC_TIMER_NAME && timer.startsWith(PREFIX)
 
-/** A node's unfinished disk syncs in the simulator, oldest first, each with its `diskSyncTimerName`. */
+/**
+ * A node's unfinished disk syncs in the simulator, oldest first. The model checker has no event for the end of a sync
+ * and uses a timer instead, so each sync comes with the name for its `timer`.
+ */
 export const pendingSyncs = (
   { queue }: World,
   node: NodeId,

@@ -28,7 +28,10 @@ export interface StateSpaceOptions {
    * arbitrarily.
    */
   readonly deliversBeforeTimers?: boolean
-  /** Whether a delivered message stays in the network and can be delivered again. Only tests set it. */
+  /**
+   * Whether a delivered message stays in the network and can be delivered again, as in many TLA+ specifications. A test
+   * sets it in order to compare the number of states with that of TLC, the model checker of TLA+.
+   */
   readonly keepsMessages?: boolean
 }
 
@@ -37,19 +40,27 @@ export type SearchTransition =
   | { readonly type: 'deliver' | 'drop'; readonly message: ModelCheckerMessage }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
   | { readonly type: 'request'; readonly client: NodeId }
+  /** An `empty restart` is a restart with an empty disk. */
   | { readonly type: 'crash' | 'restart' | 'empty restart'; readonly node: NodeId }
   | { readonly type: 'cut'; readonly cut: PartitionChoice }
   | { readonly type: 'heal' }
-  /**
-   * Only the delay-bounded search has these four. It takes the messages in flight in the order in which the state lists
-   * them, and may withhold the next one, which then stays undelivered until the end of the path. A replay skips these
-   * transitions, so they need no `message`: it holds back whatever the path does not deliver.
-   * - `withhold` withholds the next message, at a cost to the path.
-   * - `isolate` cuts off the server that sent the next message.
-   * - `withhold-isolated` withholds the next message at no cost, because it is to or from the isolated server.
-   * - `end-isolation` reconnects the server once no message is in flight.
-   */
-  | { readonly type: 'withhold' | 'isolate' | 'withhold-isolated' | 'end-isolation' }
+  | MessageDelayTransition
+
+/**
+ * A transition that makes messages late, so that they arrive only after the last transition of the path. Unlike `drop`
+ * and `cut`, it loses nothing and does not count as a fault. Only the delay-bounded search uses these: it delivers
+ * messages promptly, except for the few that it chooses to delay.
+ * - `withhold` delays the first message that the state lists as in flight.
+ * - `isolate` starts to delay all messages to and from the server that sent that message.
+ * - `withhold-isolated` delays one such message.
+ * - `end-isolation` stops delaying that server's messages, once no message is in flight.
+ *
+ * They name no message or node, because the simulator's replay of a path does not need one. The replay holds back every
+ * message that the path does not deliver.
+ */
+interface MessageDelayTransition {
+  readonly type: 'withhold' | 'isolate' | 'withhold-isolated' | 'end-isolation'
+}
 
 const KINDS = [
   'deliver',
@@ -86,8 +97,8 @@ export const typeOfTransition = (transition: number): TransitionType =>
 const operandOf = (transition: number): number => Math.floor(transition / KINDS.length)
 
 /**
- * The lookup tables for decoding a transition. An encoded transition refers to its node, message, timer, client or
- * partition by an index into one of these.
+ * What it takes to decode a transition that is packed into an integer. The integer refers to its node, message, timer,
+ * client or partition by an index into one of these tables.
  */
 export interface TransitionTables {
   readonly nodeIds: readonly NodeId[]
@@ -97,7 +108,10 @@ export interface TransitionTables {
   readonly partitions: readonly PartitionChoice[]
 }
 
-/** Returns -1 if the encoded transition happens at no node, as with `cut` and `heal`. */
+/**
+ * The node at which an encoded transition happens, such as the receiver of a message, as an index into `nodeIds`.
+ * Returns -1 if it happens at no single node, as with `cut` and `heal`.
+ */
 export const nodeIndexOfTransition = (transition: number, { nodeIds, messages, clients }: TransitionTables): number => {
   const operand = operandOf(transition)
   switch (typeOfTransition(transition)) {
@@ -107,6 +121,7 @@ export const nodeIndexOfTransition = (transition: number, { nodeIds, messages, c
     case 'request':
       return clients[operand]?.node ?? -1
     case 'timer':
+      // A timer's operand is `timerId * nodeCount + node`.
       return operand % nodeIds.length
     case 'crash':
     case 'restart':
@@ -117,7 +132,7 @@ export const nodeIndexOfTransition = (transition: number, { nodeIds, messages, c
   }
 }
 
-/** Unpacks a transition from its integer form (see `encodeTransition`). */
+/** Unpacks a transition from the integer that `encodeTransition` made of its type and its operand. */
 export const decodeTransition = (transition: number, tables: TransitionTables): SearchTransition => {
   const type = typeOfTransition(transition)
   const operand = operandOf(transition)
@@ -132,6 +147,7 @@ export const decodeTransition = (transition: number, tables: TransitionTables): 
       return { type, client: node }
     case 'cut':
       return { type, cut: tables.partitions[operand] as PartitionChoice }
+    // These have no operand, because the state in which they happen determines what they act on.
     case 'heal':
     case 'withhold':
     case 'isolate':

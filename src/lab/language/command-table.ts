@@ -10,7 +10,8 @@ import { type Scanner, type SyntaxExamples, withoutUndefined } from './scanner.t
 interface CommandSyntax {
   /** The first example shows the usual form, and error messages quote it. */
   readonly examples: SyntaxExamples
-  readonly read: (scanner: Scanner) => Command
+  /** Parses the arguments between the parentheses. */
+  readonly scan: (scanner: Scanner) => Command
 }
 
 const atClosingParen = (scanner: Scanner): boolean => {
@@ -67,7 +68,7 @@ const scanRequest = (scanner: Scanner, kind: OperationKind): Command => {
 
 const requestSyntax = (kind: OperationKind, examples: SyntaxExamples): CommandSyntax => ({
   examples,
-  read: scanner => scanRequest(scanner, kind),
+  scan: scanner => scanRequest(scanner, kind),
 })
 
 const messageSyntax = (
@@ -75,7 +76,7 @@ const messageSyntax = (
   examples: SyntaxExamples,
 ): CommandSyntax => ({
   examples,
-  read: scanner => ({ verb: 'message', do: action, selector: scanMessageSelector(scanner) }),
+  scan: scanner => ({ verb: 'message', do: action, selector: scanMessageSelector(scanner) }),
 })
 
 /** The syntax of every command, by name. The parser uses this table, and docs/labs.md lists its examples. */
@@ -100,39 +101,39 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
       'cut(n1)': 'the same between n1 and all other servers',
       'cut(n1>n2)': 'n2 no longer hears n1, but n1 still hears n2',
     },
-    read: scanner => ({ verb: 'cut', ...scanLinkSides(scanner) }),
+    scan: scanner => ({ verb: 'cut', ...scanLinkSides(scanner) }),
   },
   heal: {
     examples: { heal: 'heals every cut', 'heal(n1|n2)': 'heals only this link' },
-    read: scanner => ({
+    scan: scanner => ({
       verb: 'heal',
       ...(atClosingParen(scanner) ? { sides: [], oneWay: false } : scanLinkSides(scanner)),
     }),
   },
   link: {
     examples: {
-      'link(n1|n2 loss=0.3 latencyMs=200)': 'changes properties of the link; the list is below',
+      'link(n1|n2 loss=0.3 latencyMs=200)': 'changes properties of the link; they are listed under "Links"',
       'link(n1>n2 default)': "restores the link's original properties, in this direction",
     },
-    read: scanner => ({ verb: 'link', ...scanLinkSides(scanner), set: scanLinkChange(scanner) }),
+    scan: scanner => ({ verb: 'link', ...scanLinkSides(scanner), set: scanLinkChange(scanner) }),
   },
   crash: {
     examples: { 'crash(n1)': 'n1 stops and loses its memory; it keeps what is safe on its disk' },
-    read: scanner => ({ verb: 'crash', nodes: scanNodeSet(scanner, 'a node') }),
+    scan: scanner => ({ verb: 'crash', nodes: scanNodeSet(scanner, 'a node') }),
   },
   restart: {
     examples: {
       'restart(n1)': 'starts n1 again',
       'restart(n1 disk-lost)': 'starts it with an empty disk',
     },
-    read: scanner => {
+    scan: scanner => {
       const nodes = scanNodeSet(scanner, 'a node')
       return { verb: 'restart', nodes, disk: scanner.eatWord('disk-lost') ? 'lost' : 'kept' }
     },
   },
   pause: {
     examples: { 'pause(n1)': 'n1 freezes and forgets nothing', 'pause(n1 800)': 'n1 freezes for 800 ms' },
-    read: scanner => {
+    scan: scanner => {
       const nodes = scanNodeSet(scanner, 'a node')
       return {
         verb: 'pause',
@@ -143,14 +144,14 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
   },
   resume: {
     examples: { 'resume(n1)': 'n1 resumes after a pause' },
-    read: scanner => ({ verb: 'resume', nodes: scanNodeSet(scanner, 'a node') }),
+    scan: scanner => ({ verb: 'resume', nodes: scanNodeSet(scanner, 'a node') }),
   },
   slow: {
     examples: {
       'slow(n1 20)': 'n1 takes 20 ms to handle each event',
       'slow(n1 0)': 'n1 is fast again',
     },
-    read: scanner => {
+    scan: scanner => {
       const nodes = scanNodeSet(scanner, 'a node')
       return { verb: 'slow', nodes, costMs: scanNonNegative(scanner, 'the cost of an event in ms') }
     },
@@ -160,7 +161,7 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
       'omit(n1 send 0.5)': 'n1 loses half of what it sends, without knowing it',
       'omit(n1 receive)': 'n1 hears nothing at all; with 0 it hears again',
     },
-    read: scanner => {
+    scan: scanner => {
       const nodes = scanNodeSet(scanner, 'a node')
       const direction = scanner.expectOneOf('direction', ['send', 'receive'])
       return { verb: 'omit', nodes, direction, probability: scanProbability(scanner) }
@@ -171,20 +172,20 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
       'clock(n1 stepMs=-500)': "sets n1's clock back by half a second",
       'clock(n1 ratePpm=1000)': 'makes it run 0.1 % fast from now on',
     },
-    read: scanClock,
+    scan: scanClock,
   },
   corrupt: {
     examples: {
       'corrupt(n1 disk/currentTerm 9)': "overwrites a part of n1's state, named as in the protocol's source",
     },
-    read: scanner => {
+    scan: scanner => {
       const nodes = scanNodeSet(scanner, 'a node')
       return { verb: 'corrupt', nodes, path: scanStatePath(scanner), value: scanner.value('the value') }
     },
   },
   flip: {
     examples: { 'flip(n1 disk/currentTerm 3)': 'flips one bit of a whole number there; bit 0 is the lowest' },
-    read: scanner => {
+    scan: scanner => {
       const nodes = scanNodeSet(scanner, 'a node')
       const path = scanStatePath(scanner)
       const start = scanner.at
@@ -196,14 +197,14 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
   },
   lie: {
     examples: { 'lie(n1 equivocate)': 'n1 becomes a traitor; the ways to lie are below' },
-    read: scanner => {
+    scan: scanner => {
       const nodes = scanNodeSet(scanner, 'a node')
       return { verb: 'lie', nodes, strategy: scanner.word('the strategy') }
     },
   },
   honest: {
     examples: { 'honest(n1)': 'n1 follows its protocol again' },
-    read: scanner => ({ verb: 'honest', nodes: scanNodeSet(scanner, 'a node') }),
+    scan: scanner => ({ verb: 'honest', nodes: scanNodeSet(scanner, 'a node') }),
   },
   drop: messageSyntax('drop', {
     'drop(reply to alice)': 'loses the oldest reply to Alice that is in flight',
@@ -218,14 +219,14 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
   garble: messageSyntax('garble', { 'garble(request from alice)': 'flips one bit of it' }),
   set: {
     examples: { 'set(reads=local)': "sets one of the lab's switches" },
-    read: scanner => ({ verb: 'set', ...scanKnobSetting(scanner) }),
+    scan: scanner => ({ verb: 'set', ...scanKnobSetting(scanner) }),
   },
   address: {
     examples: {
       'address(store n2)': 'messages to the address `store` go to n2 from now on',
       'address(store none)': 'the address leads nowhere',
     },
-    read: scanner => {
+    scan: scanner => {
       const address = scanner.word('the address')
       if (scanner.eatWord('none')) return { verb: 'address', address, node: null }
       const start = scanner.at

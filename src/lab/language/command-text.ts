@@ -18,12 +18,12 @@ export const scanCommand = (scanner: Scanner): Command => {
   if (letter?.length === 1)
     return { verb: 'key', key: scanner.expectOneOf('key of this lab', scanner.names?.keys ?? [letter]) }
   const verb = scanCommandVerb(scanner)
-  const { examples, read } = COMMAND_SYNTAX[verb] ?? scanner.fail(`there is no command "${verb}".`)
+  const { examples, scan } = COMMAND_SYNTAX[verb] ?? scanner.fail(`there is no command "${verb}".`)
   if (!scanner.eat('(')) {
     if (verb === 'heal') return { verb, sides: [], oneWay: false }
     return scanner.fail(`"(" is missing after ${verb}; write it like ${Object.keys(examples)[0]}.`)
   }
-  const command = read(scanner)
+  const command = scan(scanner)
   scanner.expect(')', `the arguments of ${verb}`)
   return command
 }

@@ -93,8 +93,9 @@ export const isHealOfAllLinks = (command: Command): boolean => command.verb === 
 export interface RunPosition {
   readonly atUs: number
   /**
-   * How many of the events at `atUs` come before this position. If omitted, all of them do. A command's own events,
-   * such as a crash, are not counted, so other commands at that time do not shift the position.
+   * How many of the events at `atUs` come before this position. If omitted, all of them do. An event that is the
+   * execution of a command, such as `crash(n1)`, is not counted. So adding a command to a script does not shift the
+   * positions of the others.
    */
   readonly eventsBefore?: number
 }

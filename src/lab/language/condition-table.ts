@@ -34,17 +34,17 @@ const scanMeasureCondition = (scanner: Scanner): Condition => {
 interface ConditionSyntax {
   readonly examples: SyntaxExamples
   /** Parses what follows the keyword. */
-  readonly read: (scanner: Scanner) => Condition
+  readonly scan: (scanner: Scanner) => Condition
 }
 
 const messageSyntax = (happened: 'sent' | 'delivered' | 'lost', examples: SyntaxExamples): ConditionSyntax => ({
   examples,
-  read: scanner => ({ type: 'message', happened, selector: scanMessageSelector(scanner) }),
+  scan: scanner => ({ type: 'message', happened, selector: scanMessageSelector(scanner) }),
 })
 
 const verdictSyntax = (consistency: ConsistencyModelName, examples: SyntaxExamples): ConditionSyntax => ({
   examples,
-  read: scanner => ({
+  scan: scanner => ({
     type: 'verdict',
     consistency,
     answer: scanner.expectOneOf('verdict', ['holds', 'violated', 'unknown']),
@@ -55,41 +55,41 @@ const verdictSyntax = (consistency: ConsistencyModelName, examples: SyntaxExampl
 export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
   see: {
     examples: {
-      'see stale-read': 'the checkers have found a stale read; all findings are below',
+      'see stale-read': 'the checkers have found a stale read; the section "Findings" lists all findings',
       'see stale-read by bob at n2 key x': 'Bob was the victim, n2 took part, and it was about x',
       'see stale-read min 3 before 2000 after 500': 'at least three of them, between 500 and 2000 ms',
     },
-    read: scanFindingCondition,
+    scan: scanFindingCondition,
   },
   measure: {
     examples: {
       'measure latency of alice p99 <= 50':
-        'compares a measure with a number, by `<=`, `>=` or `=`; all measures are below',
+        'compares a measure with a number, by `<=`, `>=` or `=`; the section "Measures" lists all measures',
     },
-    read: scanMeasureCondition,
+    scan: scanMeasureCondition,
   },
   did: {
     examples: { 'did cut': 'something was cut, by a key or in another way; any command can be used here' },
-    read: scanner => ({ type: 'did', verb: scanCommandVerb(scanner) }),
+    scan: scanner => ({ type: 'did', verb: scanCommandVerb(scanner) }),
   },
   knob: {
     examples: { 'knob reads=local': 'the switch is set to this value' },
-    read: scanner => ({ type: 'knob', ...scanKnobSetting(scanner) }),
+    scan: scanner => ({ type: 'knob', ...scanKnobSetting(scanner) }),
   },
   sent: messageSyntax('sent', { 'sent reply from n1': 'n1 has just sent a reply' }),
   delivered: messageSyntax('delivered', { 'delivered request to n1': 'a request has just arrived at n1' }),
   lost: messageSyntax('lost', { 'lost reply to alice': 'a reply to Alice has just been lost' }),
   faulty: {
     examples: { faulty: 'something is cut, down, paused, slow or lying' },
-    read: () => ({ type: 'faulty', is: true }),
+    scan: () => ({ type: 'faulty', is: true }),
   },
   calm: {
     examples: { calm: 'no fault is active' },
-    read: () => ({ type: 'faulty', is: false }),
+    scan: () => ({ type: 'faulty', is: false }),
   },
   ended: {
     examples: { ended: 'the run is over' },
-    read: () => ({ type: 'ended' }),
+    scan: () => ({ type: 'ended' }),
   },
   ...Object.fromEntries(
     Object.entries(CONSISTENCY_MODEL_DESCRIPTIONS).map(([name, definition]) => [
@@ -102,7 +102,7 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
 interface NodeConditionSyntax {
   readonly examples: SyntaxExamples
   /** Parses what follows the node set and the keyword, such as the word `leader` in `n1 is leader`. */
-  readonly read: (scanner: Scanner, nodes: NodeSetExpression) => Condition
+  readonly scan: (scanner: Scanner, nodes: NodeSetExpression) => Condition
 }
 
 /** The conditions that start with a node set, by the keyword that follows it. */
@@ -112,11 +112,11 @@ export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionSynt
       'n1 is leader': 'n1 has this role',
       'n1,n2 is down': 'both are `down`; a node can also be `up` or `paused`',
     },
-    read: (scanner, nodes) => ({ type: 'is', nodes, is: scanner.word('a role or up, paused, down') }),
+    scan: (scanner, nodes) => ({ type: 'is', nodes, is: scanner.word('a role or up, paused, down') }),
   },
   has: {
     examples: { 'servers has x=1': 'every server has 1 as the value of x' },
-    read: (scanner, nodes) => {
+    scan: (scanner, nodes) => {
       const key = scanner.word('the key')
       scanner.expect('=', `"has ${key}"`)
       return { type: 'has', nodes, key, value: scanner.value('the value') }
@@ -124,11 +124,11 @@ export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionSynt
   },
   reaches: {
     examples: { 'n2 reaches n1': 'the link from n2 to n1 is not cut' },
-    read: (scanner, nodes) => ({ type: 'reaches', nodes, to: scanNodeSet(scanner, 'the receiver') }),
+    scan: (scanner, nodes) => ({ type: 'reaches', nodes, to: scanNodeSet(scanner, 'the receiver') }),
   },
   shows: {
     examples: { 'n1 shows commitIndex=3': 'n1 shows this fact; protocols.md says which facts there are' },
-    read: (scanner, nodes) => {
+    scan: (scanner, nodes) => {
       const fact = String(scanner.value('the label of the fact'))
       scanner.expect('=', `"shows ${fact}"`)
       return { type: 'shows', nodes, fact, value: String(scanner.value('the value')) }
@@ -141,7 +141,7 @@ export const OPERATION_STATUS_SYNTAX: { readonly [status in OperationStatusFilte
   ok: {
     'alice ok': "one of Alice's requests succeeded",
     'alice.write#2 ok': 'her second write succeeded',
-    'alice.read ok after flip': 'a read succeeded that she sent after a `flip`; any command can be used here',
+    'alice.read ok after flip': 'a read succeeded that she sent after a `flip` command; any command can be used here',
     'bob.read ok =1 key x from n2 min 3': 'Bob has read 1 from x at n2, at least three times',
   },
   fail: { 'alice.write fail': 'her write was refused: it did not take effect and never will' },

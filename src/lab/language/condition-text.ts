@@ -37,7 +37,7 @@ const scanNodeOrOperationCondition = (scanner: Scanner): Condition => {
   const start = scanner.at
   const nodes = scanNodeSet(scanner, 'a condition')
   const syntax = eatKeyword(scanner, NODE_CONDITION_SYNTAX)
-  if (syntax !== undefined) return syntax.read(scanner, nodes)
+  if (syntax !== undefined) return syntax.scan(scanner, nodes)
   return scanOperationCondition(scanner, requireOnlyClients(scanner, nodes, start))
 }
 
@@ -48,7 +48,7 @@ const scanAtom = (scanner: Scanner): Condition => {
     return inner
   }
   if (scanner.eatWord('not')) return { type: 'not', of: scanAtom(scanner) }
-  return eatKeyword(scanner, CONDITION_SYNTAX)?.read(scanner) ?? scanNodeOrOperationCondition(scanner)
+  return eatKeyword(scanner, CONDITION_SYNTAX)?.scan(scanner) ?? scanNodeOrOperationCondition(scanner)
 }
 
 const scanJoined = (

@@ -12,7 +12,7 @@ import type { OperationSelector } from './operation-selector.ts'
  * - `ok`: the request succeeded.
  * - `fail`: it was refused.
  * - `open`: it is still waiting for its reply.
- * - `unknown`: the client gave up, or the run ended before a reply came. Until then, the request is only `open`.
+ * - `unknown`: no reply came, and the waiting is over, because the client gave up or the run ended.
  * - `returned`: it has a reply of any kind.
  * - `invoked`: it has been made, which is true of every request.
  */
@@ -47,7 +47,10 @@ export type Condition =
       readonly key?: string
       /** Counts only operations that one of these nodes served. */
       readonly servedBy?: NodeSetExpression
-      /** Counts only operations invoked since the last command with this verb, such as `heal`. */
+      /**
+       * Counts only operations invoked since the last command with this verb, such as `heal`. If there has been no such
+       * command, none count.
+       */
       readonly after?: string
       readonly min?: number
     }
@@ -58,8 +61,8 @@ export type Condition =
   /** Every node of the set currently shows `value` on its card, under the label `fact`, such as `commitIndex`. */
   | { readonly type: 'shows'; readonly nodes: NodeSetExpression; readonly fact: string; readonly value: string }
   /**
-   * No link from a node in `nodes` to a node in `to` is cut. Also false if either set names a protocol role that no
-   * node has now, such as `leader` during an election.
+   * Every node in `nodes` has an uncut direct link to every node in `to`. The condition is false while either set names
+   * a protocol role that no node has, such as `leader` during an election.
    */
   | { readonly type: 'reaches'; readonly nodes: NodeSetExpression; readonly to: NodeSetExpression }
   /** The latest event sent, delivered or lost a matching message. */

@@ -20,8 +20,11 @@ const defineMeasure = (example: string, defaultStatistic: Statistic, description
 })
 
 /**
- * The measures: the metrics of a run that a lab file can refer to. `run/measure.ts` computes them. The parser and
- * docs/labs.md are based on this table.
+ * The quantities of a run that a lab file can refer to. Each has an example, the statistic that applies if an
+ * expression names none, and a description for docs/labs.md. `run/measure.ts` computes them.
+ *
+ * The names and units are not uniform: `elections` counts messages, and `waiting` is in seconds. They cannot change,
+ * because existing lab files rely on them.
  */
 export const MEASURES = {
   operations: defineMeasure('operations of alice', 'sum', 'requests that clients have made'),
@@ -116,7 +119,10 @@ export const scanMeasureExpression = (scanner: Scanner): MeasureExpression => {
   }
 }
 
-/** Formats an expression as a lab file writes it, such as `latency of alice p99` or `cost of traffic`. */
+/**
+ * Formats an expression as a lab file writes it. The word `of` introduces either nodes, as in `latency of alice p99`,
+ * or a price, as in `cost of traffic`.
+ */
 export const formatMeasureExpression = ({ name, fact, of, price, statistic }: MeasureExpression): string =>
   [
     name,

@@ -79,7 +79,10 @@ export const scanMessageSelector = (scanner: Scanner): MessageSelector => {
   return { which: which ?? 'oldest', ...filters }
 }
 
-/** Formats a selector as a script writes it, such as `reply alice#1` or `n1>n2#5`. */
+/**
+ * Formats a selector as a script writes it, such as `reply to alice`, or `n1>n2#5` for the fifth message from n1 to n2.
+ * The word `oldest` is the default, so it is left out unless nothing else would remain.
+ */
 export const formatMessageSelector = (selector: MessageSelector): string => {
   if ('id' in selector) return selector.id
   const parts = [

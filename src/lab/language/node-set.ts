@@ -35,7 +35,7 @@ export const expandNodeRange = (text: string): readonly string[] | null => {
 
 /**
  * Checks that each entry is a known node, group, role or keyword. Otherwise throws ScriptError at the text offset
- * `start`. Checks nothing if `scanner.names` is null.
+ * `start`. A scanner that parses without a lab has no `names` to check against, so every entry passes.
  */
 export const validateNodeSet = (scanner: Scanner, entries: readonly string[], start: number): void => {
   if (scanner.names === null) return
@@ -63,7 +63,10 @@ export const scanNodeSet = (scanner: Scanner, what: string): NodeSetExpression =
   return set
 }
 
-/** Returns `set`, or throws ScriptError at the text offset `start` if the set names a server. */
+/**
+ * Returns `set`, or throws ScriptError at the text offset `start` if the set names a server. A scanner that parses
+ * without a lab knows no servers, so every set passes.
+ */
 export const requireOnlyClients = (scanner: Scanner, set: NodeSetExpression, start: number): NodeSetExpression => {
   const server = scanner.names?.servers.find(node => set.includes(node))
   if (server !== undefined)
@@ -125,7 +128,11 @@ const nodesInRole = (role: string, context: NodeSetContext): readonly NodeId[] =
     .sort((a, b) => b.term - a.term)
     .map(({ node }) => node)
 
-const resolveEntry = (entry: string, context: NodeSetContext, namedNodes: readonly NodeId[]): readonly NodeId[] => {
+const resolveEntry = (
+  entry: string,
+  context: NodeSetContext,
+  namedNodes: readonly NodeId[] = [],
+): readonly NodeId[] => {
   const staticNodes = resolveStaticEntry(entry, context, namedNodes)
   if (staticNodes !== null) return staticNodes
   const inRole = nodesInRole(entry, context)
@@ -154,22 +161,24 @@ export const resolveNodeSet = (
 }
 
 /**
- * Like `resolveNodeSet`, but skips an entry that selects no node, and keeps duplicates. `others` selects all servers.
+ * The nodes that a set selects now. Unlike `resolveNodeSet`, it never fails: an entry that selects no node, such as
+ * `leader` during an election, adds nothing. A node that two entries select is listed twice.
  */
 export const resolveNodeSetLeniently = (set: NodeSetExpression, context: NodeSetContext): readonly NodeId[] =>
-  set.flatMap(entry => resolveEntry(entry, context, []))
+  set.flatMap(entry => resolveEntry(entry, context))
 
 /** Whether the set names a role that no node has now, such as `leader` during an election. */
 export const hasVacantProtocolRole = (set: NodeSetExpression, context: NodeSetContext): boolean =>
-  set.some(entry => ROLE_ENTRIES.includes(entry) && resolveEntry(entry, context, []).length === 0)
+  set.some(entry => ROLE_ENTRIES.includes(entry) && resolveEntry(entry, context).length === 0)
 
 /** Whether the set selects this node now. */
 export const isInNodeSet = (node: NodeId, set: NodeSetExpression, context: NodeSetContext): boolean =>
-  set.some(entry => entry === node || resolveEntry(entry, context, []).includes(node))
+  set.some(entry => entry === node || resolveEntry(entry, context).includes(node))
 
 /**
- * Returns node ids, without duplicates. It accepts names, ranges, groups, `servers`, `clients` and `all`. It rejects a
- * role such as `leader`, which needs a run, and `others`, which needs a second set.
+ * Scans a set whose members are fixed before a run starts, and returns their ids without duplicates. It accepts names,
+ * ranges, groups, `servers`, `clients` and `all`. It rejects a role such as `leader`, which can move during a run. It
+ * also rejects the keyword `others`, which has a meaning only within a command such as `cut(n1|others)`.
  */
 export const scanAndResolveStaticNodeSet = (scanner: Scanner, names: NodeNames): readonly NodeId[] => {
   const start = scanner.at

@@ -1,8 +1,8 @@
 /** Assigning to this property replaces an object's prototype, so no plain object can have an entry of that name. */
-const PROTO = '__proto__'
+const PROTOTYPE_KEY = '__proto__'
 
 /** The error message for a name that plain JavaScript objects already use, such as `constructor` or `__proto__`. */
-export const reservedNameMessage = (name: string = PROTO): string =>
+export const reservedNameMessage = (name: string = PROTOTYPE_KEY): string =>
   `"${name}" is a reserved name in JavaScript; choose another one.`
 
 /**
@@ -10,9 +10,9 @@ export const reservedNameMessage = (name: string = PROTO): string =>
  * because they may later be used as keys.
  */
 export const findPathToProto = (value: unknown): readonly string[] | null => {
-  if (typeof value !== 'object' || value === null) return value === PROTO ? [] : null
+  if (typeof value !== 'object' || value === null) return value === PROTOTYPE_KEY ? [] : null
   for (const [name, field] of Object.entries(value)) {
-    const rest = name === PROTO ? [] : findPathToProto(field)
+    const rest = name === PROTOTYPE_KEY ? [] : findPathToProto(field)
     if (rest !== null) return [name, ...rest]
   }
   return null

@@ -26,7 +26,8 @@ export interface PanelPageContext {
 export interface PanelDataSource<State = unknown> {
   /**
    * Returns the panel's state after an event. A panel must remember here whatever it needs of the past, because
-   * `run.trace` holds only the latest events. The state goes into every snapshot, so it must be immutable and bounded.
+   * `run.trace` holds only the latest events. The state must be immutable and bounded, because a session keeps many
+   * earlier states in order to rewind the run.
    */
   observe?(state: State | undefined, event: TraceEvent, run: RunView): State | undefined
   /** The panel's current content. `state` is undefined until `observe` has returned one. */

@@ -13,7 +13,10 @@ export interface TintedText {
   readonly tint?: Tint | undefined
 }
 
-/** A lab file writes `old` for `dim`, and `lit` for `highlight`. */
+/**
+ * Converts a lab file's name for a colour into a `Tint`. Lab files say `old` for `dim` and `lit` for `highlight`, and
+ * those words must stay so that existing files still load.
+ */
 export const tintFromLabFile = (
   tint: Exclude<Tint, 'dim' | 'highlight'> | 'old' | 'lit' | undefined,
 ): Tint | undefined => (tint === 'old' ? 'dim' : tint === 'lit' ? 'highlight' : tint)

@@ -109,7 +109,7 @@ const isList = (definition: LiveLabelDefinition): definition is readonly Alterna
  * - `{n1.x}`: what n1 stores or reports under the name `x`. `role` and `term` work too.
  * - `{bob.answer}`: the result of Bob's latest successful operation.
  * - `{knob reads}`: the setting of the knob `reads`.
- * - `{latency of bob max|ms}`: a metric from `MEASURES`, with an optional unit.
+ * - `{latency of bob max|ms}`: a measure of the run, with an optional unit after the `|`.
  *
  * A lab file can repeat a template for several nodes, with `*` for the node. `wildcardNode` replaces that `*`.
  */

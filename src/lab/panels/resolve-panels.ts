@@ -60,7 +60,10 @@ const defaultPanels = ({ roles }: Lab['definition']): { readonly [name: string]:
 export const panelDefinitionsOf = (definition: Lab['definition']): { readonly [name: string]: PanelDefinition } =>
   definition.panels ?? defaultPanels(definition)
 
-/** The cache is keyed by `Lab.panels` rather than by the lab, because copies of a lab share that map. */
+/**
+ * The cache is keyed by `Lab.panels` rather than by the lab, so that a shallow copy such as `{ ...lab, goals }` finds
+ * the same data sources.
+ */
 const dataSourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelDataSource>>()
 
 /**

@@ -20,18 +20,18 @@ export interface GridRow {
   /** Drawn to the right of the row, or below it if there is no room. */
   readonly note?: TintedText | undefined
   /**
-   * A box around the row's cells, with `note` as its label. A `reserved` box only takes up its space, so that nothing
-   * moves when it is drawn.
+   * A box around the row's cells, with `note` as its label. `reserved` leaves blank space for the box, so that nothing
+   * moves if it later becomes `drawn`.
    */
   readonly frame?: 'drawn' | 'reserved' | undefined
   /** A request from this row's node to the next row's, and the response, drawn as two labelled arrows. */
   readonly exchange?: { readonly down: GridCell; readonly up: GridCell } | undefined
 }
 
-/** A box that is drawn around some columns to call attention to them, with a label below. */
+/** A frame around some columns that calls attention to them, with a label below. */
 interface ColumnFrame {
   /**
-   * The columns to enclose. If empty, only the label is drawn, but room is kept so that nothing moves when the box
+   * The columns to enclose. If empty, only the label is drawn, but room is kept so that nothing moves when the frame
    * appears.
    */
   readonly columnIndexes: readonly number[]
@@ -50,8 +50,8 @@ export interface GridShape {
   readonly divider?: { readonly after: number; readonly label: TintedText } | undefined
   /**
    * Set if the columns form a sequence, like the entries of a log. They then scroll instead of shrinking to fit.
-   * - `focus` is the index of the column to keep in view. It defaults to the first column in `frame`, or else to the
-   *   last column.
+   * - `focus` is the index of the column to keep in view. It defaults to the first column that has a frame around it,
+   *   or else to the last column.
    * - `earlier` and `later` count the items of the sequence that are left out before and after `columns`.
    */
   readonly sequence?: { readonly focus?: number; readonly earlier?: number; readonly later?: number } | undefined

@@ -20,6 +20,7 @@ export interface PoolShape {
   readonly timeoutLabel: string
   /**
    * The limit on how many workers may wait for the same service. It is drawn as a line below the first `limit` workers.
+   * `workers` then starts with the largest group that waits for one service, so that this group grows towards the line.
    */
   readonly bulkhead?: { readonly limit: number; readonly label: TintedText } | undefined
   /** The senders of the queued requests, as indexes into `callers`, starting at the front of the queue. */

@@ -24,9 +24,10 @@ export interface SpanBar extends TintedText {
 /** The values of a mark's `sign` in a lab file. The renderer draws each as a symbol, such as a tick for `ok`. */
 export const POINT_MARK_SIGNS = ['event', 'ok', 'bad', 'unknown', 'note'] as const
 
-/** A symbol for something that happens at one moment. Its label is shown where there is room. */
+/** A symbol for something that happens at one moment. Its `text` is shown as a label where there is room. */
 export interface PointMark extends TintedText {
   readonly atUs: number
+  /** Which symbol to draw, such as a tick for `ok`. YAML: `sign`. */
   readonly sign: (typeof POINT_MARK_SIGNS)[number]
 }
 
@@ -65,8 +66,8 @@ export interface TimeAxis {
    */
   readonly unitUs?: number | undefined
   /**
-   * The time at the right edge of an axis that has a break. If set, the axis is to scale only up to `toUs`, where a
-   * `//` marks the break.
+   * Lets the axis skip a long stretch of time. The axis is drawn to scale from `fromUs` to `toUs`, then has a break
+   * (`//`), and ends at this time.
    */
   readonly endAfterBreakUs?: number | undefined
 }
@@ -74,7 +75,10 @@ export interface TimeAxis {
 /** An axis that is not to scale: it shows the order of the bars' starts and ends, but not their durations. */
 export interface OrderAxis {
   readonly kind: 'order'
-  /** A caption, such as `time`. Without one, the axis is labelled `step 1`, `step 2` and so on, one for each bar. */
+  /**
+   * The axis's caption, such as `time`. Without one, the axis numbers the bars: `step 1` where the first starts, `step
+   * 2` where the second starts, and so on.
+   */
   readonly text?: string | undefined
 }
 
@@ -84,7 +88,7 @@ export interface SpansShape {
   /** A `TimeAxis` draws durations to scale. An `OrderAxis` shows only the order of the bars. */
   readonly axis: TimeAxis | OrderAxis
   readonly rows: readonly SpanRow[]
-  /** Vertical lines that are ruled through all rows, such as a deadline. */
+  /** Lines through all rows, each of which marks a moment such as a deadline. */
   readonly rules?: readonly VerticalLine[] | undefined
   /** A line in the gap between two bars, which shows that the first ended before the second started. */
   readonly gap?: PrecedenceLine | undefined
@@ -96,9 +100,14 @@ export interface SpansShape {
   readonly earlier?: number | undefined
 }
 
+/** From here on, a duration would round to `1000 ms`, so it is shown in seconds. */
+const ROUNDS_TO_ONE_SECOND_US = 999_500
+
 /** Formats a duration for a time axis: `0.5 ms`, `158 ms`, `1.5 s`. */
 export const formatAxisDurationUs = (us: number): string =>
-  Math.abs(us) < 999_500 ? `${Number((us / 1e3).toPrecision(3))} ms` : `${Number(formatUsAsSeconds(us))} s`
+  Math.abs(us) < ROUNDS_TO_ONE_SECOND_US
+    ? `${Number((us / 1e3).toPrecision(3))} ms`
+    : `${Number(formatUsAsSeconds(us))} s`
 
 /** The first of 1, 2, 5, 10, 20 and so on that is at least `min`. */
 export const niceAxisStep = (min: number): number => {

@@ -21,17 +21,23 @@ export interface TreeShape {
   readonly nodes: readonly TreeNode[]
 }
 
-/** One element of a `BranchRow`, such as a block of a blockchain. */
+/**
+ * One element of a `BranchRow`, such as a block of a blockchain. If a row is too long, the renderer replaces runs of
+ * elements with a text such as `9 more`. It tries to keep the elements that have a `labelAbove` or a `labelBelow`.
+ */
 export interface BranchRowElement {
   readonly label: TintedText
   /** An abandoned element, such as an orphaned block, is drawn hollow and faint. */
   readonly isAbandoned?: boolean | undefined
-  /** A long row shows some elements only as a count, but never one with a label above or below it. */
+  /** A remark above the element, with an arrow that points at it, such as `pays Bob`. */
   readonly labelAbove?: TintedText | undefined
+  /** The same, but below the element. */
   readonly labelBelow?: TintedText | undefined
 }
 
-/** One row of a `BranchesShape`: consecutive elements, from the root or a fork to a leaf. */
+/**
+ * One branch of a `BranchesShape`, which is drawn as one row: consecutive elements, from the root or a fork to a leaf.
+ */
 export interface BranchRow {
   /**
    * The index in `BranchesShape.branches` of the branch from which this one forks. It is lower than this branch's own

@@ -58,6 +58,7 @@ export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
   const breakerOf = (run: RunView): BreakerDetails | undefined =>
     run.details(node).breakers?.find(({ targets }) => targets.includes(target))
   return {
+    // The breaker changes only in an event of its node, or in an intervention (`act`) such as a crash.
     observe: (change, { cause }, run) =>
       cause.type === 'act' || cause.node === node
         ? updateLatestStateChange(change, breakerOf(run)?.circuit.is)

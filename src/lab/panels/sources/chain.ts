@@ -22,13 +22,13 @@ type Peer = BlockchainDetails & { readonly id: NodeId }
 type ChainSegment = readonly BlockDetails[]
 
 /**
- * For each merchant, the id of its chain's tip when it last handed over goods. A merchant is a server that does not
- * mine, and hands over goods once a payment has enough confirmations.
+ * For each merchant, the id of the newest block in its chain when it last delivered goods. A merchant is a server that
+ * does not mine. It stands for a shop, which delivers once a payment has enough confirmations.
  */
-type TipsAtGoodsDelivery = Readonly<Record<string, string>>
+type DeliveryBlockByMerchant = Readonly<Record<string, string>>
 
 interface BlockchainView {
-  readonly deliveries: TipsAtGoodsDelivery
+  readonly deliveries: DeliveryBlockByMerchant
   readonly peers: readonly Peer[]
   /** The height of the longest chain that has been published, as opposed to mined in secret. */
   readonly height: number
@@ -36,14 +36,17 @@ interface BlockchainView {
   name(id: string): string
 }
 
-/** How many blocks two segments have in common at their start. */
+/**
+ * How many blocks two segments have in common at their start. A block's id is a hash that covers its parent's id, so
+ * all blocks before a matching one match too.
+ */
 const sharedLength = (a: ChainSegment, b: ChainSegment): number =>
   a.findLastIndex((block, index) => block.id === b[index]?.id) + 1
 
 /**
  * The chains to draw, from the genesis block to each leaf of the block tree. A fork that no peer follows is left out
- * once it has fallen far enough behind. It stays if it holds a payment, so that the panel can show that the payment was
- * reverted.
+ * once it is `HIDE_WHEN_BLOCKS_BEHIND` blocks behind. It stays if it holds a payment, so that the panel can show that
+ * the payment was reverted.
  *
  * Forks are sorted by the miner of their first block, so that a fork keeps its row as it grows. Honest miners come
  * before attackers, and otherwise the order is that of `peers`.
@@ -72,7 +75,10 @@ const visiblePathsOf = (
 
 const formatBlockCount = ({ height }: BlockDetails): string => formatCount(height, 'block')
 
-/** The caption of a branch, given the blocks that belong to it alone. Undefined if the branch is abandoned. */
+/**
+ * The caption of a branch, given the blocks that belong to it alone. Undefined if the branch is abandoned, which means
+ * that no peer's chain, public or secret, ends in it.
+ */
 const captionOf = (
   ownBlocks: ChainSegment,
   isForked: boolean,
@@ -101,7 +107,7 @@ const elementOf = (
   { colourOf }: PanelPageContext,
 ): BranchRowElement => {
   const { peers, deliveries, name } = blockchain
-  const payees = block.payments.map(({ value }) => formatStoredValue(value))
+  const payees = block.payments.map(({ value: payee }) => formatStoredValue(payee))
   const isTheft = payees.includes(block.miner) && peers.some(({ id, isAttacker }) => isAttacker && id === block.miner)
   const pays = isTheft ? `the same coin, back to ${name(block.miner)}` : `pays ${payees.map(name).join(', ')}`
   const note: TintedText = isFollowed ? { text: pays, tint: 'highlight' } : { text: `${pays}: undone`, tint: 'bad' }
@@ -142,7 +148,7 @@ const paymentStatusLabel = (
   { id, fulfilledPayments, requiredConfirmations, confirmationsByPayment }: Peer,
   blocks: readonly BlockDetails[],
 ): TintedText => {
-  const payments = blocks.flatMap(block => block.payments).filter(({ value }) => value === id)
+  const payments = blocks.flatMap(block => block.payments).filter(({ value: payee }) => payee === id)
   const sales = payments.filter(({ op }) => fulfilledPayments.includes(op))
   if (sales.some(({ op }) => confirmationsByPayment[op] === undefined))
     return { text: 'delivered, but the coin is gone', tint: 'bad' }
@@ -154,6 +160,16 @@ const paymentStatusLabel = (
   if (sales.length > 0) return { text: 'saw it confirmed, and delivered' }
   return { text: `wants ${formatCount(requiredConfirmations, 'confirmation')}` }
 }
+
+/**
+ * Whether the payment for which a merchant has just delivered goods was made out to that merchant. The protocol is
+ * simplified and never checks the payee: every merchant delivers for every confirmed payment. The panel shows only the
+ * deliveries that a real shop would make.
+ */
+const wasPaidForLatestDelivery = ({ id, blocks, fulfilledPayments }: Peer): boolean =>
+  blocks.some(({ payments }) =>
+    payments.some(({ op, value: payee }) => op === fulfilledPayments.at(-1) && payee === id),
+  )
 
 /** A line of text that lists the nodes, with a partition marked between groups that are cut off from each other. */
 const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPageContext): readonly TintedText[] => {
@@ -171,26 +187,25 @@ const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPa
   ]
 }
 
-/** Creates the data source of a panel that shows a blockchain as a tree of blocks, including those mined in secret. */
-export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, TipsAtGoodsDelivery> = (
+/**
+ * Creates the data source of a panel that shows a blockchain as a tree of blocks, including those mined in secret. Its
+ * state remembers at which block each merchant (a shop that accepts coins) delivered the goods, in order to mark it.
+ */
+export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, DeliveryBlockByMerchant> = (
   definition,
   lab,
   path,
 ) => {
-  const { names = {} } = definition
+  const { names: displayNames = {} } = definition
   requireProtocolInLab('chain', lab, path)
-  for (const node of Object.keys(names)) requireNode(node, lab.nodes, [...path, 'names', node])
+  for (const node of Object.keys(displayNames)) requireNode(node, lab.nodes, [...path, 'names', node])
   return {
     observe: (deliveries, { effects }, run) => {
       const note = effects.find(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.delivers)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
-      // Every merchant emits the `delivers` note for every confirmed payment, whoever the payee (`value`) is. The panel
-      // marks only the deliveries for which the merchant itself was paid.
-      const isPaidToMerchant = merchant?.blocks.some(({ payments }) =>
-        payments.some(({ op, value }) => op === merchant.fulfilledPayments.at(-1) && value === note.node),
-      )
-      return merchant && isPaidToMerchant ? { ...deliveries, [note.node]: merchant.tip } : deliveries
+      if (merchant === undefined || !wasPaidForLatestDelivery({ ...merchant, id: note.node })) return deliveries
+      return { ...deliveries, [note.node]: merchant.tip }
     },
     picture: (run, pageContext, deliveries = {}) => {
       const peers = run.servers.flatMap(id => {
@@ -204,7 +219,7 @@ export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'ch
         for (let block = byId.get(id); block; block = byId.get(block.parent)) found.push(block)
         return found.reverse()
       }
-      const name = (id: string): string => lookup(names, id) ?? displayNameOf(run.lab, id as NodeId)
+      const name = (id: string): string => lookup(displayNames, id) ?? displayNameOf(run.lab, id as NodeId)
       const blockchain = {
         peers,
         deliveries,
