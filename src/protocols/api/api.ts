@@ -34,7 +34,7 @@ export const apiServerOptions = defineOptions({
   fields: {
     ...textListOption({
       default: ['all json 100'],
-      doc: 'What an item is made of: the name of each field, what it contains (json, text, base64 for an image, or sealed for incompressible bytes), and its size in bytes as JSON.',
+      doc: 'The fields of each item, written as `NAME CONTENT BYTES`. The content is json, text, base64 (an image) or sealed (encrypted, so incompressible), and the size is that as JSON. The default is one field, named all, with 100 bytes of JSON.',
     }),
     expects: `a list of fields such as "photo sealed 24000"; contents are ${PAYLOAD_CONTENT_KINDS.join(', ')}`,
     accepts: value =>
@@ -86,11 +86,15 @@ type ApiMemory = {
   config: ApiConfig
   cpuNs: number
   calls: number
+  /** The requests that wait for a free CPU core, oldest first. */
   waiting: Job[]
+  /** The job that each busy core is processing. */
   working: { [core: string]: Job }
+  /** The replies that slow start has sent only in part, by the id of their call. */
   sending: { [id: string]: OutgoingReply }
   /**
-   * The cache of encoded replies. A cache key combines the resource's key, its version and the request's parameters.
+   * The cache of encoded reply bodies, for the option `keepEncoded`. A simulated body has no real bytes, so an entry is
+   * just its size and CPU cost.
    */
   encoded: { [cacheKey: string]: EncodingCost }
   /** The most memory that the replies being built have taken at any one time. */

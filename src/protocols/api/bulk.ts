@@ -36,14 +36,14 @@ export const bulkTransferOptions = defineOptions({
     default: 0,
     doc: "The sender's maximum sending rate, in bytes per second; 0 for no limit.",
   }),
-  ratio: numberOption({ min: 1, default: 1, doc: 'The compression ratio of the data that the sender sends.' }),
+  ratio: numberOption({ min: 1, default: 1, doc: 'The compression ratio: with 4, a quarter of `totalBytes` is sent.' }),
 })
 
 type BulkConfig = ConfigOf<typeof bulkTransferOptions>
 
 /**
- * The size of a full piece. It is also the capacity of the rate limiter's token bucket, so an idle sender can send one
- * piece without waiting.
+ * A transfer is split into messages, called pieces, of at most this size. It is also the capacity of the rate limiter's
+ * token bucket, so an idle sender can send one piece without waiting.
  */
 const PIECE_BYTES = 64_000
 const RETRANSMIT_MS = 2000
@@ -64,8 +64,9 @@ type Transfer = {
 
 type BulkMemory = {
   config: BulkConfig
+  /** The transfers in progress, by the id of the write that started them. */
   open: { [op: string]: Transfer }
-  /** The tokens in the bucket, in bytes, as of `bucketAtUs`. */
+  /** The tokens in the rate limiter's bucket, in bytes, as of `bucketAtUs`. */
   bucket: number
   bucketAtUs: number
   /** The bytes received so far, including duplicates from retransmissions. */

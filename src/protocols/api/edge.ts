@@ -25,7 +25,7 @@ export const edgeCacheOptions = defineOptions({
   ttlMs: numberOption({ min: 0, default: 60_000, doc: 'How long the edge serves a response from its cache.' }),
   invalidate: booleanOption({
     default: true,
-    doc: 'After forwarding a write, the edge revalidates its copies of the written page, as HTTP requires.',
+    doc: 'After forwarding a write, the edge marks its copies of the written page as out of date, as HTTP requires.',
   }),
   headBytes: numberOption({
     integer: true,
@@ -86,8 +86,9 @@ const sendToOrigin = ({ config, cache }: EdgeMemory, id: string, request: ApiCal
 }
 
 /**
- * Forwards a request to the origin, unless it can share a pending fetch that no write has overtaken. `cacheKey` is
- * empty for a write, which is never shared or cached.
+ * Forwards a request to the origin, or lets it share an identical fetch that is in flight. A fetch is not shared if its
+ * resource has been written since it was sent (`isOvertaken`). `cacheKey` is empty for a write, which is never shared
+ * or cached.
  */
 const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, now: number, out: Out): void => {
   if (memory.config.origin === '') return
@@ -124,7 +125,10 @@ const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiCall, now: numb
   fetchFromOrigin(memory, cacheKey, { from, request }, now, out)
 }
 
-/** Invalidates every reply for the resource `key`, whether it is cached or still being fetched. */
+/**
+ * Marks the cached replies for the resource `key` as out of date, after a write. Fetches of it that are in flight may
+ * bring the old value, so they are marked as overtaken by the write, and their replies will not be cached.
+ */
 const invalidate = ({ cache, fetching }: EdgeMemory, key: string): void => {
   for (const entry of Object.values(cache)) if (entry.reply.key === key) entry.isInvalid = true
   for (const pending of Object.values(fetching)) if (pending.waiting[0]?.request.key === key) pending.isOvertaken = true

@@ -7,22 +7,24 @@ import type { Fact } from '../../kernel/view.ts'
 import { messageInfo } from '../shared/call-message.ts'
 import type { PayloadFormat } from './payload.ts'
 
+/** The client's half of one round trip in opening a connection. */
 export interface HandshakeHello {
   readonly t: 'hello'
   readonly op: RequestId
   /** Which round trip of the handshake this is: 1 for TCP (RFC 9293), 2 for TLS 1.3 (RFC 8446). */
   readonly n: number
 }
-/** The server's reply to the `HandshakeHello` with the same `n`. */
+/** The server's reply to a `HandshakeHello`. */
 export interface HandshakeWelcome {
   readonly t: 'welcome'
   readonly op: RequestId
+  /** Which round trip of the handshake this completes, counted from 1. */
   readonly n: number
 }
 
 /**
- * One call to the API: an HTTP request to read or write the resource `key`. A resource is a list of records, called
- * data items, such as the entries of a web page. A read asks for a range of them.
+ * One call to the API: an HTTP request to read or write the resource `key`. A resource is a list of items, such as the
+ * entries of a web page. A read asks for a range of them.
  */
 export interface ApiCall {
   readonly t: 'ask'
@@ -31,24 +33,26 @@ export interface ApiCall {
   readonly op: RequestId
   readonly kind: 'read' | 'write'
   readonly key: string
+  /** The value to write. A read ignores it. */
   readonly input: Json
-  /** The offset of the first data item to read in the resource's list. */
+  /** The start of the range to read, as an index into the resource's items. */
   readonly from: number
-  /** How many of the resource's data items to read. */
+  /** How many items to read. */
   readonly count: number
   /** The fields wanted from each item; empty for all. */
   readonly fields: readonly string[]
   readonly format: PayloadFormat
   readonly gzip: boolean
   /**
-   * The client's cached version, like the ETag in `If-None-Match` (RFC 9110, section 13.1.2); null if unconditional.
+   * The version that the client already has, like the ETag in `If-None-Match` (RFC 9110, section 13.1.2). Null if the
+   * read is unconditional.
    */
   readonly have: number | null
   /** Whether the client accepts a delta: only what has changed since its cached version (RFC 3229). */
   readonly delta: boolean
-  /** Whether the connection is new, so that the server must send its reply with slow start. */
+  /** Whether the connection is cold, that is, newly opened. The server must then reply with TCP slow start. */
   readonly cold: boolean
-  /** The size on the wire. Only the headers count, because a request's body is taken to be empty. */
+  /** The simulated size on the wire. It counts only the headers, and ignores the size of a write's `input`. */
   readonly bytes: number
 }
 
@@ -56,31 +60,32 @@ export interface ApiCall {
 export type HttpStatus = 200 | 204 | 226 | 304
 
 /**
- * The reply to an `ApiCall`. It carries the resource's whole `value` even with status 304 or 226, because only
- * `bytes` models what is transferred.
+ * The reply to an `ApiCall`. A read always gets the resource's whole `value`, even if the status says "not modified" or
+ * "only the changes". Only `bytes` models what is transferred.
  */
 export interface ApiReply {
   readonly t: 'reply'
+  /** The id of the call that this answers. The client's operation, `op`, may make several calls. */
   readonly id: string
   readonly op: RequestId
   readonly status: HttpStatus
   readonly key: string
   readonly value: Json
   readonly version: number
-  /** The number of data items that the request asked for; 0 for a write. */
+  /** How many of the resource's items the reply covers, which is as many as were asked for; 0 for a write. */
   readonly count: number
   /**
    * The size on the wire: the headers plus the body, after any compression. Bytes that were already sent in
    * `SlowStartChunk`s are not included.
    */
   readonly bytes: number
-  /** The client's CPU time to read the body, that is, to decompress and parse it (`EncodingCost.decodeNs`). */
+  /** The CPU time that the client needs to decompress and parse the body. */
   readonly readNs: number
 }
 
 /**
- * The part of a reply that fits in one congestion window. It has a size but no content. Replies are split only on new
- * connections, to model TCP slow start.
+ * One congestion window's worth of a large reply on a new connection, to model TCP slow start. A chunk has only a size.
+ * The content arrives with the last part, which is the `ApiReply` itself.
  */
 export interface SlowStartChunk {
   readonly t: 'chunk'
@@ -107,7 +112,7 @@ const formatCondition = ({ have: cachedVersion }: ApiCall): string =>
 export const bytesFact = (label: string, bytes: number): Fact =>
   bytes < 1000 ? numberFact(label, bytes, ' B') : decimalFact(label, bytes / 1000, bytes < 10_000 ? 1 : 0, ' kB')
 
-/** A size as `512 B`, `1.5 kB` or `351 kB`, where a kB is 1000 bytes. */
+/** A size as `512 B`, `1.5 kB` or `351 kB`, where a kB is 1000 bytes. It reuses a fact's text, so that both agree. */
 export const formatBytes = (bytes: number): string => bytesFact('', bytes).value
 
 const STATUS_LABELS: { readonly [status in HttpStatus]: string } = {
@@ -118,8 +123,9 @@ const STATUS_LABELS: { readonly [status in HttpStatus]: string } = {
 }
 
 /**
- * The label, purpose and size of an API message. Requests and replies are labelled in compact HTTP, such as `GET x` and
- * `200 1.5 kB`.
+ * The label, purpose and size of an API message. Calls and replies are labelled in compact HTTP, such as `GET x`, `200
+ * 1.5 kB` or `226 delta 800 B`. The other labels use everyday words instead of the messages' tags: `open 1` and `opened
+ * 1` for a handshake's first round trip, and `part` and `ack` for slow start.
  */
 export const describeApiMessage = (m: ApiMessage): MessageInfo => {
   switch (m.t) {

@@ -20,7 +20,7 @@ export const PAYLOAD_CONTENT_KINDS = [
   'json', // records
   'text', // prose
   'base64', // an image in base64
-  'sealed', // incompressible bytes, such as ciphertext
+  'sealed', // encrypted bytes, which look random and so do not compress
 ] as const
 type ContentKind = (typeof PAYLOAD_CONTENT_KINDS)[number]
 /** How a body is encoded. `binary` stands for Protocol Buffers and the like. */
@@ -28,13 +28,14 @@ export type PayloadFormat = 'json' | 'binary'
 
 /** One part of a response body, with its uncompressed size as JSON. */
 export interface PayloadPart {
+  /** The kind of content, which decides how well the part compresses. */
   readonly content: ContentKind
   readonly bytes: number
 }
 
 /**
- * Measured sizes in bytes before and after gzip. Other sizes are interpolated linearly, or extrapolated from the last
- * segment.
+ * Sizes in bytes before and after gzip, as `bench/payload.ts` measured them on generated content of each kind. Other
+ * sizes are interpolated linearly, or extrapolated from the last segment.
  */
 const GZIP_SIZES: { readonly [content in ContentKind]: readonly (readonly [before: number, after: number])[] } = {
   json: [
@@ -66,7 +67,11 @@ const GZIP_SIZES: { readonly [content in ContentKind]: readonly (readonly [befor
   ],
 }
 
-/** The size of each kind of content in the binary format, as a fraction of its size as JSON. */
+/**
+ * The size of each kind of content in the binary format, as a fraction of its size as JSON. Records lose their field
+ * names, which we guess halves them. An image no longer needs base64, which takes 4 bytes for every 3. Prose and
+ * encrypted (`sealed`) bytes stay as they are.
+ */
 const BINARY_SIZE_RATIO: { readonly [content in ContentKind]: number } = { json: 0.5, text: 1, base64: 0.75, sealed: 1 }
 
 const ENCODE_NS_PER_BYTE: { readonly [content in ContentKind]: number } = {
@@ -97,14 +102,17 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
 }
 
 /**
- * The gzipped size of content that takes `formattedBytes` in the chosen format and `jsonBytes` as JSON. We assume that
- * both formats compress to the same size, so the estimate uses `jsonBytes`. Incompressible data is gzip's worst case,
- * and so caps the estimate.
+ * The gzipped size of one part of a body. The part takes `jsonBytes` as JSON, and `formattedBytes` in the format in
+ * which it is sent, which is JSON or binary.
  */
 const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number => {
+  // Encrypted (`sealed`) bytes are gzip's worst case.
   const sizeIfIncompressible = interpolateGzipSize('sealed', formattedBytes)
+  // An image is compressed already. Gzip can only win back the overhead of base64, which the binary format does not
+  // have.
   const isImageInBinaryFormat = content === 'base64' && formattedBytes < jsonBytes
   if (isImageInBinaryFormat) return sizeIfIncompressible
+  // We assume that the JSON and the binary form of the same content compress to the same size.
   return Math.min(interpolateGzipSize(content, jsonBytes), sizeIfIncompressible)
 }
 
@@ -121,7 +129,11 @@ export interface EncodingCost {
 const sumBy = <Item>(parts: readonly Item[], amountOf: (part: Item) => number): number =>
   parts.reduce((total, part) => total + amountOf(part), 0)
 
-/** An empty body costs nothing, even with `gzip`. */
+/**
+ * Estimates the size of a response body in the given `format`, with or without gzip, and the CPU time to encode and
+ * decode it. `jsonParts` gives the size of each part as JSON, whatever the `format`. For an empty body, every size and
+ * time is 0.
+ */
 export const estimateEncodingCost = (
   jsonParts: readonly PayloadPart[],
   format: PayloadFormat,

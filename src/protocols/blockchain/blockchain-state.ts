@@ -61,8 +61,9 @@ export type BlockchainMemory = {
   delivered: string[]
   attack: DoubleSpendAttack | null
   /**
-   * When the `draw` timer was set, by this node's clock. Protocols have no random number generator, so that timer's
-   * random delay supplies the randomness for the mining time.
+   * When this miner began to draw a random number, by its own clock. Protocols have no random number generator, so the
+   * miner sets a timer with a random delay. When the timer fires, the time elapsed since this moment is the number,
+   * from which the miner computes how long its next block takes.
    */
   drawTimerSetAtUs: number
 }

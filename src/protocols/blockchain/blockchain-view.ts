@@ -22,8 +22,8 @@ export const blockchainView = ({ disk: { chain, deepestReorg, mined }, memory }:
   for (const [coin, { payment, height }] of Object.entries(chain.spent)) {
     const depth = confirmationsOf(chain, coin)
     mostConfirmations = Math.max(mostConfirmations, depth)
-    const copy = { value: payment.value, version: `block ${height}`, op: payment.op }
-    values[coin] = depth < config.confirmations ? { ...copy, tentative: true } : copy
+    const coinValue = { value: payment.value, version: `block ${height}`, op: payment.op }
+    values[coin] = depth < config.confirmations ? { ...coinValue, tentative: true } : coinValue
   }
   // An attacker shows its own version of events: on its secret fork, the coin was paid to the attacker itself.
   const firstSecretBlock = attack?.secretBlocks[0]
@@ -37,6 +37,7 @@ export const blockchainView = ({ disk: { chain, deepestReorg, mined }, memory }:
     numberFact('confirmations', mostConfirmations, ` of ${config.confirmations}`),
     numberFact('re-org', deepestReorg),
     numberFact('power', config.power, '%'),
+    // The block on top of which the node is mining.
     { label: 'builds', value: secretTip === undefined ? `block ${chain.height}` : `secret ${secretTip.height}` },
     numberFact('mined', mined),
   ]
@@ -46,7 +47,7 @@ export const blockchainView = ({ disk: { chain, deepestReorg, mined }, memory }:
 /** What panels need to draw a node's tree of blocks, including an attacker's secret ones. */
 export const blockchainDetails = ({
   disk: { chain },
-  memory: { attack, config, delivered },
+  memory: { attack, config, delivered: fulfilledPayments },
 }: BlockchainNodeState): NodeDetails => ({
   blockchain: {
     blocks: [...knownBlocks(chain), ...(attack?.secretBlocks ?? [])],
@@ -58,6 +59,6 @@ export const blockchainDetails = ({
     confirmationsByPayment: Object.fromEntries(
       Object.values(chain.spent).map(({ payment }) => [payment.op, confirmationsOf(chain, payment.key)]),
     ),
-    fulfilledPayments: [...delivered],
+    fulfilledPayments: [...fulfilledPayments],
   },
 })

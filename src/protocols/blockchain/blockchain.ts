@@ -14,8 +14,8 @@
  * and the public payment has enough confirmations for the merchant to deliver.
  *
  * Mining is simulated by a timer with an exponentially distributed duration. A protocol's only source of randomness is
- * a timer with a uniformly random delay. So a miner first sets such a timer, measures its delay, and computes the
- * mining time from that delay.
+ * a timer with a uniformly random delay. So a miner first sets such a timer, and measures the delay to get a random
+ * number u between 0 and 1. The mining time is then -ln(u) times the mean. This first wait adds up to 10 ms a block.
  *
  * A block's id is its digest, so nobody can alter another miner's block. All blocks have the same difficulty, so the
  * longest chain is the heaviest. Payments are not signed. A coin can be spent only once on each chain.
@@ -60,8 +60,8 @@ type BlockchainMessage =
   | { readonly t: 'ask'; readonly id: string }
 
 /**
- * - `draw` fires after a random delay. Protocols have no random number generator, so the miner measures the delay and
- *   uses it as a random number.
+ * - `draw` serves to draw a random number, because protocols have no random number generator. It fires after a random
+ *   delay, and the miner takes the elapsed time as the number.
  * - `mine` fires when the miner finds a block.
  * - `publish` makes a double-spending attacker reveal its secret fork.
  */
@@ -69,8 +69,9 @@ type Timer = 'draw' | 'mine' | 'publish'
 type Out = Outbox<BlockchainMessage, Timer>
 
 /**
- * The `draw` timer fires after a random delay between 1 µs and this limit. That delay is a miner's only source of
- * random numbers, so the limit is also the number of possible values.
+ * Protocols have no random number generator. To get a random number, a miner sets a timer with a random delay between 1
+ * µs and this limit, and measures how long it takes to fire. A higher limit would give more possible values, but would
+ * delay every block for longer.
  */
 const MAX_RANDOM_DELAY_US = 10_000
 const MAX_MEMPOOL_PAYMENTS = 64
@@ -128,8 +129,8 @@ const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => 
 }
 
 /**
- * Starts mining the next block, unless the node has no hash power. Mining times are memoryless, so there is no need to
- * start again when the tip changes.
+ * Starts mining the next block, unless the node has no hash power. The first step is to draw a random number for the
+ * mining time. Mining times are memoryless, so there is no need to start again when the tip changes.
  */
 const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
   out.cancelTimer('mine')
@@ -137,19 +138,28 @@ const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
     out.cancelTimer('draw')
     return
   }
-  // Protocols have no random numbers, only timers with random delays. `scheduleNextBlock` turns this timer's delay into
-  // the mining time.
+  requestRandomNumber(memory, now, out)
+}
+
+/**
+ * Sets a timer whose only purpose is to yield a random number, because protocols have no random number generator. The
+ * simulator picks the delay at random, and `readRandomNumber` measures it when the timer fires.
+ */
+const requestRandomNumber = (memory: BlockchainMemory, now: number, out: Out): void => {
   memory.drawTimerSetAtUs = now
   out.setTimer('draw', { minUs: 1, maxUs: MAX_RANDOM_DELAY_US })
 }
 
+/** The time since `requestRandomNumber` set its timer, scaled to a uniformly random number strictly between 0 and 1. */
+const readRandomNumber = ({ drawTimerSetAtUs }: BlockchainMemory, now: number): number =>
+  Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
+
 /**
- * Sets the timer for finding the next block. Inverse transform sampling turns the uniformly random delay of the `draw`
- * timer, which has just fired, into an exponentially distributed mining time.
+ * Sets the timer that fires when this miner finds its next block. `uniform` is a random number between 0 and 1, which
+ * inverse transform sampling turns into an exponentially distributed mining time.
  */
-const scheduleNextBlock = ({ config, drawTimerSetAtUs }: BlockchainMemory, now: number, out: Out): void => {
-  const uniform = Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
-  const meanUs = (config.blockMs * 1000 * 100) / config.power
+const scheduleNextBlock = ({ blockMs, power: hashPowerPercent }: BlockchainConfig, uniform: number, out: Out): void => {
+  const meanUs = (blockMs * 1000 * 100) / hashPowerPercent
   out.setTimer('mine', usToDelay(Math.round(-Math.log(uniform) * meanUs)))
 }
 
@@ -243,8 +253,8 @@ const considerPublishing = ({ disk, memory }: BlockchainNodeState, out: Out): vo
   const { attack, config } = memory
   if (attack?.phase !== 'race') return
   const isConfirmed = confirmationsOf(disk.chain, attack.payment.key) >= config.confirmations
-  // The merchant sees the public payment confirmed at about the same time as the attacker does. Wait briefly, so that
-  // the goods are handed over before the secret fork is published.
+  // The merchant sees the public payment confirmed at about the same time as the attacker does. The attacker waits
+  // briefly, so that the goods are handed over before it publishes its fork. A tenth of a block time is a rough choice.
   if (isConfirmed && attackerLead(attack, disk.chain) > 0) out.setTimer('publish', msToDelay(config.blockMs / 10))
 }
 
@@ -297,7 +307,7 @@ const on = (
       receive(state, event.from, event.message, out)
       break
     case 'timer':
-      if (event.timer === 'draw') scheduleNextBlock(memory, event.now, out)
+      if (event.timer === 'draw') scheduleNextBlock(memory.config, readRandomNumber(memory, event.now), out)
       else if (event.timer === 'mine') onBlockMined(state, event.now, out)
       else publish(state, out)
       break

@@ -10,7 +10,10 @@ import { digestOf } from '../shared/digest.ts'
 export type Payment = {
   readonly op: RequestId
   readonly key: string
-  /** The recipient's name. A payment has no amount. */
+  /**
+   * The coin's new owner. Clients pay by writing to the coin as to a key, so this is the value that was written, such
+   * as `'bob'`.
+   */
   readonly value: Json
   /**
    * The client that paid, to which the merchant replies. The reply must quote `attempt`, the number of the client's
@@ -56,7 +59,10 @@ export type Blockchain = {
   spent: { [coin: string]: { readonly payment: Payment; readonly height: number } }
 }
 
-/** Blocks further than this below the tip are pruned. The coins spent in them stay in `spent`. */
+/**
+ * Blocks further than this below the tip are pruned. The coins spent in them stay in `spent`. A fork that branches off
+ * a pruned block has no known parent, so its blocks count as orphans.
+ */
 const MAX_DEPTH_BLOCKS = 200
 /** Pruning visits every block, so it is done only when the height is a multiple of this. */
 const PRUNE_EVERY_BLOCKS = 20

@@ -95,12 +95,12 @@ type Memory = {
   /** All generals, sorted by name. The first is the commander. */
   readonly generals: readonly NodeId[]
   config: Config
-  /** The current battle. Each battle is one instance of the algorithm. */
+  /** The current instance of the algorithm. Lessons call each instance a battle. */
   instance: BattleState
-  /** Messages for the next battle, which has not yet started by this general's clock. */
+  /** Messages for the next instance (battle), which has not yet started by this general's clock. */
   earlyMessages: { readonly from: NodeId; readonly message: GeneralsMessage }[]
 }
-/** `dawn` starts the next battle. `round` ends the current round. */
+/** `dawn` starts the next battle, that is, the next instance of the algorithm. `round` ends the current round. */
 type Timer = 'dawn' | 'round'
 type Out = Outbox<GeneralsMessage, Timer>
 
@@ -129,7 +129,8 @@ const decide = ({ instance }: Memory, order: Order, out: Out): void => {
 }
 
 /**
- * Starts the algorithm afresh for the next battle. The commander sends its order, obeys it, and has nothing more to do.
+ * Starts a battle, which is one instance of the algorithm. The commander sends its order, obeys it, and has nothing
+ * more to do.
  */
 const startBattle = (memory: Memory, now: number, out: Out): void => {
   const { config, self } = memory
@@ -166,8 +167,8 @@ const endRound = (memory: Memory, out: Out): void => {
   instance.round += 1
   if (!isLast) out.setTimer('round', msToDelay(config.roundMs))
   else if (config.algorithm === 'oral') decide(memory, majorityOrder(memory, [commanderOf(memory)]), out)
-  // With signed messages, retreat unless exactly one distinct order was received. With at most m traitors and no late
-  // messages, all loyal lieutenants have received the same orders.
+  // With signed messages, retreat unless exactly one distinct order was received. All loyal lieutenants have received
+  // the same orders, provided that there are at most `config.m` traitors and no message was late.
   else decide(memory, instance.signedOrders.length === 1 ? (instance.signedOrders[0] as Order) : 'retreat', out)
 }
 
@@ -335,8 +336,9 @@ const evidenceFacts = ({ instance, config }: Memory): readonly Fact[] => {
 }
 
 /**
- * One fact for each other general, including the commander, with the order received from that general: `report 1` might
- * be `n1 attack`. This is only for OM(1), in which each general reports just one order.
+ * What each other general has told this lieutenant, as one fact per general. The labels `report 1`, `report 2` and so
+ * on number those generals by name. A value reads `n1 attack`, or `n1 -` if nothing has arrived. The caller must check
+ * that the algorithm is OM(1), in which each general reports just one order.
  */
 const reportedOrderFacts = ({ instance, generals, self }: Memory): readonly Fact[] => {
   const orderBySender = new Map(

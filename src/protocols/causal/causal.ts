@@ -48,14 +48,17 @@ export const causalReplicaOptions = defineOptions({
 
 type CausalConfig = ConfigOf<typeof causalReplicaOptions>
 
-/** A node between two restarts: the node's name, with a new suffix after each restart. */
+/**
+ * Identifies one lifetime of a node, from a start until the next crash. The first id is the node's name, such as `n1`.
+ * A restart appends its time in microseconds, as in `n1~2500000`.
+ */
 type IncarnationId = string
 
 /** For each writer, the largest n such that its writes 1 to n have all been applied. */
 type VectorClock = { readonly [writer: IncarnationId]: number }
 
 type Write = {
-  /** The writer. */
+  /** The writer. A restarted node counts as a new writer, because it may have forgotten which `n` it has used. */
   readonly by: IncarnationId
   /** The write's sequence number, counted from 1 for each writer. */
   readonly n: number
@@ -77,7 +80,9 @@ type ReplicatedWrite = { readonly t: 'write'; readonly write: Write }
  * whose arrival prompted this message, and serves only to label it in the trace.
  */
 type CumulativeAck = { readonly t: 'have'; readonly by: IncarnationId; readonly n: number; readonly op: RequestId }
-/** A node that has restarted, and may have lost writes, asks a peer for every write that the peer has applied. */
+/**
+ * A node that has started anew after a crash may have lost writes. It asks a peer for all that the peer has applied.
+ */
 type ResyncRequest = { readonly t: 'anew' }
 type ResyncReply = { readonly t: 'all'; readonly writes: readonly Write[] }
 
@@ -128,7 +133,10 @@ const winningWrite = (writes: readonly Write[], key: string): Write | undefined 
       undefined,
     )
 
-/** Applies a write. The `applied` note means that the key's visible value changed, so a losing write gets none. */
+/**
+ * Applies a write. It adds an `applied` note to the trace only if the write becomes the key's visible value, which it
+ * does not if an applied write has a later timestamp.
+ */
 const applyWrite = ({ disk }: CausalState, write: Write, out: Out): void => {
   const { key, op } = write
   const before = winningWrite(disk.applied, key)
@@ -158,7 +166,7 @@ const applyDeliverable = (state: CausalState, out: Out): void => {
   }
 }
 
-/** Whether this node made the write, even before a restart, and `peer` has not acknowledged it. */
+/** Whether this node made the write, in any of its incarnations, and `peer` has not acknowledged it. */
 const isUnacknowledged = ({ disk }: CausalState, peer: NodeId, write: Write): boolean =>
   disk.incarnationIds.includes(write.by) && write.n > (disk.acknowledged[`${peer} ${write.by}`] ?? 0)
 
@@ -299,8 +307,8 @@ const view = ({ disk }: CausalState): NodeView => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
     return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // In a lab's card template, `{x}` shows the value of the key `x`, or else the fact labelled `x`. So a key whose only
-  // write is held back shows as `held: 5`.
+  // These facts let a card show `held: 5` for a store key `x` whose only write is held back. Such a key has no entry in
+  // `values`. The placeholder `{x}` on a card then falls back to the fact labelled `x`, so the key is the label.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',

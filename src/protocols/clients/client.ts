@@ -43,14 +43,17 @@ import {
 } from '../shared/retry-policy.ts'
 import { timerSubject } from '../shared/timer.ts'
 
-/** The options of the protocol `client`, which most stores share. Other clients, such as PBFT's, declare their own. */
+/**
+ * The options of the protocol `client`, the general-purpose client of a data store such as Raft or a quorum store.
+ * Other clients, such as PBFT's, declare their own.
+ */
 export const storeClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The nodes that the client may ask, in this order.' }),
   at: nodeOption({
     default: '',
     doc: 'The node nearest to the client, which the client asks first; empty for none.',
   }),
-  stick: booleanOption({ default: false, doc: 'The client asks only its nearest node, `at`.' }),
+  stick: booleanOption({ default: false, doc: 'The client sticks to its nearest node, `at`, and never asks another.' }),
   idempotencyKeys: booleanOption({
     default: false,
     doc: 'The client numbers its operations, so that a server can recognise retries and keep the operations in order.',
@@ -74,9 +77,12 @@ type ClientConfig = ConfigOf<typeof storeClientOptions>
 
 type OpenOperation = {
   readonly request: ClientRequest
-  /** The operation's sequence number, the same in all its attempts; null if the `idempotencyKeys` option is off. */
+  /**
+   * The operation's sequence number, the same in all its attempts. Together with the client's name, it is the
+   * idempotency key. Null if the `idempotencyKeys` option is off.
+   */
   readonly seq: number | null
-  // How many calls have been sent, including those after a redirect. This is also the number of the latest attempt.
+  /** How many calls have been sent, including those after a redirect. This is also the number of the latest attempt. */
   attempts: number
   /** The attempt in flight; null during the backoff before a retry. */
   currentAttempt: InFlightAttempt | null
@@ -110,10 +116,10 @@ type Out = Outbox<ClientWireMessage, RetryTimer>
 /** After this many redirects in a row, the client stops following them and counts the attempt as failed. */
 const MAX_REDIRECTS = 5
 
-/** The servers to try, in order: first the one next to the client (`at`), then the others unless `stick` is set. */
-const serversOf = ({ servers, at, stick }: ClientConfig): readonly NodeId[] => {
-  if (at === '') return servers
-  return stick ? [at] : [at, ...servers.filter(server => server !== at)]
+/** The servers to try, in order: first the client's home server, then the others unless the client is sticky. */
+const serversOf = ({ servers, at: homeServer, stick: isSticky }: ClientConfig): readonly NodeId[] => {
+  if (homeServer === '') return servers
+  return isSticky ? [homeServer] : [homeServer, ...servers.filter(server => server !== homeServer)]
 }
 
 const completeOperation = (

@@ -51,14 +51,24 @@ const ROUNDING_ERROR_US = 2
  * the round trip, plus the possible drift since the request. The bound holds only if the local clock drifts by at most
  * `maxDriftPpm` and nobody sets it.
  */
-export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: number, maxDriftPpm: number): number =>
-  Math.ceil(roundTripUs / 2 + (Math.abs(now - askedUs) * maxDriftPpm) / (1e6 - maxDriftPpm)) + ROUNDING_ERROR_US
+export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: number, maxDriftPpm: number): number => {
+  // The elapsed time is read off the drifting clock itself. At its slowest, that clock counts only `1e6 - maxDriftPpm`
+  // microseconds in a true second, and so loses `maxDriftPpm` of them.
+  const maxDriftUs = (Math.abs(now - askedUs) * maxDriftPpm) / (1e6 - maxDriftPpm)
+  return Math.ceil(roundTripUs / 2 + maxDriftUs) + ROUNDING_ERROR_US
+}
 
+const NTP_PACKET_BYTES = 48
+
+/**
+ * Describes a request for the time or its reply. Every exchange after the first counts as heartbeats, which diagrams
+ * can hide.
+ */
 export const describeTimeMessage = (message: TimeMessage): MessageInfo => {
   const label = message.t === 'time?' ? 'time?' : formatUsAsSeconds(message.serverUs)
   const purpose = message.t === 'time?' ? 'request' : 'reply'
-  // Every query after the first (`again`) counts as a heartbeat, which diagrams can hide. An NTP packet has 48 bytes.
-  return messageInfo(label, message.again ? 'heartbeat' : purpose, 48, null, label)
+  // The label is short enough to be the message's word on the map too.
+  return { ...messageInfo(label, message.again ? 'heartbeat' : purpose, NTP_PACKET_BYTES), word: label }
 }
 
 export const timeServerOptions = defineOptions({})

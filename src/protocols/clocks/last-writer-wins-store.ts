@@ -72,8 +72,8 @@ type Memory = {
   // The round trip and clock correction measured from the time server's latest reply. Null before the first reply.
   sample: ClockSample | null
   /**
-   * How far the corrected clock may be off (TrueTime's epsilon), recomputed at each of the node's events. Always 0
-   * without `commitWait`.
+   * How far the local clock may be off even after the correction from the time server (TrueTime's epsilon). It is
+   * recomputed at each of the node's events, and is always 0 without `commitWait`.
    */
   uncertaintyUs: number
   /** The lower bound on the true time (TrueTime's `earliest`) at the node's last event. Only for display. */
@@ -208,8 +208,9 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
 }
 
 /**
- * A replica of a store that orders writes by the timestamps of physical clocks, optionally with Spanner's commit wait.
- * Lab files call it `stamped-store`.
+ * A replica of a store that stamps each write with its physical clock and keeps the latest, optionally with Spanner's
+ * commit wait. It can correct its clock by asking a time server, at the start and whenever the timer `ask` fires. Lab
+ * files call it `stamped-store`, after the timestamps.
  */
 export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config> = {
   name: 'stamped-store',

@@ -22,9 +22,15 @@ import { type ConfigOf, defineOptions, enumOption } from '../options.ts'
 
 const CLOCK_KINDS = ['wall', 'lamport', 'vector', 'hybrid'] as const
 
+/** A write to this key makes the node send its versions to the node that the value names: `write(alice to bob)`. */
+const SEND_KEY = 'to'
+
+/** A note's `mark` names its event in the space-time diagram. With this one, only the timestamp is shown. */
+const NO_EVENT_NAME = ''
+
 export const logicalClocksOptions = defineOptions({
   clock: enumOption(CLOCK_KINDS, {
-    doc: 'The clock whose timestamps appear on the lanes and decide which values are kept.',
+    doc: 'The clock that decides which of two writes is later, and so replaces the other. The space-time diagram shows its timestamps.',
   }),
 })
 
@@ -45,15 +51,22 @@ type Message = { readonly op: RequestId; readonly stamps: Stamps; readonly versi
 type Memory = {
   readonly self: NodeId
   readonly nodes: readonly NodeId[]
-  // The kind of clock that decides which versions are kept. `stamps` holds the latest reading of every kind.
+  /** The kind of clock that decides which versions are kept. */
   clock: ClockKind
+  /**
+   * The latest reading of every kind of clock. All are kept, because panels compare them and `clock` can change during
+   * a run.
+   */
   stamps: Stamps
   // The latest version of the shared value. With vector clocks there may be several concurrent versions (siblings).
   versions: readonly Version[]
   lastWriteStamps: Stamps | null
 }
 
-/** The timestamps of the node's next event. Pass the message's timestamps as `received` if the event is a receive. */
+/**
+ * The timestamps of the node's next event. For a receive, pass the message's timestamps as `received`, and the logical
+ * clocks first catch up with them. The default changes nothing, because a clock has already caught up with itself.
+ */
 const nextStamps = ({ self, nodes, stamps: current }: Memory, nowUs: number, received = current): Stamps => {
   const wall = Math.floor(nowUs / 1e6)
   const time = Math.max(wall, current.hybrid.time, received.hybrid.time)
@@ -108,7 +121,10 @@ const lastWriteFacts = ({ lastWriteStamps }: Memory): readonly Fact[] =>
     ? []
     : CLOCK_KINDS.map(clock => textFact(`wrote-${clock}`, formatStamp(clock, lastWriteStamps)))
 
-/** A peer that stamps each write, send and receive with a wall, Lamport, vector and hybrid logical clock. */
+/**
+ * A peer that stamps each write, send and receive with a wall, Lamport, vector and hybrid logical clock. Labs have no
+ * operation for sending, so they script a send as a write to the special key `to`, with the recipient as the value.
+ */
 export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = {
   name: 'logical-clocks',
   revision: 2,
@@ -127,13 +143,13 @@ export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = 
     memory.stamps = stamps
     if (event.type === 'message') {
       for (const version of event.message.versions) mergeVersion(memory, version)
-      return out.note('receives', { mark: '', stamp, from: event.from, values: valuesOf(memory.versions) })
+      return out.note('receives', { mark: NO_EVENT_NAME, stamp, from: event.from, values: valuesOf(memory.versions) })
     }
     const { id, key, input } = event.request
     const value = String(input)
-    if (key === 'to') {
+    if (key === SEND_KEY) {
       out.send(value as NodeId, { op: id, stamps, versions: memory.versions })
-      out.note('sends', { mark: '', stamp, to: value })
+      out.note('sends', { mark: NO_EVENT_NAME, stamp, to: value })
     } else {
       mergeVersion(memory, { value, by: memory.self, stamps })
       memory.lastWriteStamps = stamps
@@ -152,7 +168,7 @@ export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = 
         ...(memory.clock === 'wall' || memory.clock === 'lamport' ? { amount: memory.stamps[memory.clock] } : {}),
       },
       // The vector timestamp of this node's latest write, as one fact per node. `knew-bob` is the number of Bob's
-      // events that the writer knew of.
+      // events that this node knew of when it wrote.
       ...memory.nodes.map((node, index) => numberFact(`knew-${node}`, memory.lastWriteStamps?.vector[index] ?? 0)),
       ...(memory.clock === 'vector' && memory.versions.length > 0
         ? [textFact('versions', formatKeptVersions(memory).join(' '))]

@@ -59,7 +59,7 @@ type UndecidedTransaction = { readonly from: NodeId; readonly call: Call; yesVot
 
 /**
  * Every decision that the coordinator has made, by `op`, the id of the client's operation. None is ever removed. A
- * transaction that is neither here nor in `undecided` is presumed to have aborted.
+ * transaction that is not here is presumed to have aborted, unless its votes are still being collected.
  */
 export type TwoPhaseCommitCoordinatorDisk = { decisions: { [op: string]: Decision } }
 export type TwoPhaseCommitCoordinatorMemory = {
@@ -141,8 +141,8 @@ const receiveAck = ({ disk, memory }: CoordinatorState, from: NodeId, op: Reques
  * Answers a participant that asks for the decision on a transaction. There is no reply while votes are still being
  * collected.
  *
- * An unknown transaction is presumed to have aborted. Unlike in the R* paper, that abort is recorded. Otherwise the
- * client's retry, which has the same id, could commit the transaction after all.
+ * An unknown transaction is presumed to have aborted. Textbook presumed abort records nothing, but here the abort is
+ * recorded. Otherwise the client's retry, which has the same id, could commit the transaction after all.
  */
 const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: RequestId, out: Out): void => {
   if (memory.undecided[op] !== undefined) return
