@@ -151,8 +151,9 @@ export const receiveStatus = (state: PbftState, from: NodeId, status: Status, ou
 type StateTransfer = Extract<PbftMessage, { t: 'state' }>
 
 /**
- * Handles a state transfer. If the received state is newer than this replica's and a quorum has certified it, the
- * replica installs it and makes it the stable checkpoint. Returns whether the state was installed.
+ * Handles a state transfer, in which another replica sends its state machine as it was after sequence number `n`. If
+ * that state is newer than this replica's and `proof` certifies it, the replica installs it and makes it the stable
+ * checkpoint. Returns whether the state was installed.
  */
 export const receiveStateTransfer = (
   state: PbftState,
@@ -165,6 +166,7 @@ export const receiveStateTransfer = (
   disk.machine = copyJson(machine)
   disk.executed = n
   stabilize(disk, n, machine, proof, out)
+  // `through` is the highest sequence number that the replica accepts from now on.
   out.note('state transfer', { n, through: highWaterMark(state) })
   return true
 }

@@ -128,7 +128,7 @@ const view = ({ memory: { current, waiting } }: Client): NodeView => ({
   ],
 })
 
-/** The client of a PBFT store. It accepts a result once enough replicas have returned it. */
+/** The client of a PBFT store. By default, it accepts a result once f + 1 replicas have returned it. */
 export const pbftClient: Protocol<Disk, Memory, PbftMessage, 'retry', Config> = {
   name: 'pbft-client',
   revision: 2,

@@ -13,17 +13,18 @@ import type { KvMachineState } from '../shared/kv-machine.ts'
 // nothing to a third party. A signature covers only the payload, not the message's type field `t`. Each payload that
 // a replica signs therefore names its own type in `is`, so that a prepare cannot pass for a commit.
 
-/** The position that the primary assigns to a request: the paper's n. */
+/** A request's position in the order of execution, which the primary assigns. The PBFT paper calls it n. */
 type SequenceNumber = number
-/** A client's own count of its requests: the paper's timestamp t. */
+/** A client's own count of its requests. The PBFT paper calls it the timestamp t. */
 type ClientRequestCounter = number
 type Digest = string
 
 /**
- * A client's request, the paper's <REQUEST, o, t, c>. Unlike a `Call`, it is signed, and is the same in every retry.
+ * A client's request, which travels inside a `Signed` and is the same in every retry. In the PBFT paper's <REQUEST, o,
+ * t, c>, the operation o is `kind`, `key` and `input`, the timestamp t is `seq`, and c is `client`.
  */
 export type PbftRequest = {
-  /** The operation's id. The paper's o is `kind`, `key` and `input`. */
+  /** The operation's unique id, such as `alice#1`. */
   readonly op: RequestId
   readonly seq: ClientRequestCounter
   readonly client: NodeId
@@ -31,7 +32,7 @@ export type PbftRequest = {
   readonly key: string
   readonly input: Json
 }
-/** A vote to give a request a sequence number. */
+/** A vote to give a request the sequence number `n`. `value` is the digest of that request. */
 type Vote<Phase> = { readonly is: Phase; readonly view: number; readonly n: SequenceNumber; readonly value: Digest }
 /** The primary's proposal to give a request a sequence number. It also counts as the primary's vote. */
 export type PbftPrePrepare = Vote<'pre-prepare'>
@@ -39,19 +40,24 @@ export type PbftPrePrepare = Vote<'pre-prepare'>
 export type PbftPrepare = Vote<'prepare'>
 /** A replica's vote that the request is prepared: it has the pre-prepare and enough matching prepares. */
 export type PbftCommit = Vote<'commit'>
-/**
- * A replica's result for the request with the id `op`. `seq` echoes the client's own counter (the paper's t), and
- * `view` tells the client who the primary is.
- */
+/** A replica's result for the request with the id `op`. */
 export type PbftReply = {
+  /** The payload's type. It repeats the enclosing message's `t`, which the signature does not cover. */
   readonly is: 'reply'
+  /** Tells the client who the primary is. */
   readonly view: number
   readonly op: RequestId
+  /** Echoes the request's `seq`. */
   readonly seq: ClientRequestCounter
   readonly output: Json
 }
-/** A replica's statement of the digest of its state after executing the request with sequence number `n`. */
-export type PbftCheckpoint = { readonly is: 'checkpoint'; readonly n: SequenceNumber; readonly value: Digest }
+/** A replica's vote on what the state is after executing the request with sequence number `n`. */
+export type PbftCheckpoint = {
+  readonly is: 'checkpoint'
+  readonly n: SequenceNumber
+  /** The value voted for: the digest of the replica's state machine. */
+  readonly value: Digest
+}
 
 /**
  * An element of the paper's set P: a prepared request, with the votes that prove it. `request` is null for the null
@@ -100,14 +106,16 @@ export type PbftMessage =
   | { readonly t: 'new-view'; readonly signed: Signed<PbftNewView> }
   /**
    * Reports a replica's progress, so that replicas that are ahead can retransmit what the sender has missed (Castro's
-   * thesis, 2001, section 2.4). `changing` means that the sender has not started `view` yet. `executed` and `stable`
-   * are the sequence numbers of the sender's last executed request and of its stable checkpoint.
+   * thesis, 2001, section 2.4).
    */
   | {
       readonly t: 'status'
       readonly view: number
+      /** Whether the sender is still changing views, and has not started `view` yet. */
       readonly changing: boolean
+      /** The sender's last executed request. */
       readonly executed: SequenceNumber
+      /** The sender's last stable checkpoint. */
       readonly stable: SequenceNumber
     }
   /**
@@ -128,6 +136,8 @@ export const digestOfRequest = (request: Signed<PbftRequest> | null): string =>
 
 /** The size of a signature, including the signer's name. */
 const SIGNATURE_BYTES = 64
+/** A rough guess for the size of a new-view message. Changing it would change the sizes in existing runs. */
+const ESTIMATED_SIGNATURES_PER_VIEW_CHANGE = 4
 
 const shortDigest = (digest: string): string => digest.slice(0, 3)
 
@@ -179,9 +189,8 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
     }
     case 'new-view': {
       const { view, changes, proposals } = m.signed.payload
-      // The size is only a rough estimate. Each enclosed view-change message counts as a flat four signatures, instead
-      // of the number that it really holds.
-      return messageInfo(`new-view v${view}`, 'election', (1 + changes.length * 4 + proposals.length) * SIGNATURE_BYTES)
+      const signatures = 1 + changes.length * ESTIMATED_SIGNATURES_PER_VIEW_CHANGE + proposals.length
+      return messageInfo(`new-view v${view}`, 'election', signatures * SIGNATURE_BYTES)
     }
     case 'status':
       return messageInfo(`status v${m.view} #${m.executed}`, 'heartbeat')

@@ -1,7 +1,7 @@
 /**
  * Castro and Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999. n = 3f + 1 replicas of a state machine execute
- * the same requests in the same order, whatever up to f of them do, on a network that may lose, delay and reorder
- * messages. Delays never violate safety. Liveness requires that they do not grow indefinitely (section 3).
+ * the same requests in the same order, even if up to f of them behave arbitrarily. The network may lose, delay and
+ * reorder messages. Delays never violate safety. Liveness requires that they do not grow indefinitely (section 3).
  *
  * It takes 3f + 1 replicas even though everything is signed. A replica must proceed after hearing from n - f, because f
  * may never reply. Of those that it hears from, f may be faulty, and the correct ones must outnumber them: n - 2f > f.
@@ -65,6 +65,7 @@ import {
   primaryOf,
   quorumSize,
   type SignatureVerifier,
+  VIEW_CHANGE_TIMER,
 } from './state.ts'
 import { armViewChangeTimer, receiveNewView, receiveViewChange, startViewChange } from './view-change.ts'
 
@@ -95,8 +96,9 @@ const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: Pbft
   if (disk.changing || memory.isViewChangeTimerRunning) return
   // A backup relays the request to the primary, because the client may not have sent it there.
   if (!isPrimary(state)) out.send(primaryOf(memory, disk.view), { t: 'request', signed })
-  // The primary needs the timer too. If the prepares or commits do not reach the primary, the backups still execute the
-  // request and stop their timers, so nobody else notices that the primary is stuck.
+  // The paper starts this timer only at backups, but the primary needs it too. If the prepares or commits do not reach
+  // the primary, the backups still execute the request and stop their timers. Nobody else then notices that the primary
+  // is stuck.
   armViewChangeTimer(state, out)
 }
 
@@ -259,7 +261,7 @@ const resetViewChangeTimer = (state: PbftState, out: PbftOutbox): void => {
   const { disk, memory } = state
   disk.viewChangesWithoutProgress = 0
   memory.isViewChangeTimerRunning = false
-  out.cancelTimer('progress')
+  out.cancelTimer(VIEW_CHANGE_TIMER)
   if (disk.pending.length > 0) armViewChangeTimer(state, out)
 }
 
@@ -330,7 +332,7 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, PbftConfi
       receive(state, event.from, event.message, out)
       break
     case 'timer':
-      if (event.timer === 'progress') startViewChange(state, disk.view + 1, out)
+      if (event.timer === VIEW_CHANGE_TIMER) startViewChange(state, disk.view + 1, out)
       else {
         sendStatus(state, out)
         scheduleStatus(memory, out)
@@ -354,8 +356,9 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, PbftConfi
 }
 
 /**
- * A fact that names the client whose request this replica has at sequence number 1, or no fact once that entry is
- * discarded. A lab uses it to show that a Byzantine primary gave the same number to different requests.
+ * Names the client whose request this replica has at sequence number 1, as a fact for the replica's card. A lab
+ * compares this fact across replicas, to show that a Byzantine primary gave its first number to different requests. The
+ * list is empty if the log has no such request.
  */
 const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
   const client = slots[1]?.request?.payload.client

@@ -41,18 +41,22 @@ export type StableCheckpoint = {
 }
 
 /**
- * A replica's protocol state. It is on disk so that a crash does not make the replica forget a vote. But votes are sent
- * without waiting for the sync. So with a slow disk, a replica that crashes may forget a vote and contradict itself,
- * and then counts as one of the f faulty replicas.
+ * A replica's protocol state, kept on disk so that the replica can carry on after a crash.
+ *
+ * A known limit of this model is that votes are sent before the disk has synced. A replica that crashes in between may
+ * forget its vote and contradict itself. PBFT tolerates that, but the replica then counts as one of the f faulty ones.
  */
 export type PbftDisk = {
   view: number
   /** Whether a view change is in progress: the replica has left the previous view, and `view` has not started yet. */
   changing: boolean
+  /** The replicated state machine, with all requests up to `executed` applied. */
   machine: KvMachineState
   /** The sequence number of the last executed request. */
   executed: number
+  /** The latest checkpoint that a quorum has certified. */
   stable: StableCheckpoint
+  /** The log, by sequence number. */
   slots: { [n: string]: PbftSlot }
   /**
    * The proof of each request that has prepared here since the stable checkpoint, by sequence number. If a number has
@@ -79,8 +83,7 @@ export type PbftDisk = {
    */
   lastAssigned: number
   /**
-   * The number of consecutive view changes since a request was last executed. Each of the first six doubles the
-   * view-change timeout.
+   * The number of consecutive view changes since a request was last executed. The view-change timeout grows with it.
    */
   viewChangesWithoutProgress: number
 }
@@ -92,17 +95,25 @@ export type PbftMemory = {
   config: PbftConfig
   isViewChangeTimerRunning: boolean
   /**
-   * The last status from each replica, as text to compare. A replica that sends the same status twice in a row is taken
-   * to be stuck, and is sent what it has missed.
+   * The progress that each replica last reported in its periodic status message, as text to compare. A replica that
+   * reports the same progress twice in a row is taken to be stuck, and is sent what it has missed.
    */
   lastStatus: { [replica: string]: string }
 }
-/** `progress` is the paper's view-change timer, and `status` sends the periodic status message. */
-export type PbftTimer = 'progress' | 'status'
+
+/** Starts a view change when the primary has made no progress for too long. Traces call this timer `progress`. */
+export const VIEW_CHANGE_TIMER = 'progress'
+
+/** `status` is the timer for the periodic message in which a replica reports its progress. */
+export type PbftTimer = typeof VIEW_CHANGE_TIMER | 'status'
 export type PbftState = ProtocolState<PbftDisk, PbftMemory>
 export type PbftOutbox = Outbox<PbftMessage, PbftTimer>
 export type SignatureVerifier = Pick<PbftOutbox, 'verify'>
 
+/**
+ * A replica's state when it starts. Without a saved disk, it is in view 0 with no view change under way. It has
+ * executed nothing, and its stable checkpoint is the empty state at sequence number 0.
+ */
 export const bootPbft = (
   self: NodeId,
   peers: readonly NodeId[],

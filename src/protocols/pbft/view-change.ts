@@ -21,6 +21,7 @@ import {
   provesCheckpoint,
   quorumSize,
   type SignatureVerifier,
+  VIEW_CHANGE_TIMER,
 } from './state.ts'
 
 // View changes (Castro and Liskov, OSDI 1999, section 4.4). If the primary is silent or equivocates, the next replica
@@ -35,10 +36,11 @@ export const startViewChange = (state: PbftState, view: number, out: PbftOutbox)
   const { disk, memory } = state
   disk.view = view
   disk.changing = true
+  // The log's votes count only in the old view. The requests that have prepared are kept in `disk.prepared`.
   disk.slots = {}
   disk.viewChangesWithoutProgress += 1
   memory.isViewChangeTimerRunning = false
-  out.cancelTimer('progress')
+  out.cancelTimer(VIEW_CHANGE_TIMER)
   const { n, proof } = disk.stable
   const prepared = memory.config.breakRule === 'forget-prepared' ? [] : Object.values(disk.prepared)
   const signed = out.sign<PbftViewChange>({ is: 'view-change', view, stable: n, proof, prepared })
@@ -142,14 +144,18 @@ const advanceViewChange = (state: PbftState, out: PbftOutbox): void => {
   } else if (!memory.isViewChangeTimerRunning) armViewChangeTimer(state, out)
 }
 
+/** Caps the view-change timeout at 64 times `timeoutMs`. The limit is a rough choice. */
+const MAX_TIMEOUT_DOUBLINGS = 6
+
 /**
- * Starts the view-change timer. Before it expires, a request must be executed or, during a view change, the new view
- * must start. The timeout is `timeoutMs`, and doubles with each view change since a request was last executed, up to 64
- * times `timeoutMs`.
+ * Starts the view-change timer. If it expires before a request is executed or, during a view change, before the new
+ * view starts, the replica moves on to the next view. The timeout starts at `timeoutMs`, and doubles with each view
+ * change since a request was last executed.
  */
 export const armViewChangeTimer = ({ disk, memory }: PbftState, out: PbftOutbox): void => {
   memory.isViewChangeTimerRunning = true
-  out.setTimer('progress', msToDelay(memory.config.timeoutMs * (1 << Math.min(disk.viewChangesWithoutProgress, 6))))
+  const doublings = Math.min(disk.viewChangesWithoutProgress, MAX_TIMEOUT_DOUBLINGS)
+  out.setTimer(VIEW_CHANGE_TIMER, msToDelay(memory.config.timeoutMs * (1 << doublings)))
 }
 
 type Proposal = { readonly n: number; readonly request: Signed<PbftRequest> | null }
@@ -211,7 +217,7 @@ export const receiveNewView = (state: PbftState, signed: Signed<PbftNewView>, ou
   if (isNewer && isValidNewView(memory, signed, out)) enterView(state, signed, out)
 }
 
-/** Starts the new view with the requests of the paper's set O (`proposalsOf`), which count as pre-prepared. */
+/** Enters the view that a new-view message announces, and starts a new log with the message's pre-prepares. */
 const enterView = ({ disk, memory }: PbftState, signed: Signed<PbftNewView>, out: PbftOutbox): void => {
   const { view, changes, proposals } = signed.payload
   disk.view = view
@@ -219,7 +225,8 @@ const enterView = ({ disk, memory }: PbftState, signed: Signed<PbftNewView>, out
   disk.newView = signed
   disk.slots = {}
   memory.isViewChangeTimerRunning = false
-  out.cancelTimer('progress')
+  out.cancelTimer(VIEW_CHANGE_TIMER)
+  // The pre-prepares carry only digests. The requests themselves come from the enclosed view-change messages.
   const requests = proposalsOf(changes)
   let last = Math.max(...changes.map(({ payload }) => payload.stable))
   for (const [i, prePrepare] of proposals.entries()) {
