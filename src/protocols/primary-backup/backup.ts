@@ -109,14 +109,12 @@ export const receiveSnapshotFromPrimary = (
   sendWhenDurable(memory, out, from, { t: 'replicated', epoch: m.epoch, index: m.index })
 }
 
-/**
- * Adds a `rolled back` note to the trace for every local write that the snapshot lacks. Of the writes that have been
- * trimmed from the log, only each key's latest is still known and can get a note.
- */
+/** Adds a `rolled back` note to the trace for each of this node's writes that the snapshot lacks. */
 const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: SnapshotFromPrimary, out: PrimaryBackupOutbox): void => {
   const isShared = (index: number): boolean =>
     index <= m.index && compareEpochs(epochAt(m.epochs, index), epochAt(disk.epochStarts, index)) === 0
   const firstLogIndex = disk.log[0]?.index ?? disk.lastLogIndex + 1
+  // A write that has been trimmed from the log is known only if it is still its key's current value.
   for (const [key, { op, index }] of Object.entries(disk.machine.values))
     if (index < firstLogIndex && !isShared(index)) out.note(NOTE_TEXTS.rolledBack, { key, op })
   for (const { index, command, before } of disk.log)

@@ -2,7 +2,13 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { msToDelay } from '../shared/timer.ts'
 import { compareEpochs, type Epoch } from './messages.ts'
 import { cancelAsyncFallbackTimer, startLeading } from './primary.ts'
-import { configuredPrimary, type PrimaryBackupOutbox, type PrimaryBackupState, successionOrder } from './state.ts'
+import {
+  configuredPrimary,
+  FAILOVER_TIMER,
+  type PrimaryBackupOutbox,
+  type PrimaryBackupState,
+  successionOrder,
+} from './state.ts'
 
 /**
  * This node's place in the line to succeed the current primary, where 0 is next. Null if the node may not take over,
@@ -25,20 +31,22 @@ const successionRank = ({ disk, memory }: PrimaryBackupState): number | null => 
  */
 export const armFailoverTimer = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const rank = successionRank(state)
-  if (rank === null) out.cancelTimer('elect')
-  else out.setTimer('elect', msToDelay(state.memory.config.electMs * (1 + rank)))
+  if (rank === null) out.cancelTimer(FAILOVER_TIMER)
+  else out.setTimer(FAILOVER_TIMER, msToDelay(state.memory.config.electMs * (1 + rank)))
 }
 
 /**
- * Takes over after the primary has been silent for too long, provided that this node has a `successionRank`. The node
- * cannot tell whether the primary is dead, slow or partitioned.
+ * Makes this node the primary after the old one has been silent for too long. The node cannot tell whether that primary
+ * is dead, slow or partitioned. Does nothing if failover is manual, or if this node is already primary or has lost its
+ * disk.
  */
 export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
-  if (successionRank(state) === null) return
+  const mayTakeOver = successionRank(state) !== null
+  if (!mayTakeOver) return
   const { disk, memory } = state
   const { of: silentPrimary } = disk.epoch
-  // A primary that an operator has demoted can time out as a backup, while `disk.epoch` still names this node because
-  // the successor has not been heard from. The node must not suspect itself.
+  // `disk.epoch` still names this node if an operator has demoted it and its successor has never been heard from. The
+  // silent node is then that successor. So this node takes over again, but does not suspect itself.
   if (silentPrimary !== memory.self && memory.suspected !== silentPrimary) {
     memory.suspected = silentPrimary
     out.note(NOTE_TEXTS.suspect, { node: silentPrimary })
@@ -53,7 +61,7 @@ const promote = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbo
   disk.epoch = { n: disk.maxEpochNumber, of: memory.self }
   disk.isPrimary = true
   memory.diskSync.dirty = true
-  out.cancelTimer('elect')
+  out.cancelTimer(FAILOVER_TIMER)
   // With `awaitSync`, the node does not start leading until `handleSynced` finds the new epoch durable. If it started
   // earlier and then crashed, it could use the same epoch again.
   if (!memory.config.awaitSync) startLeading(state, now, out)
@@ -89,7 +97,8 @@ export const adoptEpoch = (state: PrimaryBackupState, epoch: Epoch, out: Primary
     disk.maxEpochNumber = Math.max(disk.maxEpochNumber, epoch.n)
     memory.diskSync.dirty = true
   }
-  memory.primary = epoch.of
+  const { of: primary } = epoch
+  memory.primary = primary
 }
 
 /**

@@ -50,8 +50,7 @@ const storedValueOf = (disk: PrimaryBackupDisk, key: string): ValueWithOrigin | 
 
 /**
  * Appends a command to the log as an entry of `epoch`, applies it without waiting for it to be committed, and returns
- * its output. Returns null if `executeAtMostOnce` finds the command `expired`. No client sees that null: the primary
- * never appends such a command, and backups ignore the output.
+ * its output.
  */
 export const appendAndApply = (
   { disk, memory }: PrimaryBackupState,
@@ -66,17 +65,20 @@ export const appendAndApply = (
   const before: { [key: string]: ValueWithOrigin | null } = {}
   for (const key of writtenKeys(command)) before[key] = copyJson(storedValueOf(disk, key))
   disk.log.push({ index: lastLogIndex, epoch: { ...epoch }, command: copyJson(command), before })
-  const result = executeAtMostOnce(disk.machine, command, { term: epoch.n, index: lastLogIndex }, (key, op, over) =>
-    out.note(NOTE_TEXTS.applied, { key, op, over, index: lastLogIndex }),
+  const position = { term: epoch.n, index: lastLogIndex }
+  const result = executeAtMostOnce(disk.machine, command, position, (key, op, overwrittenOp) =>
+    out.note(NOTE_TEXTS.applied, { key, op, over: overwrittenOp, index: lastLogIndex }),
   )
   memory.diskSync.dirty = true
+  // `expired` means a retry so late that its cached response is gone. The primary keeps those out of the log, so this
+  // check only narrows the type.
   return result.is === 'expired' ? null : copyJson(result.output)
 }
 
 /**
  * Raises the commit index to `index`, but not past the end of the log, and trims old committed entries. A primary
- * passes `firstNeeded`, the lowest index that any backup lacks. The entries from that index on are not trimmed, unless
- * there are more than `MAX_ENTRIES_RETAINED_FOR_BACKUPS` of them.
+ * passes `firstNeeded`, the lowest index that any backup lacks. The entries from that index on are spared, but only the
+ * newest `MAX_ENTRIES_RETAINED_FOR_BACKUPS` of them.
  */
 export const commitThrough = (
   { disk, memory }: PrimaryBackupState,
@@ -108,6 +110,8 @@ export const readLocalValue = (
 ): Json => {
   if (visibility === 'committed') {
     const visibleIndex = Math.max(disk.commitIndex, memory.inheritedIndex)
+    // Each entry's `before` is an undo record: the values that the entry overwrote. So the first uncommitted write to
+    // `key` has the committed value there.
     for (const { index, before } of disk.log)
       if (index > visibleIndex && Object.hasOwn(before, key)) return before[key]?.value ?? null
   }

@@ -6,71 +6,79 @@ import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/
 import type { KvCommand, KvMachineState, ValueWithOrigin } from '../shared/kv-machine.ts'
 
 /**
- * One primary's term of office. There is no vote, so two backups may promote themselves to the same number. Epochs are
- * therefore ordered by number, then by primary.
+ * One primary's term of office. `{ n: 2, of: 'n1' }` reads "epoch 2 of node n1". There is no vote, so two backups may
+ * promote themselves to the same number. Epochs are therefore ordered by number, then by primary.
  */
 export type Epoch = {
-  /** The epoch's number. */
   readonly n: number
-  /** The epoch's primary. */
+  /** The primary whose term of office this is. */
   readonly of: NodeId
 }
 
 /** Where an epoch starts in the log. `from` is the index of the epoch's first entry. */
 export type EpochStart = { readonly epoch: Epoch; readonly from: number }
 
-/**
- * One write in the log. Nodes apply a write before it is committed. So `before` keeps the previous value of each
- * written key, for reads that may see only committed data.
- */
+/** One write in the log. */
 export type PrimaryBackupLogEntry = {
   readonly index: number
   readonly epoch: Epoch
   readonly command: KvCommand
+  /**
+   * The previous value of each written key, or null if it had none. Nodes apply a write before it is committed, so a
+   * read of committed data may need these values.
+   */
   readonly before: { readonly [key: string]: ValueWithOrigin | null }
 }
 
 /**
  * The message with which the primary sends a backup its log entries after `prevIndex`. A heartbeat is the same message
- * without entries. `prevEpoch` is the epoch of the entry at `prevIndex`. In the primary's log, `epochFrom` is the index
- * at which the current epoch starts, `committed` is the commit index, and `lastIndex` is the index of the last entry.
+ * without entries.
  */
 export type ReplicateRequest = {
   readonly t: 'replicate'
   readonly epoch: Epoch
+  /** The index at which `epoch` starts in the primary's log. */
   readonly epochFrom: number
   readonly prevIndex: number
+  /** The epoch of the entry at `prevIndex`; null if `prevIndex` is 0. */
   readonly prevEpoch: Epoch | null
   readonly entries: readonly PrimaryBackupLogEntry[]
+  /** The primary's commit index. */
   readonly committed: number
+  /** The index of the last entry in the primary's log. */
   readonly lastIndex: number
 }
 /** A backup's acknowledgement that it has all entries up to `index`. With `awaitSync`, they are also durable. */
 export type ReplicateAck = { readonly t: 'replicated'; readonly epoch: Epoch; readonly index: number }
 /**
- * A backup's rejection of `replicate`. The tag is `behind` whether the backup's log is too short or has diverged.
- * `index` and `lastEpoch` identify the last entry in that log.
+ * A backup's rejection of `replicate`. The backup is `behind` in that it lacks some of the primary's entries: its log
+ * is too short, or has a deposed primary's entries in their place.
  */
 export type LogMismatchReply = {
   readonly t: 'behind'
+  /** The epoch of the rejected message. */
   readonly epoch: Epoch
+  /** The index of the backup's last entry. */
   readonly index: number
+  /** The epoch of the backup's last entry; null if it has none. */
   readonly lastEpoch: Epoch | null
 }
 /** Tells a deposed primary that the later `epoch` exists. */
 type FencedNotice = { readonly t: 'fenced'; readonly epoch: Epoch }
-/**
- * The primary's full state, which replaces the backup's. `index` is the end of the primary's log, and `epochs` says
- * where each epoch starts in that log. `tail` holds the uncommitted entries. The state machine (`machine`) already
- * includes them, because nodes apply an entry as soon as they append it.
- */
+/** The primary's full state, which replaces the backup's. */
 export type SnapshotFromPrimary = {
   readonly t: 'snapshot'
+  /** The primary's current epoch. */
   readonly epoch: Epoch
+  /** The index of the last entry in the primary's log. */
   readonly index: number
+  /** Where each epoch, past or current, starts in that log. */
   readonly epochs: readonly EpochStart[]
+  /** The primary's commit index. */
   readonly committed: number
+  /** The state machine with all entries applied, even uncommitted ones. */
   readonly machine: KvMachineState
+  /** The uncommitted entries, which a backup needs because its log must hold every entry until it is committed. */
   readonly tail: readonly PrimaryBackupLogEntry[]
 }
 
@@ -83,7 +91,7 @@ export type PrimaryBackupMessage =
   | FencedNotice
   | SnapshotFromPrimary
 
-/** Formats an epoch as its number and its primary: `e2@n1`. */
+/** Formats an epoch as its number and its primary. Epoch 2 of node n1 is `e2@n1`. */
 export const formatEpoch = ({ n, of: primary }: Epoch): string => `e${n}@${primary}`
 
 /**
@@ -93,7 +101,9 @@ export const formatEpoch = ({ n, of: primary }: Epoch): string => `e${n}@${prima
 export const compareEpochs = (a: Epoch | null, b: Epoch | null): number => {
   if (a === null || b === null) return (a === null ? 0 : 1) - (b === null ? 0 : 1)
   if (a.n !== b.n) return a.n - b.n
-  return a.of === b.of ? 0 : a.of < b.of ? -1 : 1
+  const { of: primaryA } = a
+  const { of: primaryB } = b
+  return primaryA === primaryB ? 0 : primaryA < primaryB ? -1 : 1
 }
 
 const ENTRY_HEADER_BYTES = 24

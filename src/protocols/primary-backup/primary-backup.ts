@@ -61,6 +61,7 @@ import {
 } from './primary.ts'
 import {
   bootPrimaryBackup,
+  FAILOVER_TIMER,
   isServingPrimary,
   type PrimaryBackupDisk,
   type PrimaryBackupEvent,
@@ -116,7 +117,7 @@ const handleTimer = (state: PrimaryBackupState, timer: PrimaryBackupTimer, now: 
       onAsyncFallbackTimer(state, out)
       commitAndReplyToWrites(state, out)
       break
-    case 'elect':
+    case FAILOVER_TIMER:
       replaceSilentPrimary(state, now, out)
       break
     default:
@@ -187,7 +188,8 @@ const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out):
     default:
       assertNever(event)
   }
-  // A new primary executes the calls that it had queued for forwarding.
+  // `memory.forwarded` also holds calls that are still waiting for a primary to be sent to. If this node has become the
+  // primary, it executes those itself.
   if (isServingPrimary(state) && memory.forwarded.length > 0)
     for (const { from, call } of takeCallsQueuedForLeader(memory))
       receivePrimaryBackupCall(state, from, call, event.now, out)

@@ -6,15 +6,18 @@ import { commitThrough, entriesAfter, epochAt } from './log.ts'
 import { compareEpochs, type LogMismatchReply, type PrimaryBackupLogEntry, type ReplicateAck } from './messages.ts'
 import {
   type BackupProgress,
+  FAILOVER_TIMER,
   lastIndexTreatedAsDurable,
   type PrimaryBackupMemory,
   type PrimaryBackupOutbox,
   type PrimaryBackupState,
 } from './state.ts'
 
-// The primary's side of replication. With the `awaitSync` option, the primary sends and commits only entries that are
-// durable on its own disk, as MySQL does with sync_binlog=1. It therefore never loses an entry that a backup holds, and
-// never reuses a log index within its epoch.
+// The primary's side of replication.
+//
+// With the `awaitSync` option, the primary sends and commits only entries that are durable on its own disk, as MySQL
+// does with sync_binlog=1. Otherwise a crash can lose an entry that a backup already holds. The primary then restarts
+// in the same epoch, and gives that entry's index to a different write.
 
 const MAX_ENTRIES_PER_MESSAGE = 64
 /**
@@ -33,12 +36,13 @@ export const startLeading = (state: PrimaryBackupState, now: number, out: Primar
   memory.isIsolated = false
   memory.hasFallenBackToAsync = false
   memory.primary = memory.self
+  // Reads treat the entries that are already in the log as committed, because clients may have been told that they are.
   memory.inheritedIndex = disk.lastLogIndex
   memory.progress = {}
   for (const peer of memory.peers)
     memory.progress[peer] = { acked: 0, sent: lastIndexTreatedAsDurable(state), lastResend: null }
   memory.heardUs = now
-  out.cancelTimer('elect')
+  out.cancelTimer(FAILOVER_TIMER)
   out.note('becomes primary', { epoch: disk.epoch.n })
   sendHeartbeatsToBackups(state, out)
 }
@@ -134,7 +138,8 @@ export const stopServingIfIsolated = (
   out: PrimaryBackupOutbox,
 ): void => {
   const { selfDemoteMs } = memory.config
-  // A clock that jumped backwards must not extend the time for which an isolated primary stays active.
+  // If the clock has jumped back to before `heardUs`, count the silence from now. An isolated primary then serves for
+  // at most another `selfDemoteMs`, however large the jump was.
   if (memory.heardUs > now) memory.heardUs = now
   if (!memory.hasStartedLeading || memory.isIsolated || selfDemoteMs === 0 || memory.peers.length === 0) return
   if (now - memory.heardUs < selfDemoteMs * 1000) return
@@ -184,7 +189,10 @@ export const cancelAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: Pr
   out.cancelTimer('fallback')
 }
 
-/** Falls back to asynchronous replication if writes are still waiting. `commitAndReplyToWrites` then completes them. */
+/**
+ * Falls back to asynchronous replication if writes are still waiting for a backup. The caller must then commit those
+ * writes and reply to their clients.
+ */
 export const onAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   memory.isAsyncFallbackTimerSet = false
   if (!hasWaitingSemiSyncWrites(memory)) return

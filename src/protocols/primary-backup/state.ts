@@ -8,19 +8,19 @@ import type { PrimaryBackupConfig } from './config.ts'
 import type { Epoch, EpochStart, PrimaryBackupLogEntry, PrimaryBackupMessage } from './messages.ts'
 
 export type PrimaryBackupDisk = {
-  /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
+  /** Whether the node has ever started with this disk. A restarted node that finds it false has lost its old disk. */
   hasStarted: boolean
   /**
-   * The epoch of the primary that this node follows. With the `fencing` option, it is the latest epoch that the node
-   * knows. Without that option, it is the epoch of the primary that the node heard from last.
+   * The epoch that this node follows: a number and the name of its primary. With the `fencing` option, it is the latest
+   * epoch that the node knows. Without that option, it is the epoch of the primary that the node heard from last.
    *
-   * A node that restarts with a blank disk uses a placeholder, epoch 0 under its own name, until it hears from a
-   * primary.
+   * A node that has lost its disk knows no epoch. Until it hears from a primary, it stores the number 0 and its own
+   * name here.
    */
   epoch: Epoch
   /**
-   * Whether this node is the primary of `epoch`. The epoch alone does not tell, because the placeholder epoch after a
-   * disk loss also names this node as its primary.
+   * Whether this node is the primary. `epoch` alone does not tell, because it can also name a node that an operator has
+   * demoted, or one that has lost its disk.
    */
   isPrimary: boolean
   /** The highest epoch number that this node has seen, so that it never reuses one. */
@@ -102,11 +102,14 @@ export type PrimaryBackupMemory = {
   diskSync: DiskSyncState<PrimaryBackupMessage, { readonly index: number; readonly epoch: Epoch }>
 }
 
+/** Makes a backup take over when the primary has been silent for too long. Traces call this timer `elect`. */
+export const FAILOVER_TIMER = 'elect'
+
 /**
  * `beat` sends heartbeats. `fallback` switches from semi-synchronous to asynchronous replication when no backup has
- * acknowledged in time. `elect` is the failover timeout, at which a backup appoints itself primary.
+ * acknowledged in time.
  */
-export type PrimaryBackupTimer = 'beat' | 'fallback' | 'elect'
+export type PrimaryBackupTimer = 'beat' | 'fallback' | typeof FAILOVER_TIMER
 export type PrimaryBackupState = ProtocolState<PrimaryBackupDisk, PrimaryBackupMemory>
 export type PrimaryBackupOutbox = Outbox<PrimaryBackupMessage, PrimaryBackupTimer>
 export type PrimaryBackupEvent = NodeEvent<PrimaryBackupMessage, PrimaryBackupTimer, PrimaryBackupConfig>
@@ -144,6 +147,7 @@ export const bootPrimaryBackup = (
   config: PrimaryBackupConfig,
 ): PrimaryBackupState => {
   const disk = savedDisk ?? emptyDisk(self, configuredPrimary({ self, peers, config }))
+  const { of: primary } = disk.epoch
   const memory: PrimaryBackupMemory = {
     self,
     peers: [...peers],
@@ -153,10 +157,12 @@ export const bootPrimaryBackup = (
     hasFallenBackToAsync: false,
     isAsyncFallbackTimerSet: false,
     pendingWrites: [],
+    // Where this node's log ended when it took over as primary.
     inheritedIndex: 0,
     progress: {},
     heardUs: 0,
-    primary: disk.epoch.of,
+    primary,
+    // Where the primary's log ends, as far as this node has heard.
     primaryIndex: 0,
     suspected: null,
     forwarded: [],
@@ -166,8 +172,8 @@ export const bootPrimaryBackup = (
 }
 
 /**
- * Whether this node serves clients as primary. That excludes a primary that has not started leading yet, and one that
- * is isolated from all backups.
+ * Whether this node serves clients as primary. A primary does not serve while it waits for its promotion to reach the
+ * disk, or while it is isolated from all backups.
  */
 export const isServingPrimary = ({ disk, memory }: PrimaryBackupState): boolean =>
   disk.isPrimary && memory.hasStartedLeading && !memory.isIsolated
