@@ -40,8 +40,9 @@ import { markSuspect } from './suspicion.ts'
 // call to the replicas of the key, and waits for R or W of them.
 
 /**
- * Starts coordinating a client's read or write. Either is refused if too few replicas seem reachable
- * (`shouldFailFast`), and a read also while this node recovers from a lost disk.
+ * Starts coordinating a client's read or write, or refuses it. With the option `minorityAnswer: error`, a strict quorum
+ * refuses a call if too few replicas seem reachable. A read is also refused if this node has lost its disk and is still
+ * copying the other nodes' data.
  *
  * A refusal tells the client that its write will never take effect. `disk.admissions` therefore records which writes
  * were accepted and which were refused, so that a duplicate of a refused write is refused too.
@@ -86,15 +87,16 @@ const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
 }
 
 /**
- * Persists which writes this node has accepted and refused, so that it treats a duplicate like the original. Does
- * nothing with `minorityAnswer: silent`, because the node then refuses no writes.
+ * Persists which writes this node has accepted and refused, so that it never refuses one copy of a duplicated call and
+ * accepts the other.
  */
 const saveAcceptedAndRefusedWrites = (
   { disk, memory }: QuorumState,
   admissions: AdmissionRecord,
   out: QuorumOutbox,
 ): void => {
-  if (memory.config.minorityAnswer === 'silent') return
+  const neverRefusesWrites = memory.config.minorityAnswer === 'silent'
+  if (neverRefusesWrites) return
   disk.admissions = admissions
   out.sync()
 }
@@ -210,7 +212,10 @@ const sendReplicaRead = (
   } else out.send(progress.contactedNode, { t: 'fetch', id, slot: progress.intendedReplica, key, op })
 }
 
-/** Handles a replica's acknowledgement of a write, or its reply to a read. */
+/**
+ * Records a replica's acknowledgement of a write, or its reply to a read, and moves the request on. The reply's `slot`
+ * names the replica for which it counts, because the sender may be a fallback node that stands in for that replica.
+ */
 export const receiveReplicaReply = (
   state: QuorumState,
   m: ReplicaWriteReply | ReplicaReadReply,
@@ -221,6 +226,7 @@ export const receiveReplicaReply = (
   if (pending === undefined || progress === undefined) return
   if (m.t === 'stored') {
     progress.stored = true
+    // A read gets `stored` when it writes its result back. That is not a reply to the read itself.
     if (pending.kind === 'write') progress.replied = true
   } else if (progress.replied) return
   else {
@@ -283,14 +289,18 @@ const resolveRead = (state: QuorumState, pending: CoordinatedRequest, out: Quoru
   }
 }
 
+/** The causal context that a writer sent, plus its own write, which is the only version in the request's `item`. */
+const contextAfterWrite = ({ call, item }: CoordinatedRequest): CausalContext | undefined => {
+  const dot = item?.versions[0]?.dot
+  return dot && withDot(clientContextOf(call), dot)
+}
+
 const replyToClient = ({ self, config }: QuorumMemory, pending: CoordinatedRequest, out: QuorumOutbox): void => {
   const { call, from, item, kind } = pending
   pending.phase = 'answered'
   const output = kind === 'read' ? visibleValue(item, config.conflict) : null
-  // Except with last write wins, the reply carries a causal context: the set of writes that the client has seen. A
-  // writer gets the context that it sent, plus its own write. A reader gets the context of the item that it has read.
-  const dot = item?.versions[0]?.dot
-  const seen = kind === 'read' ? item?.context : dot && withDot(clientContextOf(call), dot)
+  // Except with last write wins, the reply carries a causal context: the set of writes that the client has seen.
+  const seen = kind === 'read' ? item?.context : contextAfterWrite(pending)
   const context = config.conflict !== 'lww' && seen !== undefined ? { context: seen } : {}
   replyToCall(self, out, from, call, { outcome: 'ok', output, ...context })
 }
@@ -320,7 +330,13 @@ const finishRequest = (state: QuorumState, pending: CoordinatedRequest, out: Quo
   removeRequest(state, pending, out)
 }
 
-/** Suspects the replicas that have not replied to request `id` in time, and goes on without them. */
+/**
+ * Stops waiting for the replicas that have not replied to request `id` in time, and suspects them of being down.
+ * Depending on the options, a fallback node or a hint then stands in for each of them.
+ *
+ * A request outlives its reply to the client, because a write should still reach all N replicas, and a read may still
+ * repair stale ones.
+ */
 export const handleReplicaTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state
   const pending = memory.pending[id]
@@ -336,8 +352,9 @@ export const handleReplicaTimeout = (state: QuorumState, id: string, out: Quorum
 }
 
 /**
- * In a sloppy quorum, sends the request to a fallback node instead of a silent replica. In a strict quorum with
- * `hintedHandoff`, stores a write as a hint for that replica. This hint does not count towards W.
+ * Makes up for a silent replica. In a sloppy quorum, the request goes to a fallback node, which keeps a write as a hint
+ * for the replica, and whose reply counts towards the quorum. In a strict quorum with `hintedHandoff`, the coordinator
+ * keeps the hint itself, which does not count towards W.
  */
 const standInForReplica = (
   state: QuorumState,
@@ -358,8 +375,11 @@ const standInForReplica = (
 }
 
 /**
- * Gives up request `id` after `requestTimeoutMs`. A write gets no reply, because it is not rolled back and may still
- * take effect. A read can safely fail, so its client gets an error if the `minorityAnswer` option is `error`.
+ * Drops request `id` after `requestTimeoutMs`. Its client may already have a reply, if the request was only waiting for
+ * the remaining replicas.
+ *
+ * Otherwise the request has failed to reach a quorum. A writer is told nothing, because the write is not rolled back
+ * and may still take effect. A reader gets an error or nothing, as the option `minorityAnswer` says.
  */
 export const handleRequestTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state

@@ -14,7 +14,10 @@ import { describeCallOrReply, messageInfo, scalarTextOrEmpty } from '../shared/c
 import { itemDigest, type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
 type ReplicaRequest = {
-  /** The intended replica. In a sloppy quorum, the receiver may be a fallback node that fills this replica's slot. */
+  /**
+   * Which of the key's N places, or slots, the request is for, given as the name of the replica that owns it. That
+   * replica is normally the receiver. In a sloppy quorum, the receiver may be a fallback node that stands in for it.
+   */
   readonly slot: NodeId
   readonly key: string
 }
@@ -22,7 +25,10 @@ type ReplicaRequest = {
 /** Asks a node to store versions of a key. A fallback node keeps them as a hint for the intended replica. */
 export type ReplicaWriteRequest = ReplicaRequest & {
   readonly t: 'store'
-  /** The `id` of a `CoordinatedRequest`, or `BACKGROUND_REPAIR_ID`, or `handoffIdOf(item)`. */
+  /**
+   * Echoed in the acknowledgement, so that the sender can tell what has been stored: a write for a client's request, a
+   * background repair (`BACKGROUND_REPAIR_ID`) or a hint (`handoffIdOf`).
+   */
   readonly id: string
   readonly item: VersionedItem
   /** The client's operation; null for background repair and hinted handoff. */
@@ -37,8 +43,9 @@ export const BACKGROUND_REPAIR_ID = 'repair'
 const HANDOFF_ID_PREFIX = 'hint '
 
 /**
- * The `id` of the write request that delivers a hint. The acknowledgement echoes it, so the sender can tell whether the
- * hint has changed since it was sent.
+ * The `id` of the write request that delivers a hint. It contains a digest of the hint's versions, and the
+ * acknowledgement echoes it. The sender deletes the hint only if the digest still matches, because newer versions may
+ * have been added meanwhile.
  */
 export const handoffIdOf = (item: VersionedItem): string => HANDOFF_ID_PREFIX + itemDigest(item)
 
@@ -58,11 +65,11 @@ export type ReplicaReadReply = Omit<ReplicaReadRequest, 't'> & {
   readonly item: VersionedItem | null
 }
 
-/** Sent by a node that has lost its disk, to ask another node for all its data. */
+/** Sent by a node that has lost its disk, to ask another node for a copy of all its data. */
 type StateTransferRequest = { readonly t: 'copy' }
 /**
- * The reply to a `StateTransferRequest`. `items` has all the sender's own data, followed by the writes that the sender
- * holds as hints for the receiver.
+ * The copied data, for a node that has lost its disk and asked for it with `copy`. `items` has all the sender's own
+ * data, followed by the writes that the sender holds as hints for the receiver.
  */
 export type StateTransferReply = { readonly t: 'copied'; readonly items: KeyedVersionedItems }
 
@@ -89,10 +96,12 @@ export const describeQuorumMessage = (m: QuorumMessage): MessageInfo => {
       return describeCallOrReply(m)
     case 'store': {
       const value = visibleValue(m.item)
-      const label = `store ${m.key}=${JSON.stringify(value)} for ${m.slot}`
+      const { slot: intendedReplica } = m
+      const label = `store ${m.key}=${JSON.stringify(value)} for ${intendedReplica}`
       if (m.op !== null) return messageInfo(label, 'replicate', versionedItemBytes(m.item), m.op)
       if (!isHandoff(m)) return messageInfo(label, 'repair', versionedItemBytes(m.item))
-      return messageInfo(`handoff ${label}`, 'repair', versionedItemBytes(m.item), null, scalarTextOrEmpty(value))
+      const textOnMap = scalarTextOrEmpty(value)
+      return messageInfo(`handoff ${label}`, 'repair', versionedItemBytes(m.item), null, textOnMap)
     }
     case 'stored':
       return messageInfo(`stored ${m.key}`, 'acknowledge', 0, m.op)

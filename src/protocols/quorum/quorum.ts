@@ -13,9 +13,10 @@
  * A write that too few replicas acknowledge is not rolled back. It stays where it was stored, repair spreads it, and it
  * may win later.
  *
- * Two writes to a key conflict if they are concurrent (`versioned-item.ts`). Last write wins keeps the one with the
- * larger timestamp, taken from the coordinator's clock. With `siblings`, both are kept until a client that has seen
- * them overwrites them (section 4.4). With `union`, both are kept and read as one list.
+ * Two writes to a key conflict if they are concurrent (`versioned-item.ts`), and the `conflict` option says what
+ * happens then. `lww` (last write wins) keeps the one with the larger timestamp, taken from the coordinator's clock.
+ * With `siblings`, both are kept until a client that has seen them overwrites them (section 4.4). With `union`, both
+ * are kept and read as one list.
  *
  * In a sloppy quorum (section 4.6), other nodes stand in for unreachable replicas, keep hints and hand them off later.
  * In a strict quorum the coordinator keeps the hint, which does not count towards W. Read repair and anti-entropy fix
@@ -130,9 +131,10 @@ const handleStart = (state: QuorumState, restarted: boolean, now: number, out: Q
   const { disk, memory } = state
   const hasLostDisk = restarted && !disk.hasStarted
   const mergesByDot = memory.config.conflict !== 'lww'
-  // A disk loss resets all write counters, and a crash may lose their latest increments. A new incarnation id keeps
-  // dots from being reused, because a merge by dot would take the new write for one that it has already seen.
-  // `conflict: lww` merges by timestamp, so there a crash alone leaves the id unchanged.
+  // A write's id, its dot, is the name in `disk.actor` plus a counter. A node whose counters have gone back takes a new
+  // name, so that it does not issue the same dots again. A disk loss resets every counter, so it always brings a new
+  // name. A crash loses at most the unsynced increments. That matters only if versions are merged by dot, because the
+  // merge would take a new write for one that it has already seen.
   if (hasLostDisk || (restarted && mergesByDot)) disk.actor = `${memory.self}~${now}`
   if (hasLostDisk) startDiskLossRecovery(state)
   disk.hasStarted = true
@@ -174,7 +176,10 @@ const on = (
   }
 }
 
-/** Formats a write's timestamp, which is on its coordinator's clock: `at 0.35 s`. */
+/**
+ * Formats a write's timestamp, which is on its coordinator's clock: `at 0.35 s`. From 100 s on, the decimals are
+ * dropped to keep the text short.
+ */
 const formatWriteTime = (us: number): string => `at ${formatUsAsSeconds(us, us < 1e8 ? 2 : 0)} s`
 
 const view = ({ disk, memory }: QuorumState): NodeView => {

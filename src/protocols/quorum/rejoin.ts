@@ -14,31 +14,37 @@ import type { QuorumOutbox, QuorumState } from './state.ts'
 // just before it crashed. The write's coordinator still counts that acknowledgement towards W, and may be the only node
 // that has the write so far. Any node could be that coordinator.
 //
-// So the node keeps waiting while any other node is unreachable. A recovering node ignores requests for a state
-// transfer, so two recovering nodes wait for each other for ever. Losing two disks at once is more than this store can
-// tolerate.
+// So the node keeps waiting while any other node is unreachable. A recovering node does not hand out its own data,
+// which is incomplete and would pass for a full copy. Two recovering nodes therefore wait for each other for ever:
+// losing two disks at once is more than this store can tolerate.
 
 const STATE_TRANSFER_RETRY_MS = 200
 
-/** Whether this node has lost its disk and is still copying the other nodes' data. */
+/**
+ * Whether this node has lost its disk and is still copying the other nodes' data. `recoveredFromNodes` lists the nodes
+ * copied so far. It exists only during the recovery, and is deleted at the end.
+ */
 export const isRecoveringFromDiskLoss = ({ disk }: QuorumState): boolean => disk.recoveredFromNodes !== undefined
 
 /**
- * Marks this node as recovering from a lost disk, if the option `rejoin` is `copy-first`. The recovery's progress is
- * kept on the new disk, like the copied data, so that it survives another crash.
+ * Marks this node as recovering from a lost disk, if the option `rejoin` is `copy-first`. The mark is
+ * `recoveredFromNodes`, the list of nodes copied so far, which exists only during a recovery. The list is on the new
+ * disk, like the copied data, so that it survives another crash.
  */
 export const startDiskLossRecovery = ({ disk, memory }: QuorumState): void => {
   if (memory.config.rejoin === 'copy-first') disk.recoveredFromNodes = []
 }
 
 /**
- * Requests the data of every node that has not sent it yet, and sets a timer to ask again. Ends the recovery if all
- * nodes have sent their data. Does nothing unless this node is recovering from a lost disk.
+ * Asks every node that has not sent its data yet for a copy, and sets the `rejoin` timer to ask again. Once all nodes
+ * have sent theirs, ends the recovery by deleting `recoveredFromNodes`. Does nothing unless this node is recovering
+ * from a lost disk.
  */
 export const continueDiskLossRecovery = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
-  if (disk.recoveredFromNodes === undefined) return
   const { recoveredFromNodes } = disk
+  const isRecovering = recoveredFromNodes !== undefined
+  if (!isRecovering) return
   const remaining = memory.nodes.filter(node => node !== memory.self && !recoveredFromNodes.includes(node))
   if (remaining.length === 0) {
     delete disk.recoveredFromNodes

@@ -26,9 +26,9 @@ const HINTED_HANDOFF_RETRY_MS = 200
 const isSameWrite = (a: ItemVersion, b: ItemVersion): boolean => a.op === b.op && isSameDot(a.dot, b.dot)
 
 /**
- * Merges `item` into this node's own versions of `key`. Each new write is reported to the trace in `applied` notes, one
- * for every older write that it overwrites (`over`). A new write that overwrites nothing gets one note with `over:
- * null`.
+ * Merges `item` into this node's own versions of `key`, and reports each new write to the trace in an `applied` note.
+ * Such a note can name only one overwritten write (`over`), so a write that replaces several siblings gets a note for
+ * each.
  */
 export const storeLocally = (
   { disk, memory }: QuorumState,
@@ -46,6 +46,8 @@ export const storeLocally = (
   for (const version of after.versions) {
     const { op, dot } = version
     if (op === null || oldVersions.some(old => isSameWrite(version, old))) continue
+    // The checkers take notes with the same `index` for one application of a write. There is no log here to give an
+    // index, so the write's unique id, its dot, serves instead.
     const index = formatDot(dot)
     if (replaced.length === 0) out.note(NOTE_TEXTS.applied, { key, op, over: null, index })
     for (const old of replaced) out.note(NOTE_TEXTS.applied, { key, op, over: old.op, index })
@@ -80,7 +82,11 @@ export const storeLocallyOrAsHint = (
   else storeHint(state, intendedReplica, key, item, out)
 }
 
-/** Stores a write and acknowledges it without waiting for the disk, as Cassandra does, so a crash can still lose it. */
+/**
+ * Stores a write that is meant for the replica named in `slot`. If that is another node, this one is standing in for
+ * it, and keeps the write as a hint. The acknowledgement does not wait for the disk, as in Cassandra, so a crash can
+ * still lose the write.
+ */
 export const receiveReplicaWriteRequest = (
   state: QuorumState,
   from: NodeId,
@@ -106,6 +112,10 @@ export const readLocallyWithHint = (
   return mergeVersionedItems(memory.config.conflict, storedItem(disk, key), hint?.item ?? null)
 }
 
+/**
+ * Replies with this node's versions of a key. `slot` names the replica for which the read is meant. If this node is
+ * standing in for that replica, the reply includes the writes that it holds as hints for it.
+ */
 export const receiveReplicaReadRequest = (
   state: QuorumState,
   from: NodeId,
@@ -131,12 +141,16 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
   memory.isHandoffTimerSet = false
   for (const { replica, key, item } of disk.hints) {
     if (isSuspectedDown(memory, replica)) continue
+    // `slot` tells the receiver whose write this is: here its own, so it does not keep it as another hint.
     out.send(replica, { t: 'store', id: handoffIdOf(item), slot: replica, key, item, op: null })
   }
   armHandoff(state, out)
 }
 
-/** Deletes an acknowledged hint, unless newer versions were merged into the hint after it was sent. */
+/**
+ * Deletes a hint once its replica, named in `slot`, has acknowledged it. `id` contains a digest of the versions that
+ * were sent. If newer ones have been merged into the hint since, the digest differs, and the hint stays.
+ */
 export const receiveHandoffAck = (
   { disk }: QuorumState,
   { id, slot, key }: ReplicaWriteReply,
