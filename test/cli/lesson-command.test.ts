@@ -52,6 +52,15 @@ describe('lesson new', () => {
     )
   })
 
+  test('keeps the gallery of a course.yaml that has no tracks yet', async () => {
+    const gallery = 'gallery:\n  - id: g\n    title: G\n    about: A run.\n    lesson: one/a\n    goal: win\n'
+    writeFileSync(join(folder, 'course.yaml'), `# Ours.\n${gallery}`)
+    expect((await lesson('new', 'one/a')).err).toBe('')
+    const courseYaml = readFileSync(join(folder, 'course.yaml'), 'utf8')
+    expect(courseYaml).toContain(`# Ours.\n${gallery}`)
+    expect(courseYaml).toContain('lessons: [a]')
+  })
+
   test.each([
     ['a list of lines', '      - a   # the first\n      - "b"\n\n# The end.\n', '"b"\n', '"b"\n      - c\n'],
     ['a list without a last line break', '      - a', '- a', '- a\n      - c\n'],

@@ -6,7 +6,7 @@ import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 
 const DEFAULT_TRACK = 'my-lessons'
 
-/** The `lineWidth` of biome.json, so that netsplit's own course.yaml stays formatted. */
+/** The `lineWidth` of biome.json. Biome formats netsplit's own course.yaml, and `lesson new` should not upset it. */
 const MAX_LINE_LENGTH = 120
 
 const COURSE_FILE_HEADER =
@@ -39,7 +39,10 @@ const blockOf = ({ lines }: Entry, indent: string): string =>
 
 const lineStartAt = (text: string, offset: number): number => text.lastIndexOf('\n', offset - 1) + 1
 
-/** Appends an item to a list in brackets, and breaks its line as Biome does if that gets too long. */
+/**
+ * Appends an item to a list in brackets. A line that gets too long is broken in the style of Biome, the formatter that
+ * checks netsplit's own course.yaml.
+ */
 const appendToFlowList = (text: string, list: YAMLSeq, item: string): string => {
   const [start = 0, end = 0] = list.range ?? []
   const ranges = list.items.map(node => (node as Node).range ?? [])
@@ -73,21 +76,27 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
 }
 
 /**
- * The text of course.yaml with a lesson added to the end of its track. The rest of the text is unchanged,
- * except that a file without tracks keeps only its comments. Throws ContentError if the file is invalid or already
- * lists the lesson.
+ * Adds a lesson to the end of its track in the text of course.yaml, and returns the new text and the lesson's full id.
+ * Throws ContentError if the file is invalid or already lists the lesson.
  *
  * `course` is null if there is no course.yaml yet. `name` is either `track/lesson` or just `lesson`. A new track is
  * created as needed, and a lesson without a track goes into the last track.
  */
 export const courseYamlWithLesson = (course: TextFile | null, name: string): CourseYamlWithNewLesson => {
-  const tracks =
-    course === null ? [] : parseYamlWithSchema(parseYamlFile(course.file, course.text), courseSchema).tracks
+  const { tracks, gallery } =
+    course === null
+      ? { tracks: [], gallery: [] }
+      : parseYamlWithSchema(parseYamlFile(course.file, course.text), courseSchema)
   const lessonId = name.includes('/') ? name : `${tracks.at(-1)?.id ?? DEFAULT_TRACK}/${name}`
   const [track = '', lesson = ''] = lessonId.split('/')
   if (course === null || tracks.length === 0) {
+    // There is no list of tracks to append to, so the file is written afresh, with its comments and its gallery.
     const comments = course?.text.match(/^#.*\n/gm)?.join('') ?? ''
-    return { lessonId, courseYaml: comments + COURSE_FILE_HEADER + blockOf(trackEntry(track, lesson), '  ') }
+    const galleryYaml = gallery.length === 0 ? '' : stringify({ gallery })
+    return {
+      lessonId,
+      courseYaml: comments + galleryYaml + COURSE_FILE_HEADER + blockOf(trackEntry(track, lesson), '  '),
+    }
   }
   const at = tracks.findIndex(candidate => candidate.id === track)
   if (tracks[at]?.lessons.includes(lesson))
