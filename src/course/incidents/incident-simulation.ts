@@ -24,7 +24,8 @@ import {
 
 /**
  * The length of a round, the stretch of time that is simulated at once. One round is simulated before the learner is
- * alerted, and another after each of the learner's actions.
+ * alerted, and another after each of the learner's actions. The value is a rough choice. It gives an action some
+ * seconds to take effect before the round's last `METRICS_WINDOW_MS`, on which recovery is judged.
  */
 export const INCIDENT_ROUND_MS = 14_000
 /** The length of the sliding window over which metrics are computed and recovery is judged. */
@@ -44,7 +45,7 @@ export interface IncidentSimulation {
   /** The entries of the table "Recent changes": the actions of colleagues, and those of the learner. */
   readonly changeLog: readonly { readonly atMs: number; readonly description: string }[]
   /**
-   * The remedies (fixes for a root cause) that are in force and can be undone. Choosing such a remedy again undoes it.
+   * The remedies that the learner can undo by choosing them again. An applied remedy without an `undo` is not listed.
    */
   readonly activeRemedies: readonly RemedyName[]
   /** The db that is out of rotation, so that `web` sends it no requests; null if there is none. */
@@ -55,17 +56,17 @@ export interface IncidentSimulation {
 const scheduleAt = (commands: string, ms: number): string => commands.replaceAll(')', `)@${ms}`)
 
 /**
- * Builds commands that recur every `everyMs`, for the `INCIDENT_ROUND_MS` that follow `fromMs`. `commands` is called
- * for each multiple `ms` of `everyMs` in that span, with `count` equal to `ms / everyMs`.
+ * The commands for something that recurs every `everyMs`, during the `INCIDENT_ROUND_MS` after `fromMs` (exclusive).
+ * `commandsAt` gets the time of each occurrence, and its number since the start of the run.
  */
 const periodicCommands = (
   fromMs: number,
   everyMs: number,
-  commands: (ms: number, count: number) => string,
+  commandsAt: (ms: number, occurrence: number) => string,
 ): string[] => {
   const first = Math.floor(fromMs / everyMs) + 1
   const length = Math.floor((fromMs + INCIDENT_ROUND_MS) / everyMs) + 1 - first
-  return Array.from({ length }, (_, index) => commands((first + index) * everyMs, first + index))
+  return Array.from({ length }, (_, index) => commandsAt((first + index) * everyMs, first + index))
 }
 
 /**
@@ -87,8 +88,8 @@ const recurringCommands = (
   { cartIntervalMs, paymentIntervalMs, cause, faultStartMs, affectedDb, dbs }: Incident,
   fromMs: number,
 ): readonly string[] => [
-  ...periodicCommands(fromMs, cartIntervalMs, (ms, count) =>
-    scheduleAt(CART_REQUESTS[count % CART_REQUESTS.length] ?? '', ms),
+  ...periodicCommands(fromMs, cartIntervalMs, (ms, occurrence) =>
+    scheduleAt(CART_REQUESTS[occurrence % CART_REQUESTS.length] ?? '', ms),
   ),
   ...periodicCommands(fromMs, paymentIntervalMs, ms => scheduleAt('add(buyer paid 30)', ms)),
   ...periodicCommands(fromMs, INTERMITTENT_FAULT_PERIOD_MS, ms =>
@@ -169,22 +170,26 @@ export const actionForRemedy = ({ activeRemedies }: IncidentSimulation, name: Re
 }
 
 /**
- * Applies a remedy, or undoes it if it is in force, and simulates another `INCIDENT_ROUND_MS`. A remedy is meant to fix
- * the root cause, whereas a mitigation (`applyMitigation`) only relieves symptoms.
+ * Carries out the learner's attempt to fix the root cause, and simulates another `INCIDENT_ROUND_MS`. Choosing one of
+ * the `activeRemedies` again undoes it. `targetDb` matters only for a remedy such as "Restart $db".
  *
- * A drained db is first put back into rotation, because its absence could hide that the fault remains. `db` matters
- * only if `remedyTargetsOneDb`.
+ * If the learner has taken any db out of rotation, it is put back first. Otherwise the shop could look healthy just
+ * because the faulty db gets no requests.
  */
-export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyName, db: string): IncidentSimulation => {
-  const action = fillDbPlaceholdersInAction(actionForRemedy(simulation, name), db, simulation.incident.dbs)
-  const clockBehindMs = -(simulation.run.world.nodes[db as NodeId]?.clock.offsetUs ?? 0) / 1000
-  const canBeUndoneLater = action.undo !== undefined
-  const activeRemedies = canBeUndoneLater
-    ? [...simulation.activeRemedies, name]
-    : simulation.activeRemedies.filter(active => active !== name)
+export const applyOrUndoRemedy = (
+  simulation: IncidentSimulation,
+  name: RemedyName,
+  targetDb: string,
+): IncidentSimulation => {
+  const remedyOrUndo = fillDbPlaceholdersInAction(actionForRemedy(simulation, name), targetDb, simulation.incident.dbs)
+  const otherActive = simulation.activeRemedies.filter(active => active !== name)
+  // An undo has no `undo` of its own, so a remedy that is being undone leaves the list.
+  const activeRemedies = remedyOrUndo.undo === undefined ? otherActive : [...otherActive, name]
+  // The script of `setClock` moves the db's clock forward by `$behind` ms, a value that only the run knows.
+  const clockBehindMs = -(simulation.run.world.nodes[targetDb as NodeId]?.clock.offsetUs ?? 0) / 1000
   return applyActions({ ...simulation, activeRemedies, drainedDb: null }, [
     ...undrainActions(simulation),
-    { ...action, script: action.script.replace('$behind', String(clockBehindMs)) },
+    { ...remedyOrUndo, script: remedyOrUndo.script.replace('$behind', String(clockBehindMs)) },
   ])
 }
 
@@ -195,11 +200,8 @@ export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyNa
 type Mitigation = OperatorAction & { readonly drains?: string }
 
 /**
- * What the learner can try without knowing the cause: take a db out of rotation, or undo a false lead that is still in
- * effect.
- *
- * A missing undo does not give the cause away. The only change that can be the cause is the daily backup, and its
- * harmless twin in `FALSE_LEADS` has no undo either.
+ * The stopgaps that the learner can try before knowing the cause: take a database node out of rotation, or undo a false
+ * lead. A false lead is a colleague's harmless change, such as a release, that was made just before the fault.
  */
 export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => {
   const wasApplied = (action: OperatorAction): boolean =>
@@ -210,13 +212,16 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
       script: `set(drained=${db})`,
       drains: db,
     })),
+    // The change that caused the incident gets no undo here, which might seem to give it away. But that change can only
+    // be the daily backup, and a backup that is merely a false lead has no undo either.
     ...incident.falseLeads.flatMap(({ undo }) => (undo === undefined || wasApplied(undo) ? [] : undo)),
   ]
 }
 
 /**
- * Applies a mitigation, which unlike a remedy needs no diagnosis, and simulates another `INCIDENT_ROUND_MS`. Only one
- * db can be out of rotation, so draining a second puts the first back.
+ * Applies a stopgap that may relieve the symptoms, and simulates another `INCIDENT_ROUND_MS`. For example, draining a
+ * database node takes it out of rotation, so that it gets no requests. Only one node can be drained at a time, so
+ * draining a second puts the first back.
  */
 export const applyMitigation = (simulation: IncidentSimulation, mitigation: Mitigation): IncidentSimulation => {
   const drainedDb = mitigation.drains ?? simulation.drainedDb

@@ -27,7 +27,7 @@ export interface Incident {
   readonly candidateCauses: readonly IncidentCause[]
 }
 
-/** Whether `id` is the number of an incident, from 1 to the number of causes. */
+/** Whether `netsplit incident` accepts `id`. There is one numbered incident for each cause, counting from 1. */
 export const isIncidentNumber = (id: string): boolean => /^[1-9]\d*$/.test(id) && Number(id) <= INCIDENT_CAUSES.length
 
 /** Whether `id` is a valid date such as `2027-01-31`, which names that day's incident. */
@@ -39,14 +39,17 @@ export const localDateOf = (nowMs: number): string =>
   new Date(nowMs - new Date(nowMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
 const DAILY_VARIANT_COUNT = 4
-/** How many variants `netsplit incident N` cycles through. Raising it would change incidents on printed sheets. */
+/**
+ * Incident number N has the `variant` N modulo this count. Changing the count would change which db is faulty, and so
+ * spoil the answer sheets that instructors have already printed with `--sheet`.
+ */
 const NUMBERED_VARIANT_COUNT = 3
 
 interface IncidentParameters extends Pick<Incident, 'id' | 'seed'> {
   readonly cause: IncidentCause | undefined
   /**
-   * Selects the faulty db (0 for db1). It also sets the interval between payments, so that the variants of a cause
-   * differ even if the cause involves no db.
+   * Which version of the cause this is, from 0 to 3. Variant 0 makes db1 the faulty db, variant 1 db2, and so on. The
+   * variants also space payments differently, so that they differ even if the cause involves no db.
    */
   readonly variant: number
 }
@@ -78,20 +81,17 @@ const generateIncident = ({ id, seed, cause, variant }: IncidentParameters): Inc
   }
 }
 
-/**
- * The incident for a date. The days cycle through all causes.
- *
- * The two halves of the list are shuffled separately, so that a cause that ends one cycle cannot begin the next. Each
- * cycle gives every cause its next `variant` (another faulty db), so the same pair recurs only after more than a month.
- */
+/** The incident for a date. The days form cycles in which every cause comes up once, in a shuffled order. */
 const dailyIncident = (date: string): Incident => {
   const day = Date.parse(date) / DAY_MS
   const cycle = Math.floor(day / INCIDENT_CAUSES.length)
   const random = new SeededRandom(cycle, 'causes')
   const all = [...INCIDENT_CAUSES.keys()]
   const middle = Math.floor(all.length / 2)
+  // Each half is shuffled separately, so that the cause that ends one cycle cannot also begin the next.
   const order = [all.slice(0, middle), all.slice(middle)].flatMap(half => random.shuffle(half))
   const index = order[day % order.length] ?? 0
+  // A cause gets its next variant in each cycle, so more than a month passes before it recurs with the same variant.
   const variant = (cycle + index) % DAILY_VARIANT_COUNT
   return generateIncident({ id: date, seed: day, cause: INCIDENT_CAUSES[index], variant })
 }

@@ -21,10 +21,12 @@ export const createShopLabDefinition = (dbs: readonly string[]): LabDefinition =
     ...Object.fromEntries(dbs.map(db => [db, { role: 'db' }])),
     pay: { role: 'pay' },
     bank: { role: 'bank' },
+    // The daily backup is a bulk transfer from `backup` to `vault`.
     backup: { role: 'bulk', config: { to: 'vault' } },
     vault: { role: 'bulk' },
   },
   roles: {
+    // `stick` makes a client send only to the node that its `at` names.
     shopper: { protocol: 'client', kind: 'client', config: { stick: true, timeoutMs: 1500 } },
     buyer: { protocol: 'client', kind: 'client', config: { stick: true, timeoutMs: 3000 } },
     web: { protocol: 'balancer', config: { backends: [...dbs], timeoutMs: 600 } },
@@ -64,23 +66,28 @@ export const createShopLabDefinition = (dbs: readonly string[]): LabDefinition =
 export interface OperatorAction {
   readonly description: string
   /**
-   * The lab commands that carry out the action. `$db` stands for the target database node, and `$others` for the rest.
-   * Only the remedy `setClock` uses `$behind`, which stands for how many ms the target's clock lags the true time.
+   * The lab commands that carry out the action. They may contain these placeholders:
+   * - `$db`: the database node that the action targets.
+   * - `$others`: the remaining database nodes.
+   * - `$behind`: by how many ms the target's clock lags the true time. It works only in `REMEDIES`.
    */
   readonly script: string
   readonly undo?: OperatorAction
 }
 
 /**
- * A remedy fixes a root cause, whereas a mitigation only relieves symptoms. Every incident offers all remedies.
+ * The fixes for a root cause, among which the learner chooses in every incident. `OperatorAction.script` explains the
+ * `$` placeholders.
  *
- * A wrong remedy stays in effect. One that can keep the shop from recovering therefore has an `undo`, which runs when
- * the learner chooses the remedy again.
+ * A remedy stays in effect even if it was the wrong choice. The two that limit the retries of `pay`, the payment
+ * service, could then keep the shop from ever recovering. They therefore have an `undo`, which runs when the learner
+ * chooses them again.
  */
 export const REMEDIES = {
   restart: { description: 'Restart $db', script: 'crash($db) restart($db)' },
   replaceHardware: {
     description: 'Give $db new hardware',
+    // The zeros end the two hardware faults: slow processing, and the loss of incoming messages.
     script: 'crash($db) restart($db) slow($db 0) omit($db receive 0)',
   },
   spareNetwork: {
@@ -108,7 +115,10 @@ export type RemedyName = keyof typeof REMEDIES
 
 export const REMEDY_NAMES = Object.keys(REMEDIES) as readonly RemedyName[]
 
-/** Whether the learner has to choose one of the shop's database nodes as this remedy's target. */
+/**
+ * Whether the learner has to choose a database node for this remedy. The description of such a remedy names the node
+ * with a placeholder, as in "Restart $db".
+ */
 export const remedyTargetsOneDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
 
 /**
@@ -118,7 +128,7 @@ export const remedyTargetsOneDb = (name: RemedyName): boolean => REMEDIES[name].
 export const fillDbPlaceholders = (text: string, db: string, dbs: readonly string[] = []): string =>
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
-/** Fills in `$db` and `$others` throughout an action. */
+/** Applies `fillDbPlaceholders` to an action's description, script and undo. */
 export const fillDbPlaceholdersInAction = (
   action: OperatorAction,
   db: string,
@@ -130,8 +140,8 @@ export const fillDbPlaceholdersInAction = (
 })
 
 /**
- * A bulk copy of data, which shares its bandwidth with the traffic from `web` to the dbs. Unthrottled, it causes an
- * incident. `FALSE_LEADS` has a throttled version, which is harmless.
+ * Starts a backup with no rate limit. The backup uses the same network line as the shop's requests to its databases, so
+ * it slows them down and causes an incident.
  */
 export const DAILY_BACKUP: OperatorAction = { description: 'The daily backup starts', script: 'write(backup all)' }
 
@@ -158,5 +168,6 @@ export const FALSE_LEADS: readonly OperatorAction[] = [
     script: 'clock($db stepMs=20)',
     undo: { description: 'Give $db its old time server', script: 'clock($db stepMs=-20)' },
   },
+  // This backup is throttled, so it does no harm.
   { description: DAILY_BACKUP.description, script: `set(throttleBackups=on) ${DAILY_BACKUP.script}` },
 ]

@@ -15,11 +15,11 @@ export const RESTART_LOG_TEXT = 'started'
 /** A record in a machine's log: a message sent or received, or something that its protocol reported with `out.note`. */
 export type TelemetryEntry = {
   readonly node: string
-  /** The true simulated time. */
+  /** The simulator's own time, which no machine's clock error affects. */
   readonly atMs: number
   /** The time on the machine's own clock. */
   readonly clockMs: number
-  /** The id of the customer request that the entry belongs to, if any. */
+  /** The id of the customer request that the entry belongs to, if any. A note supplies it as untyped `Json`. */
   readonly op: Json | undefined
 } & (
   | { readonly kind: 'sent' | 'received'; readonly message: MessageRecord }
@@ -34,8 +34,9 @@ const timesOf = (world: World, node: NodeId, us: number): Pick<TelemetryEntry, '
 }
 
 /**
- * Turns trace events into the entries that the shop's machines would log. Call `record` with every event, in order,
- * because it remembers which messages it has already logged on arrival.
+ * Turns the trace events of an incident into the entries that its machines would log. Call `record` with every event,
+ * in order. A message to a busy machine causes two events, `arrive` when it enters the inbox and `deliver` when it is
+ * handled, and the collector must see both to log the message only once.
  */
 export class TelemetryCollector {
   readonly entries: TelemetryEntry[] = []
@@ -46,9 +47,11 @@ export class TelemetryCollector {
     const logMessage = (kind: 'sent' | 'received', node: NodeId, us: number, message: MessageRecord): void =>
       void this.entries.push({ node, ...timesOf(world, node, us), op: message.info.op, kind, message })
     const logNote = (node: NodeId, text: string, data: Json): void => {
-      const { op, missing, from, node: subject } = (data ?? {}) as { readonly [name: string]: Json }
-      const peer = String(subject ?? missing ?? from ?? '')
-      this.entries.push({ node, ...timesOf(world, node, atUs), op, kind: 'note', text, peer })
+      const fields = (data ?? {}) as { readonly [name: string]: Json }
+      // Notes name the other machine in different fields: `node` is one that is suspected or trusted again, `missing`
+      // is a db that `web` gave up waiting for, and `from` is the sender of a message, such as a late answer.
+      const peer = String(fields.node ?? fields.missing ?? fields.from ?? '')
+      this.entries.push({ node, ...timesOf(world, node, atUs), op: fields.op, kind: 'note', text, peer })
     }
     if (cause.type === 'start' && cause.restarted) logNote(cause.node, RESTART_LOG_TEXT, null)
     if (cause.type === 'deliver') {
@@ -59,13 +62,11 @@ export class TelemetryCollector {
       this.#inboxIds.add(cause.message.id)
       logMessage('received', cause.node, atUs, cause.message)
     }
-    const sent = new Set<string>()
     for (const effect of effects) {
       if (effect.type === 'note') logNote(effect.node, effect.text, effect.data)
       // Log each message sent by this event (`sentAt` is an event index, not a time). A message that the network
       // dropped at once counts too, because the sender cannot know of the loss.
-      if (!('message' in effect) || effect.message.sentAt !== index || sent.has(effect.message.id)) continue
-      sent.add(effect.message.id)
+      if (!('message' in effect) || effect.message.sentAt !== index) continue
       const { from } = effect.message
       // A node that is busy processing logs an outgoing message at the time when it finishes. The gap between a request
       // and its reply then shows the processing time.
@@ -84,10 +85,7 @@ export const CUSTOMER_SYMPTOMS = [
   'charged again',
 ] as const
 
-/**
- * A request of a customer (a client of the shop) that got a reply or was given up. It has no `symptoms` if it went
- * well.
- */
+/** A customer's cart request or payment that got a reply or was given up. It has no `symptoms` if it went well. */
 export interface CompletedCustomerRequest {
   readonly operation: Operation
   /** When the request completed. */
@@ -99,7 +97,10 @@ export interface CompletedCustomerRequest {
   readonly appliedTimesMs: readonly number[]
 }
 
-/** A successful cart request or payment that takes longer than this counts as slow. */
+/**
+ * A successful cart request or payment that takes longer than this counts as slow. The limits are rough choices, well
+ * above the times without a fault.
+ */
 export const SLOW_REQUEST_MS_BY_KIND = { cart: 120, payment: 2000 }
 
 /** The acknowledged write that a read missed, if any. Assumes that written values only increase. */
@@ -124,15 +125,16 @@ export const completedRequestsOf = (
   return history
     .filter(operation => !isAwaitingReply(operation))
     .map(operation => {
-      const part = operation.kind === 'add' ? 'payment' : 'cart'
+      // A payment is modelled as an `add` to the amount paid. Cart requests are reads and writes.
+      const kind = operation.kind === 'add' ? 'payment' : 'cart'
       const atMs = (operation.returnedUs ?? operation.gaveUpUs ?? 0) / 1000
       const missedWrite = findMissedWrite(operation, history)
       const symptoms: CompletedCustomerRequest['symptoms'][number][] = []
-      if (operation.outcome !== 'ok') symptoms.push(`${part} failed`)
-      else if (atMs - operation.invokedUs / 1000 > SLOW_REQUEST_MS_BY_KIND[part]) symptoms.push(`${part} slow`)
+      if (operation.outcome !== 'ok') symptoms.push(`${kind} failed`)
+      else if (atMs - operation.invokedUs / 1000 > SLOW_REQUEST_MS_BY_KIND[kind]) symptoms.push(`${kind} slow`)
       if (missedWrite !== undefined) symptoms.push('cart outdated')
       const appliedTimesMs = applied.filter(({ op }) => op === operation.id).map(entry => entry.atMs)
-      if (part === 'payment' && appliedTimesMs.length > 1) symptoms.push('charged again')
+      if (kind === 'payment' && appliedTimesMs.length > 1) symptoms.push('charged again')
       return { operation, atMs, symptoms, missedWrite, appliedTimesMs }
     })
 }

@@ -10,7 +10,7 @@ import { RETIRED_LESSON_ID } from '../migrations/retired-lesson.ts'
 
 /** A lab that `netsplit lab` and `netsplit run` accept by name. */
 export interface LabListing {
-  /** The name to type. For a lesson's lab, it is the lesson's id. */
+  /** The name to give on the command line. For a lesson's lab, it is the lesson's id. */
   readonly name: string
   /** Whether the lab belongs to a lesson, is a protocol's sandbox, or models a real system in the atlas. */
   readonly kind: 'lesson' | 'protocol' | 'system'

@@ -5,8 +5,8 @@ export interface ExerciseProgress {
   /** Stays true after a pass, whatever the learner saves later. */
   readonly passed: boolean
   /**
-   * The id of the rule that the latest failing attempt broke, or `CODE_ERROR_PSEUDO_RULE` if the code itself was
-   * faulty. A later pass does not clear it. Null if no attempt has failed.
+   * The id of the last rule that an attempt broke, or `CODE_ERROR_PSEUDO_RULE` if the code threw or did not compile.
+   * Null if no attempt has failed. It describes the latest failure, so it stays set even once `passed` is true.
    */
   readonly stoppedBy: string | null
 }
@@ -16,8 +16,12 @@ export const exerciseProgressFromEvents = (events: readonly ProgressEvent[]): Re
   const exercises = new Map<string, ExerciseProgress>()
   for (const event of events) {
     if (event.kind !== 'exercise-judged') continue
-    const { passed = false, stoppedBy = null } = exercises.get(event.exercise) ?? {}
-    exercises.set(event.exercise, { passed: passed || event.rule === null, stoppedBy: event.rule ?? stoppedBy })
+    const { passed: passedBefore = false, stoppedBy: lastBrokenRule = null } = exercises.get(event.exercise) ?? {}
+    const brokenRule = event.rule
+    exercises.set(event.exercise, {
+      passed: passedBefore || brokenRule === null,
+      stoppedBy: brokenRule ?? lastBrokenRule,
+    })
   }
   return exercises
 }

@@ -9,7 +9,7 @@ export type NewProgressEvent =
   | {
       readonly kind: 'answered'
       readonly lesson: string
-      /** The question's id. */
+      /** The id of the question, which is an item of a quiz. */
       readonly item: string
       readonly answer: QuizAnswer
       readonly right: boolean
@@ -33,10 +33,10 @@ export type NewProgressEvent =
       readonly option: string
       /**
        * The stored format requires a certainty, but the learner is not asked how sure they are of a prediction. New
-       * `predicted` events therefore always have `CERTAINTY_FAIRLY_SURE`.
+       * events have the middle level, `CERTAINTY_FAIRLY_SURE`, as a filler. The learner's calibration ignores it.
        */
       readonly certainty: Certainty
-      /** The round of voting in a workshop: 1 before the discussion with a neighbour, 2 after it. */
+      /** Which of a workshop's two votes this is: 1 before the discussion with a neighbour, 2 after it. */
       readonly vote?: number
     }
   /** The learner has watched the run of a prediction. */
@@ -44,10 +44,7 @@ export type NewProgressEvent =
       readonly kind: 'observed'
       readonly lesson: string
       readonly prediction: string
-      /**
-       * The stored format requires this field. New events repeat `truth`; old ones hold what the learner said they
-       * saw.
-       */
+      /** Unused. Released versions ignore an event that lacks this field, so it is filled with a copy of `truth`. */
       readonly option: string
       /** The id of the option that really came true. Absent if the run does not decide between the options. */
       readonly truth?: string
@@ -105,7 +102,8 @@ export type ProgressEventMetadata = {
 export type ProgressEvent = ProgressEventMetadata & NewProgressEvent
 
 /**
- * A progress event or other record, as read from disk. A later netsplit may have written it, so only `id` is certain.
+ * One line of the journal, as read from disk: a progress event, or a marker such as the one that a reset leaves. A
+ * later netsplit may have written it, so only `id` is certain.
  */
 export interface JournalRecord {
   readonly id: string

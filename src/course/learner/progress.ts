@@ -11,7 +11,10 @@ import { isSupportedProgressEvent, type JournalRecord, type ProgressEvent } from
  */
 export type LessonStatus = 'new' | 'started' | 'finished'
 
-/** What the learner predicted for one run, and how it turned out. Options are identified by their ids. */
+/**
+ * What the learner predicted for one run, and how it turned out. `firstChoice`, `option` and `truth` are ids of the
+ * prediction's options. The last two are named after the stored events' fields from which they come.
+ */
 export interface PredictionProgress {
   /** Only this choice is scored, because a later one may be made after seeing the run. */
   readonly firstChoice: string
@@ -22,7 +25,7 @@ export interface PredictionProgress {
    * after it.
    */
   readonly lastVoteRound?: number
-  /** How sure the learner was of `firstChoice`. */
+  /** The certainty saved with `firstChoice`. It is usually a filler, because the tutor does not ask for one. */
   readonly certainty: Certainty
   /** When the first choice was made, as an ISO 8601 time. */
   readonly at: string
@@ -37,6 +40,7 @@ export interface QuestionProgress {
   readonly answer: QuizAnswer
   readonly right: boolean
   readonly certainty: Certainty
+  /** The length of `history`. */
   readonly attempts: number
   readonly history: readonly Extract<ProgressEvent, { kind: 'answered' }>[]
 }
@@ -46,11 +50,11 @@ export interface LessonProgress {
   readonly lesson: string
   readonly status: LessonStatus
   /**
-   * The id of the page at which to resume the full lesson; null if the full lesson has never been opened. Reading an
-   * excerpt of the lesson, or reading it on a route, does not change this page.
+   * The id of the page at which to resume the full lesson; null if the full lesson has never been opened. Reading only
+   * selected pages, in a short workshop or on a route, does not change it.
    */
   readonly page: string | null
-  /** The id of the page at which to resume an excerpt of the lesson, as shown in a short workshop. */
+  /** Like `page`, but for the lesson's excerpt: the few pages of it that a short workshop shows. */
   readonly excerptPage: string | null
   /** Page ids, in the order in which the pages were first read. */
   readonly pagesRead: readonly string[]
@@ -67,8 +71,9 @@ export interface LessonProgress {
    */
   readonly tipsOpened: ReadonlyMap<string, number>
   /**
-   * The spoiler-free summary (`formatIncidentShareText`) from the first time that each incident was solved. Empty for
-   * real lessons, because incidents are filed under the pseudo lesson id `incidents`.
+   * The solved incidents, by id, each with the shareable summary of its first solution. Incidents belong to no lesson,
+   * but their events need a lesson id and use the made-up id `incidents`. Only the `LessonProgress` with that id has
+   * entries here.
    */
   readonly incidents: ReadonlyMap<string, string>
   /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
@@ -81,7 +86,7 @@ export interface LessonProgress {
   readonly finishedAt: string | null
 }
 
-/** How many questions the learner first answered with one level of certainty, and how many of them correctly. */
+/** How many first attempts at questions had a given certainty, such as "sure", and how many of them were right. */
 export interface CertaintyTally {
   readonly asked: number
   readonly right: number
@@ -99,15 +104,16 @@ export interface Progress {
   readonly exercises: ReadonlyMap<string, ExerciseProgress>
   /**
    * The lesson page at which to resume; null until a page has been opened. Pages read on a route do not change this
-   * position.
+   * position. `at` is when the page was opened, in ISO 8601.
    */
   readonly position: { readonly lesson: string; readonly page: string; readonly at: string } | null
   /** The last page opened on each started route, by route id. */
   readonly routes: ReadonlyMap<string, { readonly lesson: string; readonly page: string }>
   /** The id of the route on which the latest page was opened; null if that page was not on a route. */
   readonly currentRoute: string | null
+  /** For each level of certainty that the learner stated, how often they were right. */
   readonly calibration: CertaintyCalibration
-  /** How many stored events fail `isSupportedProgressEvent`. They are kept, but ignored. */
+  /** How many stored events are malformed or come from a newer netsplit. They are kept, but ignored. */
   readonly unsupportedEventCount: number
 }
 
@@ -156,8 +162,8 @@ export const compareProgressEventsByTime = (left: ProgressEvent, right: Progress
 /**
  * Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time.
  *
- * With `nowMs`, an event dated well after that time is moved to just after its predecessors in `events`. Otherwise the
- * order of `events` does not matter.
+ * Pass `nowMs` to correct for a clock that was ahead. An event dated more than `MAX_FUTURE_DATING_MS` after `nowMs`
+ * then gets a new time, just after the events that precede it in the array.
  */
 export const toSortedProgressEvents = (events: readonly JournalRecord[], nowMs?: number): readonly ProgressEvent[] => {
   const migrated = events.filter(isSupportedProgressEvent).map(migrateProgressEvent)
@@ -178,6 +184,7 @@ export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): 
     lessons.set(event.lesson, draft)
     if (event.kind !== 'position') applyToLesson(draft, event)
     else if (event.route === undefined) {
+      // A route keeps its own place, in `routes` below, so only a page outside a route moves the lesson's place.
       position = { lesson: event.lesson, page: migratedPageIdOf(event), at: event.at }
       draft[event.excerpt ? 'excerptPage' : 'page'] = position.page
     }
@@ -273,8 +280,10 @@ const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration =
 }
 
 /**
- * What the learner has done in a lesson; an empty record if nothing. Progress outside lessons is filed the same way: a
- * track's own quiz under the track's id (`answers`), and incidents under `INCIDENTS_PSEUDO_LESSON_ID` (`incidents`).
+ * What the learner has done in a lesson; an empty record if nothing.
+ *
+ * Work that belongs to no lesson is saved with a stand-in for the lesson's id, which can be passed here too. The
+ * track's id gives the answers to that track's own quiz, and `INCIDENTS_PSEUDO_LESSON_ID` gives the solved incidents.
  */
 export const lessonProgress = (progress: Progress, lesson: string): LessonProgress =>
   progress.lessons.get(lesson) ?? emptyLessonProgress(lesson)

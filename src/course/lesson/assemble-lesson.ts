@@ -31,7 +31,10 @@ export interface LessonParts {
   readonly quiz: readonly QuizQuestion[]
   /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
-  /** The text by which an error finds a page setting's line in `lesson.md` (default: its name, as in `start:`). */
+  /**
+   * How the lines of `lesson.md` that hold a page's script begin, so that a syntax error can point at its line. Only
+   * lessons in the first release's format set this, to `> lab:`. The current format uses `start:` and `at:`.
+   */
   readonly settingPrefix?: string
 }
 
@@ -49,7 +52,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   validatePredictionOrder(pages, file)
   validateOptionalPages(pages, file)
   validateCorePages(frontMatter, pages, yaml.frontMatter)
-  labEvaluator.validate(lab, names => validateStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
+  labEvaluator.validate(lab, names => validatePageScripts(pages, names, files.lesson, parts.settingPrefix))
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',
@@ -104,7 +107,7 @@ const validatePredictionOrder = (pages: readonly Page[], file: string): void => 
 }
 
 /** Checks the syntax of each page's `start:` script and `at:` condition, so that opening the page cannot fail. */
-const validateStartAndAtSyntax = (
+const validatePageScripts = (
   pages: readonly Page[],
   names: LabNames,
   { file, text }: TextFile,

@@ -6,10 +6,12 @@ import type { Goal, ResolvedRunDefinition } from '../../lab/definition/tasks.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { formatScript, parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from '../../lab/tasks/knob-settings.ts'
-import { commandsOfKeyPresses, type PuzzleMoves } from '../../lab/tasks/puzzle.ts'
+import { commandsOfKeyPresses } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
 import { shuffle } from '../quiz/shuffle.ts'
 import type { Page } from './page.ts'
+
+type RunInputs = Pick<ResolvedRunDefinition, 'settings' | 'commands'>
 
 /**
  * A goal, together with what a learner can use to reach it: the keyboard keys and knobs ("controls") that its page
@@ -19,7 +21,7 @@ interface GoalWithControls {
   readonly lab: Lab
   readonly goal: Goal
   /** The knob settings and commands that are in place when the page opens. */
-  readonly initialInputs: PuzzleMoves
+  readonly initialInputs: RunInputs
   readonly labKeys: readonly string[]
   readonly offeredKnobs: readonly Knob[]
 }
@@ -28,10 +30,10 @@ interface GoalWithControls {
  * The knob settings and commands that are in place when the last of `pages` opens.
  *
  * A page without `start:` continues the run of the page before it. After a goal page, that run is assumed to be the
- * goal's solution. After an answer page, it is the prediction's run.
+ * goal's solution. After a page that reveals the answer to a prediction, it is that prediction's run.
  */
-const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): PuzzleMoves =>
-  pages.reduce<PuzzleMoves>(
+const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): RunInputs =>
+  pages.reduce<RunInputs>(
     (before, { startScript, task }, index) => {
       if (task.kind === 'answer') return lab.predictions.find(({ id }) => id === task.prediction)?.run ?? before
       const setup = startScript === null ? before : parseKnobsAndScript(startScript, lab.names)
@@ -42,8 +44,8 @@ const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): PuzzleMoves 
   )
 
 /**
- * The run of the goal's solution, but with the knobs in `settings` fixed throughout. Commands that would change those
- * knobs are removed.
+ * Defines a run like the goal's solution, but with the knobs in `settings` fixed throughout. Commands that would change
+ * those knobs are removed.
  */
 const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: KnobSettings): ResolvedRunDefinition => {
   const fixed = lab.knobs.filter(({ name }) => Object.hasOwn(settings, name))
@@ -56,37 +58,38 @@ const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: K
 }
 
 /**
- * The pauses between key presses to try when searching for a way to bypass a goal. Each value is a fraction of the time
- * that the goal's solution takes, and gets a separate run.
+ * How long an imitated learner pauses between key presses, as a fraction of the time that the goal's solution takes.
+ * Each value gets a separate run. They are a rough spread from hasty to patient, because timing can decide whether the
+ * keys reach the goal.
  */
-const WAIT_FRACTIONS = [0, 0.02, 0.2, 1]
+const PAUSE_FRACTIONS = [0, 0.02, 0.2, 1]
 
 const runWithKeyPresses = (
   { lab, goal, initialInputs }: GoalWithControls,
   keys: readonly string[],
-  waitFraction: number,
+  pauseFraction: number,
   settings: KnobSettings,
 ): ResolvedRunDefinition => {
   const openingUs = lab.openAtMs * 1000
-  // The run is extended by one gap for each key. That is too costly with a workload, so there the solution's duration
-  // is divided into slots instead: one for each key, and a spare one at the end.
+  // Normally the run is made longer by the pauses. But a workload keeps sending requests, which makes a long run slow
+  // to simulate. With a workload the run therefore keeps its length, and the pauses shrink to fit into it.
   const hasWorkload = lab.workloads.length > 0
-  const slotCount = hasWorkload ? keys.length + 1 : 1
+  const pauseDivisor = hasWorkload ? keys.length + 1 : 1
   const solutionDurationUs = goal.solution.untilUs - openingUs
-  const gapUs = 1000 * Math.round((waitFraction * solutionDurationUs) / slotCount / 1000)
-  const presses = keys.map((key, index) => ({ key, atUs: openingUs + index * gapUs }))
+  const pauseUs = 1000 * Math.round((pauseFraction * solutionDurationUs) / pauseDivisor / 1000)
+  const presses = keys.map((key, index) => ({ key, atUs: openingUs + index * pauseUs }))
   return {
     ...goal.solution,
     seed: lab.seed,
-    untilUs: goal.solution.untilUs + (hasWorkload ? 0 : keys.length * gapUs),
+    untilUs: goal.solution.untilUs + (hasWorkload ? 0 : keys.length * pauseUs),
     settings: { ...initialInputs.settings, ...settings },
     commands: [...initialInputs.commands, ...commandsOfKeyPresses(presses)],
   }
 }
 
 /** Runs that a learner might try without changing `knob`. If one reaches the goal, the knob is not really needed. */
-const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly ResolvedRunDefinition[] => {
-  const { lab, goal, initialInputs, labKeys, offeredKnobs } = page
+const runsWithoutKnob = (target: GoalWithControls, knob: string): readonly ResolvedRunDefinition[] => {
+  const { lab, goal, initialInputs, labKeys, offeredKnobs } = target
   const untouched = { [knob]: settingsForEveryKnob(lab, initialInputs.settings)[knob] ?? '' }
   const others = offeredKnobs.filter(({ name }) => name !== knob)
   const values = Object.fromEntries(others.map(({ name, values }) => [name, values.map(value => value.name)]))
@@ -97,11 +100,11 @@ const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly Resolve
   const shuffled = (seed: number): readonly string[] => shuffle(twice, `${goal.id} ${seed}`)
   const settings = { ...goal.solution.settings, ...untouched }
   return [
-    solutionWith(page, untouched),
-    runWithKeyPresses(page, [], 0, settings),
-    ...valueCombinations(values).map(combination => solutionWith(page, { ...combination, ...untouched })),
-    ...WAIT_FRACTIONS.flatMap((wait, seed) =>
-      [solutionKeys, labKeys, shuffled(seed)].map(order => runWithKeyPresses(page, order, wait, settings)),
+    solutionWith(target, untouched),
+    runWithKeyPresses(target, [], 0, settings),
+    ...valueCombinations(values).map(combination => solutionWith(target, { ...combination, ...untouched })),
+    ...PAUSE_FRACTIONS.flatMap((pause, seed) =>
+      [solutionKeys, labKeys, shuffled(seed)].map(order => runWithKeyPresses(target, order, pause, settings)),
     ),
   ]
 }
@@ -114,13 +117,13 @@ const describeFirstWinningRun = (lab: Lab, goal: Goal, runs: readonly ResolvedRu
   return [...distinct].find(([, run]) => attemptGoal(lab, goal, run).isReached)?.[0]
 }
 
-const requiredKnobErrors = (page: GoalWithControls): readonly LabError[] => {
-  const { lab, goal } = page
+const requiredKnobErrors = (target: GoalWithControls): readonly LabError[] => {
+  const { lab, goal } = target
   return goal.knobsThatMustChange.flatMap(knob => {
     // Drop the goal's own requirement for this knob's value. That requirement would reject every run that leaves the
     // knob alone, and so hide whether the knob makes a difference.
     const { [knob]: _, ...settings } = goal.requiredSettings
-    const winner = describeFirstWinningRun(lab, { ...goal, requiredSettings: settings }, runsWithoutKnob(page, knob))
+    const winner = describeFirstWinningRun(lab, { ...goal, requiredSettings: settings }, runsWithoutKnob(target, knob))
     if (winner === undefined) return []
     return new LabError(
       ['goals', lab.goals.indexOf(goal), 'needs'],
@@ -129,17 +132,17 @@ const requiredKnobErrors = (page: GoalWithControls): readonly LabError[] => {
   })
 }
 
-const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
-  const { lab, goal, initialInputs, labKeys, offeredKnobs } = page
+const tradeoffErrors = (target: GoalWithControls): readonly LabError[] => {
+  const { lab, goal, initialInputs, labKeys, offeredKnobs } = target
   if (!goal.mustResistShortcuts) return []
-  const bruteForceRuns = {
+  const thoughtlessRuns = {
     'setting every switch to its last value':
-      offeredKnobs.length === 0 ? [] : [solutionWith(page, settingsAtLastListedValues(offeredKnobs))],
-    'pressing each key once': WAIT_FRACTIONS.map(wait =>
-      runWithKeyPresses(page, labKeys, wait, settingsAfterPressingEachKnob(offeredKnobs, initialInputs.settings)),
+      offeredKnobs.length === 0 ? [] : [solutionWith(target, settingsAtLastListedValues(offeredKnobs))],
+    'pressing each key once': PAUSE_FRACTIONS.map(pause =>
+      runWithKeyPresses(target, labKeys, pause, settingsAfterPressingEachKnob(offeredKnobs, initialInputs.settings)),
     ),
   }
-  return Object.entries(bruteForceRuns).flatMap(([name, runs]) => {
+  return Object.entries(thoughtlessRuns).flatMap(([name, runs]) => {
     const winner = describeFirstWinningRun(lab, goal, runs)
     if (winner === undefined) return []
     return new LabError(
@@ -152,9 +155,9 @@ const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
 /**
  * Reports goals that a learner could reach without grasping their point. It simulates a sample of runs for each goal
  * that has one of these keys in the lab file:
- * - `needs` (`Goal.knobsThatMustChange`): the goal must be unreachable without changing the listed knobs.
- * - `tradeoff` (`Goal.mustResistShortcuts`): the learner must weigh costs, so neither setting every knob to its last
- *   value nor pressing every offered key once may reach the goal.
+ * - `needs`: the goal must be unreachable without changing the listed knobs.
+ * - `tradeoff`: the learner must weigh costs, so simply turning everything on must fail. One attempt sets every knob to
+ *   the last value in its list, which is usually the strongest. Another presses every offered key once.
  */
 export const bypassableGoalErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
   pages.flatMap(({ task, offeredKeys: letters }, index) => {
@@ -164,6 +167,6 @@ export const bypassableGoalErrors = (pages: readonly Page[], lab: Lab): readonly
     const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && letters.includes(key))
     return lab.goals
       .filter(({ id }) => task.goals.includes(id))
-      .map(goal => ({ lab, goal, initialInputs, labKeys, offeredKnobs }))
-      .flatMap(page => [...requiredKnobErrors(page), ...bruteForceErrors(page)])
+      .map((goal): GoalWithControls => ({ lab, goal, initialInputs, labKeys, offeredKnobs }))
+      .flatMap(target => [...requiredKnobErrors(target), ...tradeoffErrors(target)])
   })

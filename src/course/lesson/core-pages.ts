@@ -16,16 +16,16 @@ export const corePageCandidates = (pages: readonly Page[]): readonly Page[] =>
  * The lesson's core pages, which are the pages that a short workshop shows. The author lists them under `core` in the
  * front matter.
  *
- * Without that list, the core is the opening pages plus the page "To remember". The opening pages end with the first
- * page that sets a goal or reveals the answer to a prediction. If there is no such page, the core is all of
- * `corePageCandidates`.
+ * By default, the core goes from the first page to the end of the first task, and adds the page "To remember". A task
+ * here is a goal, or a prediction with its answer page. A lesson without one keeps every page. The puzzle and the
+ * optional pages are never in the core.
  */
 export const corePagesOf = ({ core, pages }: Lesson): readonly SelectedPage[] => {
   if (core !== undefined) return core.map(toSelectedPage)
   const candidates = corePageCandidates(pages)
-  const firstTaskIndex = candidates.findIndex(({ task: { kind } }) => kind === 'goal' || kind === 'answer')
+  const firstTaskEndIndex = candidates.findIndex(({ task: { kind } }) => kind === 'goal' || kind === 'answer')
   return candidates.flatMap((page, at) =>
-    firstTaskIndex < 0 || at <= firstTaskIndex || isToRememberPage(page) ? toSelectedPage(page.id) : [],
+    firstTaskEndIndex < 0 || at <= firstTaskEndIndex || isToRememberPage(page) ? toSelectedPage(page.id) : [],
   )
 }
 

@@ -35,12 +35,12 @@ const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
   text === undefined ? [] : [paragraphBlock(text)]
 
 /**
- * An excerpt is a copy of the lesson that shows only the selected pages, in the lesson's order. The screen calls it a
- * shortened lesson. Each page's text goes between the `introduction` and `closing` of its entry in `selection`. A
- * selected optional page joins the main path.
+ * A copy of the lesson that shows only the selected pages, in the lesson's order and numbered from 1. Selecting a
+ * prediction or its answer page shows both. Each page's text goes between the `introduction` and `closing` of its entry
+ * in `selection`. A selected optional page joins the main path.
  *
- * The other pages are kept and marked `skipped`, because a selected page may continue their run. The copy's `minutes`
- * still includes them; `timedPagesOf` times only the selected pages.
+ * The other pages stay in the copy, marked `skipped`, because a shown page may go on with a simulation that one of them
+ * starts. The copy's `minutes` still includes them; `timedPagesOf` times only the selected pages.
  */
 export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): Lesson => {
   const entryFor = ({ id }: Page): SelectedPage | undefined => selection.find(({ pageId }) => pageId === id)
@@ -57,6 +57,7 @@ export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): L
       ],
     }),
   )
+  // A selection that covers the whole main path is as good as the full lesson, so reading it finishes the lesson.
   const isExcerpt = mainPath(lesson.pages).some(({ id }) => pages.some(page => page.id === id && page.skipped))
   return { ...promoted, pages: inReadingOrder(pages), isExcerpt, isRenumbered: true }
 }

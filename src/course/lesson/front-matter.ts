@@ -38,13 +38,13 @@ export const frontMatterSchema = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      'The pages that a short workshop shows, each as an id or as `{ page, scene }` (default: up to the first goal or vote, and "To remember").',
+      'The pages that a short workshop shows, each as an id, or as `{ page, scene }` to add an introductory sentence (default: up to the first goal or the answer to the first prediction, and "To remember").',
     ),
   supplementary: z
     .boolean()
     .optional()
     .describe('The track covers its subject without this lesson, so a short workshop leaves it out first.'),
-  sources: z.array(source).min(1).describe('Where it can be read.'),
+  sources: z.array(source).min(1).describe('The papers, books and other works on which the lesson is based.'),
 })
 
 export type FrontMatter = z.infer<typeof frontMatterSchema>
@@ -63,6 +63,7 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
       { file, line: 1 },
       'the front matter is missing; begin the file with a line ---, the keys, and another line ---',
     )
+  // The YAML is taken from line 2 on. The opening fence is blanked, because it need not be on line 1.
   return {
     head: parseYamlFile(file, lines.with(start, '').slice(1, end).join('\n'), 2),
     body: lines.slice(end + 1).join('\n'),
@@ -74,10 +75,10 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
  * Throws ContentError if the id in the front matter differs from `folderId`, which is the `track/lesson` at the end of
  * the path of the lesson's folder.
  */
-export const validateIdMatchesFolder = (front: FrontMatter, folderId: string, head: YamlFile): void => {
-  if (front.id !== folderId)
+export const validateIdMatchesFolder = ({ id }: FrontMatter, folderId: string, frontMatterYaml: YamlFile): void => {
+  if (id !== folderId)
     throw new ContentError(
-      head.locate(['id']),
-      `the id is "${front.id}" but the folder says "${folderId}"; make them the same`,
+      frontMatterYaml.locate(['id']),
+      `the id is "${id}" but the folder says "${folderId}"; make them the same`,
     )
 }

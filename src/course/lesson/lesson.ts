@@ -13,11 +13,11 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizQuestion[]
   /**
-   * Whether pages of the main path were left out for a route, or for a workshop that netsplit planned. Reading an
-   * excerpt does not finish the lesson, and the learner's place in it is saved separately.
+   * Whether this copy shows too few pages to count as the full lesson. Reading an excerpt does not finish the lesson,
+   * and the learner's place in it is saved separately.
    *
-   * If an instructor lists the pages in a workshop file instead, the lesson is not an excerpt, because docs/workshop.md
-   * promises that its last chosen page finishes it.
+   * Routes and the workshops that netsplit plans make excerpts. Pages that an instructor lists in a workshop file do
+   * count as the full lesson, so the last of them finishes it.
    */
   readonly isExcerpt?: boolean
   /**

@@ -62,7 +62,7 @@ export const validateOptionalPages = (pages: readonly Page[], file: string): voi
 
 /**
  * The 1-based position of the page at `index`, for "page 3 of 9". The main path and the optional pages are counted
- * separately. `pages` must be in reading order.
+ * separately. The optional pages must come last in `pages`.
  */
 export const pagePosition = (
   pages: readonly Page[],
@@ -74,14 +74,16 @@ export const pagePosition = (
     : { position: index - main + 1, count: pages.length - main }
 }
 
+/** Whether this is the generated page "More questions". It is not in the file, so it has no neighbours there. */
+const isOptionalQuestionsPage = ({ task }: Page): boolean => task.kind === 'questions' && task.optional === true
+
 /**
- * Whether `a` and `b` are the same page, or are both optional with only optional pages between them in the file. The
- * pages of such a group belong together, because one may continue the run of another. The generated "More questions"
- * page is always a group by itself.
+ * Whether `a` and `b` are both optional, with only optional pages between them in the file. Such pages belong together,
+ * because one may continue the run of another. Also true if `a` and `b` are the same page, optional or not.
  */
 export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page): boolean =>
   a === b ||
-  ([a, b].every(({ optional, task }) => optional && task.kind !== 'questions') &&
+  ([a, b].every(page => page.optional && !isOptionalQuestionsPage(page)) &&
     !mainPath(pages).some(({ line }) => line > Math.min(a.line, b.line) && line < Math.max(a.line, b.line)))
 
 /**

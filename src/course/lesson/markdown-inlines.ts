@@ -8,8 +8,8 @@ export interface MarkdownLocation {
   readonly file: string
   readonly line: number
   /**
-   * Whether the token is inside a quote or a list. Unsupported Markdown is tolerated there, so that existing lessons
-   * still load.
+   * Whether the token is inside a quote or a list. Unsupported Markdown is shown there as plain text instead of being
+   * rejected. Released versions accepted it there, so teachers' lessons may contain it.
    */
   readonly isNested?: boolean
 }
@@ -32,8 +32,8 @@ export const locateTokens = (
  * `[words](glossary:entry)`, and `[words](stage:n1)`, which highlights n1 on the stage. `style` is that of the
  * enclosing token, and the innermost style wins.
  *
- * Other syntax throws ContentError, except inside emphasis, a quote or a list, where it becomes plain text so that
- * existing lessons still load.
+ * Other syntax throws ContentError. Inside emphasis, a quote or a list it becomes plain text instead, because released
+ * versions accepted it there, and teachers' lessons must still load.
  */
 export const parseInlines = (
   tokens: readonly Token[],
@@ -84,7 +84,8 @@ const linkAsText = ({ text, href }: Tokens.Link | Tokens.Image): string => (text
 
 /**
  * Matches emphasis that CommonMark does not recognise, such as `**Note:**text`. Languages without spaces between words
- * normally write emphasis that way. The Unicode ranges are CJK and full-width punctuation.
+ * normally write emphasis that way. The Unicode ranges are CJK and full-width punctuation. Text between single
+ * stars must end in one of those, so the stars in ordinary text stay as they are.
  */
 const MISSED_EMPHASIS = /(\*\*[^\s*](?:[^*]*[^\s*])?\*\*|\*[^\s*]+[\u3001-\u3011\uff01-\uff1f]\*)/
 

@@ -54,9 +54,9 @@ const blocksOf = (tokens: readonly Token[], start: MarkdownLocation, fullMargin:
 const blocksOfToken = (token: MarkedToken, where: MarkdownLocation, margin: string): ProseBlock[] => {
   // A heading in a quote or list becomes a bold paragraph. One at the top level is rejected below, because it could be
   // mistaken for the title of a page.
-  if (token.type === 'heading' && margin !== '')
+  if (token.type === 'heading' && where.isNested)
     return [{ kind: 'paragraph', text: parseInlines(token.tokens, where, 'strong') }]
-  if (token.type === 'table' && margin === '') return [tableBlock(token, where)]
+  if (token.type === 'table' && !where.isNested) return [tableBlock(token, where)]
   switch (token.type) {
     case 'space':
     case 'checkbox':
@@ -102,8 +102,8 @@ const cellCount = (row: string): number =>
     .split('|').length
 
 /**
- * Converts a Markdown list. A `list` block holds one paragraph per item. An item with more content therefore splits the
- * list in two, and the extra content goes in between, indented.
+ * Converts a Markdown list. A `ProseBlock` of kind `list` holds only one paragraph per item. An item with more content
+ * therefore splits the list in two, and the extra content goes in between, indented.
  */
 const listBlocks = ({ ordered, start, items }: Tokens.List, first: MarkdownLocation, margin: string): ProseBlock[] => {
   const blocks: ProseBlock[] = []

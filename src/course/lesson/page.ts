@@ -21,13 +21,14 @@ export type PageTask =
   | { readonly kind: 'puzzle' }
 
 /**
- * The entries of `show:` that work with any lab. Each adds a section to the stage, or changes how the story is told.
- * `map` and `story` are the default, and the others are:
- * - `lanes`: a space-time diagram.
+ * The words that an author can list after a page's `show:` with any lab. Lesson files contain them, so they cannot be
+ * renamed. Each adds a section to the stage, or changes how the story is told. `map` and `story` are the default, and
+ * the others are:
+ * - `lanes`: a space-time diagram, with a lane for each machine.
  * - `bars`: the lab's charts.
  * - `tradeoff`: latency plotted against stale reads.
- * - `logs`: the story, sorted by each machine's own clock. Unrelated to a panel of `kind: logs`.
- * - `ids`: together with `logs`, groups the lines by request instead.
+ * - `logs`: the story as the machines' merged logs would tell it, sorted by each machine's own clock.
+ * - `ids`: together with `logs`, groups the lines by request id instead.
  * - `causes`: the story, marking the lines that may have led to the current line.
  */
 export const BUILT_IN_SHOW_ENTRIES = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
@@ -42,12 +43,13 @@ export interface Page {
    */
   readonly id: string
   /**
-   * The number by which workshop files and `--page` refer to the page. By default it is the page's position in the
-   * file. An author can set it with `number:`, so that inserting a page does not renumber the others.
+   * An alternative to `id` in workshop files and for `--page`. By default it is the page's position in the file. An
+   * author can set it with `number:`, so that inserting a page does not renumber the others.
    */
   readonly number: number
   readonly title: string
   readonly task: PageTask
+  /** What the stage shows on this page, from its `show:` line. */
   readonly showList: readonly ShowEntry[]
   /** The keyboard keys that this page offers. Each runs a script from the lab's `keys`, or turns a knob. */
   readonly offeredKeys: readonly string[]
@@ -91,11 +93,17 @@ interface SettingLine {
 
 type PageSettings = ReadonlyMap<string, SettingLine>
 
-/** The descriptions in docs/labs.md of the page settings, which are the `name: value` lines below a page's title. */
+/**
+ * The page settings, which are the `name: value` lines below a page's title. Their table in docs/labs.md is generated
+ * from this.
+ */
 export const PAGE_SETTING_DOCS = {
   goal: { example: 'goal: charged-twice', means: 'The learner has to reach this goal of the lab, or several.' },
   predict: { example: 'predict: lost-question', means: 'The learner says what will happen, before the run.' },
-  answer: { example: 'answer: lost-question', means: 'The next page: it says what did happen, and why.' },
+  answer: {
+    example: 'answer: lost-question',
+    means: 'The page says what did happen, and why. It must follow the `predict:` page.',
+  },
   questions: { example: 'questions:', means: 'The questions of `quiz.yaml`, one after the other.' },
   puzzle: {
     example: 'puzzle:',
@@ -110,8 +118,15 @@ export const PAGE_SETTING_DOCS = {
   at: { example: 'at: alice ok', means: 'The stage shows the moment at which this condition first holds.' },
   show: {
     example: 'show: map bars',
-    means:
-      "What is on the stage: `panel=NAME` for one of the `panels` of the lab, `map`, `story`, `bars` for numbers, `tradeoff` for latency against stale reads, `lanes` for order, or `nothing`, which gives the text the whole width (default `map story`; a text-only page keeps the previous page's picture). `logs` sorts the sentences by the `clock` of each machine, and `ids` groups them by request instead. `causes` marks what may have led to the current sentence. `chatter` adds heartbeats and the like. `cards=NAME` picks one of the `cardSets` of the lab, and `chart=ID` a chart for `bars`.",
+    means: [
+      "What is on the stage (default `map story`; a text-only page keeps the previous page's picture).",
+      '`map` draws the machines, and `story` tells the run in sentences. `lanes` is a space-time diagram.',
+      "`bars` shows the lab's charts, and `chart=ID` picks one. `tradeoff` plots latency against stale reads.",
+      "`panel=NAME` shows one of the lab's `panels`, and `cards=NAME` picks one of its `cardSets`.",
+      "`logs` sorts the story by each machine's own `clock`, and adding `ids` groups it by request instead.",
+      '`causes` marks what may have led to the current sentence. `chatter` adds heartbeats and the like.',
+      '`nothing` gives the text the whole width.',
+    ].join(' '),
   },
   optional: {
     example: 'optional:',
