@@ -17,8 +17,8 @@ export interface JudgedRecording extends ExerciseRecording {
    */
   readonly swallowedError: CodeErrorInfo | null
   /**
-   * The 1-based position of the entry that breaks the rule, in the list that the exercise draws (`panel.list` in
-   * exercise.yaml), such as a Raft log.
+   * An exercise can draw one of the solution's arrays, such as a Raft log, with a row for each machine (`panel.list` in
+   * exercise.yaml). This is the 1-based position of the item that breaks the rule, which the screen marks.
    */
   readonly offendingListPosition?: number | undefined
 }
@@ -26,17 +26,17 @@ export interface JudgedRecording extends ExerciseRecording {
 /** The judge's verdict on a solution, which is partial while the status is `judging`. */
 export interface ExerciseVerdict {
   /**
-   * `unusable` means that there is no verdict, and `codeError` says why: a file cannot be read or compiled, the
-   * exercise's judge.ts has a mistake, a run is not repeatable, or the judge's process has died unexpectedly. Code that
-   * hangs or runs out of memory counts as `failed`.
+   * `unusable` means that the solution could not be judged, so it has neither passed nor failed. `codeError` then has
+   * the reason: a file cannot be read or compiled, the exercise's judge.ts has a mistake, a run is not repeatable, or
+   * the judge's process has died. A solution that hangs or runs out of memory counts as `failed`.
    */
   readonly status: 'judging' | 'passed' | 'failed' | 'unusable'
   /**
-   * The number of runs so far. It may end up below the number requested: after a broken rule the judge has only a
-   * limited budget for further runs, and after a `codeError` it stops.
+   * The number of runs so far. A failing solution may get fewer runs than were requested, because the judge stops soon
+   * after a broken rule, and at once after a code error.
    */
   readonly runs: number
-  /** For each rule id, the number of runs that broke the rule. */
+  /** How many runs have broken each rule, by the rule's id. Rules that no run has broken are absent. */
   readonly broken: Readonly<Record<string, number>>
   readonly codeError: CodeErrorInfo | null
   /**

@@ -7,11 +7,12 @@ import type { ExerciseVerdict } from '../judge/verdict.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 
 /**
- * A job for the judge's process, which reads it from standard input:
- * - `judge`: judges a solution
- * - `worker`: executes runs on behalf of another judge process; see `JudgeWorkerPool`
+ * A job for the judge's process, which reads it from standard input. The kinds are:
+ * - `judge`: tries the solution in `source` on many runs, and gives a verdict
+ * - `worker`: takes over some of those runs for a `judge` job in another process
  * - `replay`: records the run of one given scenario
- * - `check-judge`: tests the exercise itself, with `checkJudge`
+ * - `check-judge`: tests an exercise for its author, by judging solutions that are known to be right or wrong, such as
+ *   the `samples` in the exercise's folder
  */
 export type JudgeJob = {
   readonly exercise: Exercise
@@ -20,7 +21,7 @@ export type JudgeJob = {
    * exhaust the memory. If the process dies after calling the callback, the job is therefore retried with this flag.
    */
   readonly skipsInspect?: boolean
-  /** How many cores the search for a failing run may use. The default is all of them, up to the limit of three. */
+  /** How many cores a `judge` job may use (default: all). It never uses more than `MAX_JUDGE_CORES`. */
   readonly cores?: number
 } & (
   | ({ readonly kind: 'judge'; readonly source: TextFile } & JudgeOptions)
@@ -31,7 +32,7 @@ export type JudgeJob = {
 
 /** What the judge's process has reported so far. */
 export interface JudgeJobReport extends ExerciseVerdict {
-  /** For a `check-judge` job, the mistakes found in the exercise's files. */
+  /** The mistakes in the exercise's own files. Only a `check-judge` job, which tests an exercise, reports these. */
   readonly problems?: readonly CodeErrorInfo[]
   /**
    * Whether the process has begun to read the solution's variables for display, through the learner's `machine.inspect`
@@ -41,11 +42,17 @@ export interface JudgeJobReport extends ExerciseVerdict {
 }
 
 /**
- * The `file` of the code error that is reported if the job's process dies. A `check-judge` job runs several solutions,
- * so it gives the exercise's id instead.
+ * If a job's process dies, the user sees an error message that starts with a file name. This is the name to show: the
+ * solution's file. A `check-judge` job runs several solutions, so the exercise's id stands in for the name.
  */
 export const fileLabelForJudgeCrash = (job: JudgeJob): string =>
   job.kind === 'check-judge' ? job.exercise.id : job.source.file
+
+/**
+ * The most cores that one `judge` job uses. Each core takes a process of over 100 MB, so the limit is low. The exact
+ * number is a rough choice.
+ */
+export const MAX_JUDGE_CORES = 3
 
 /** The watchdog kills a judge process whose resident memory exceeds this. */
 export const MAX_JUDGE_MEMORY_MB = 256

@@ -3,18 +3,21 @@ import type { JudgeWorkers } from '../judge/judge.ts'
 import type { JudgeJob } from './job.ts'
 
 /** A worker's report on one run. It has no details of a failure, so the judge repeats a failing run itself. */
-export interface JudgeWorkerResult {
+interface JudgeWorkerResult {
   readonly runIndex: number
   /**
-   * The computing effort of a passing run, roughly in simulated events, which the judge counts against its budgets.
-   * Null if the run broke a rule or ended in a code error.
+   * The computing effort of the run, roughly in simulated events, if it passes. Null if it breaks a rule or ends in a
+   * code error. No cost is needed then, because the judge measures it when it repeats the run.
    */
   readonly costInEvents: number | null
 }
 
+/** What a worker sends to the pool: `ready` once it has started, and then a result for each run. */
+export type JudgeWorkerMessage = 'ready' | JudgeWorkerResult
+
 /**
  * A worker is given only runs whose index is at least this far beyond the judge's current run, so that the judge seldom
- * waits for a worker.
+ * waits for a worker. The number is a rough choice.
  */
 const MIN_RUNS_AHEAD = 6
 /** The number of runs queued at each worker, so that a worker does not have to wait for its next run. */
@@ -29,7 +32,9 @@ export class JudgeWorkerPool implements JudgeWorkers {
   readonly #job: JudgeJob & { kind: 'judge' }
   readonly #count: number
   readonly #children: ChildProcess[] = []
-  /** Each assigned run's cost in simulated events, by run index. Null if the run fails or its worker dies. */
+  /**
+   * Each assigned run's cost in simulated events, by run index. Null if the solution fails the run or the worker dies.
+   */
   readonly #assignedRuns = new Map<number, Promise<number | null>>()
   #judgeRunIndex = 0
   #lastAssignedIndex = 0
@@ -55,7 +60,10 @@ export class JudgeWorkerPool implements JudgeWorkers {
     return (await this.#assignedRuns.get(runIndex)) ?? null
   }
 
-  /** Picks a worker's next run, leaving an equal share of the runs for this process to execute itself. */
+  /**
+   * Picks a worker's next run, far enough ahead that the result should be ready when the judge gets there. An equal
+   * share of the runs is left for the judge to execute itself.
+   */
   #assignNextRun(): number {
     this.#lastAssignedIndex = Math.max(this.#lastAssignedIndex + 1, this.#judgeRunIndex + MIN_RUNS_AHEAD)
     if (this.#lastAssignedIndex % (this.#count + 1) === 0) this.#lastAssignedIndex++
@@ -72,10 +80,11 @@ export class JudgeWorkerPool implements JudgeWorkers {
       for (const resolve of pending.values()) resolve(null)
     }
     child.on('error', giveUp).on('exit', giveUp)
-    // The first message has no `runIndex` and only signals that the worker is ready.
-    child.on('message', ({ runIndex, costInEvents }: JudgeWorkerResult) => {
-      pending.get(runIndex)?.(costInEvents)
-      pending.delete(runIndex)
+    child.on('message', (message: JudgeWorkerMessage) => {
+      if (message !== 'ready') {
+        pending.get(message.runIndex)?.(message.costInEvents)
+        pending.delete(message.runIndex)
+      }
       while (pending.size < QUEUED_RUNS && child.connected && !child.killed) {
         const next = this.#assignNextRun()
         if (next >= this.#job.runs) return

@@ -12,6 +12,15 @@ import {
   OUT_OF_MEMORY_MESSAGE,
 } from './job.ts'
 
+const HEAP_FLAGS = [
+  // V8's own limit is well above the watchdog's, so that the watchdog, which can cite a line, usually acts first.
+  `--max-old-space-size=${2 * MAX_JUDGE_MEMORY_MB}`,
+  // Pin V8's young generation at 16 MB, its maximum in Node 20. Newer versions of Node let it grow until garbage alone
+  // reaches the watchdog's limit.
+  '--min-semi-space-size=16',
+  '--max-semi-space-size=16',
+]
+
 interface RunJobOptions {
   /** Aborts the job. `onChange` is not called again, and the promise resolves with the unfinished report. */
   readonly signal?: AbortSignal
@@ -47,18 +56,7 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
     // Dates and sort orders must not depend on where the learner lives.
     const env = { ...process.env, NODE_OPTIONS: '', TZ: 'UTC', LC_ALL: 'en_US.UTF-8' }
     const spawnOptions = { env, signal, killSignal: 'SIGKILL', windowsHide: true } as const
-    // Pin the size of V8's young generation. Newer versions of Node let it grow until garbage alone reaches the
-    // watchdog's memory limit.
-    const child = spawn(
-      process.execPath,
-      [
-        `--max-old-space-size=${2 * MAX_JUDGE_MEMORY_MB}`,
-        '--min-semi-space-size=16',
-        '--max-semi-space-size=16',
-        program,
-      ],
-      spawnOptions,
-    )
+    const child = spawn(process.execPath, [...HEAP_FLAGS, program], spawnOptions)
     let report: JudgeJobReport = PENDING_VERDICT
     let errors = ''
     const apply = (change: Partial<JudgeJobReport>): void => {

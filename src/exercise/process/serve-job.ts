@@ -10,8 +10,8 @@ import { judgeSolution } from '../judge/judge.ts'
 import { SolutionRunner } from '../judge/solution-runner.ts'
 import type { JudgedRecording } from '../judge/verdict.ts'
 import { MACHINE_INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
-import { fileLabelForJudgeCrash, type JudgeJob, type JudgeJobReport } from './job.ts'
-import { JudgeWorkerPool, type JudgeWorkerResult } from './judge-worker-pool.ts'
+import { fileLabelForJudgeCrash, type JudgeJob, type JudgeJobReport, MAX_JUDGE_CORES } from './job.ts'
+import { type JudgeWorkerMessage, JudgeWorkerPool } from './judge-worker-pool.ts'
 import { startWatchdog } from './watchdog.ts'
 
 /** Writes an update of the job's report to standard output, where `runJudgeJob` reads it. */
@@ -41,19 +41,16 @@ const createReporter = (
   }
 }
 
-/** The search for a failing run uses few cores, because each process needs over 100 MB. */
-const MAX_CORES = 3
-
 /**
- * The main loop of a worker in the search for a failing run. It executes and reports each run that the judge asks for.
+ * The main loop of a worker in the search for a failing run. It executes each run that the judge asks for, and reports
+ * the cost of a passing run, or null for a failing one.
  */
 const serveAsWorker = async (runner: SolutionRunner, seed: number): Promise<void> => {
   const messages = on(process, 'message')
-  // Tells the pool that this worker is ready.
-  process.send?.({})
+  process.send?.('ready' satisfies JudgeWorkerMessage)
   for await (const [runIndex] of messages) {
     const { breaches, costInEvents } = await runner.run(runner.generateScenario(seed, runIndex))
-    process.send?.({ runIndex, costInEvents: breaches.size === 0 ? costInEvents : null } satisfies JudgeWorkerResult)
+    process.send?.({ runIndex, costInEvents: breaches.size === 0 ? costInEvents : null } satisfies JudgeWorkerMessage)
   }
 }
 
@@ -69,7 +66,7 @@ const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
     return reportUpdate({ status: replay.rule === null ? 'passed' : 'failed', replays: [replay] })
   }
   if (job.kind === 'worker') return serveAsWorker(runner, job.seed)
-  const workers = new JudgeWorkerPool(job, Math.min(job.cores ?? availableParallelism(), MAX_CORES) - 1)
+  const workers = new JudgeWorkerPool(job, Math.min(job.cores ?? availableParallelism(), MAX_JUDGE_CORES) - 1)
   try {
     for await (const change of judgeSolution(runner, job, workers)) await reportUpdate(change)
   } finally {
@@ -80,7 +77,7 @@ const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
 /** The main function of the judge's process: reads one job from standard input and performs it. */
 export const serveJudgeJob = async (): Promise<void> => {
   const job = (await json(process.stdin)) as JudgeJob
-  // Turns off V8's inlining. Every run creates new closures, and this process ends before inlining would pay off.
+  // Turn off V8's inlining. Each run creates its functions anew, and a job is too short for inlining them to pay off.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=0')
   try {
     await perform(job, new Realm(startWatchdog(fileLabelForJudgeCrash(job))))

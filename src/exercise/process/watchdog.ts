@@ -15,8 +15,10 @@ const LIMITS = {
 }
 
 /**
- * The watchdog's thread evaluates this function's source text, so the function must not refer to anything else in this
- * file.
+ * The code of the watchdog's thread. It checks the process at short intervals, and kills it if it has exceeded one of
+ * the `limits` or lost its parent.
+ *
+ * The thread evaluates this function's source text, so the function must not refer to anything else in this file.
  */
 const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: string, limits: typeof LIMITS): void => {
   const parent = process.ppid
@@ -43,16 +45,17 @@ const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: str
 
 /**
  * Starts a thread that kills this process if the process hangs, uses too much memory or loses its parent. A hang or too
- * much memory is first reported as an error in `file`. Returns the shared memory for the heartbeats of
+ * much memory is first reported as an error in `solutionFile`. Returns the shared memory for the heartbeats of
  * `ExecutionMonitor`.
  *
  * `ExecutionMonitor` itself stops endless loops, but not a hang inside a built-in such as a regular expression.
  */
-export const startWatchdog = (file: string): Int32Array => {
-  const sharedMemory = new Int32Array(new SharedArrayBuffer(8))
+export const startWatchdog = (solutionFile: string): Int32Array => {
+  const byteCount = Object.keys(WATCHDOG_MEMORY_INDEXES).length * Int32Array.BYTES_PER_ELEMENT
+  const sharedMemory = new Int32Array(new SharedArrayBuffer(byteCount))
   const code = `(${watch})(require('node:fs'), ...require('node:worker_threads').workerData)`
-  // The `stdout` and `stderr` options stop Node.js from piping the thread's output to the process's. Piping would make
-  // standard output non-blocking, but job reports are written to it synchronously.
-  new Worker(code, { eval: true, workerData: [sharedMemory, file, LIMITS], stdout: true, stderr: true }).unref()
+  // The `stdout` and `stderr` options stop Node.js from piping the thread's output to `process.stdout`. Opening that
+  // stream makes standard output non-blocking, and the synchronous write of a long report could then fail with EAGAIN.
+  new Worker(code, { eval: true, workerData: [sharedMemory, solutionFile, LIMITS], stdout: true, stderr: true }).unref()
   return sharedMemory
 }

@@ -20,32 +20,27 @@ import { type SummaryEntries, summariseRunLog } from './summarise-run-log.ts'
 const MAX_ENTRIES = 4000
 const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 
-/**
- * `totalChars` is the budget for complete message bodies. It goes first to the messages in the run's summary, then to
- * the newest messages. Other bodies are cut to `truncatedChars`.
- */
+/** A recording keeps message bodies whole until they add up to `totalChars`, and cuts the rest to `truncatedChars`. */
 const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 
 const MAX_SENTENCE_LENGTH = 120
 const MAX_SUMMARY_SENTENCE_LENGTH = 240
 
+/** The priorities of log entries when a recording has no room for them all. A lower rank is kept first. */
+const RANKS = { alwaysKept: 0, inSummary: 1, variableChange: 2, important: 3, messageFault: 4, routine: 5 } as const
+
 const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries): ReadonlySet<RunLogEntry> => {
-  // An entry's priority. Rank 0 is always kept: the scenario's requests, its faults such as crashes, and the end of the
-  // run. The other ranks are kept in this order while there is room:
-  // 1. entries that the run's summary shows
-  // 2. changes of variables
-  // 3. other entries of importance `main`, except message faults in a `faultGroup`
-  // 4. the remaining message faults, and the sends of the messages that they affect
-  // 5. the rest
   const rankOf = (entry: RunLogEntry, index: number): number => {
-    if (entry.importance === 'scenario' || index >= entries.length - FINAL_ENTRIES_ALWAYS_KEPT) return 0
-    if (summary.has(entry)) return 1
-    if (entry.kind === 'change') return 2
-    if (entry.importance === 'main' && entry.faultGroup === undefined) return 3
+    if (entry.importance === 'scenario' || index >= entries.length - FINAL_ENTRIES_ALWAYS_KEPT) return RANKS.alwaysKept
+    if (summary.has(entry)) return RANKS.inSummary
+    if (entry.kind === 'change') return RANKS.variableChange
+    // A fault that can be told in bulk, as in "12 messages are delayed", matters less than one with its own sentence.
+    if (entry.importance === 'main' && entry.faultGroup === undefined) return RANKS.important
     const next = entries[index + 1]
-    return entry.kind === 'fault' || (next?.kind === 'fault' && next.packet === entry.packet) ? 4 : 5
+    const leadsToFault = next?.kind === 'fault' && next.packet === entry.packet
+    return entry.kind === 'fault' || leadsToFault ? RANKS.messageFault : RANKS.routine
   }
-  const ranks: RunLogEntry[][] = [[], [], [], [], [], []]
+  const ranks = Object.values(RANKS).map((): RunLogEntry[] => [])
   for (const [index, entry] of entries.entries()) ranks[rankOf(entry, index)]!.push(entry)
   const kept = new Set(ranks.shift())
   // Fill the remaining room rank by rank. If a rank does not fit entirely, keep its latest entries.
@@ -53,11 +48,17 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries)
   return kept
 }
 
-/** The message bodies for the recording. Those for which no room is left are truncated. */
+/**
+ * The bodies of the packets in `entries`. There may not be room to keep all of them whole, so the packets in the run's
+ * `summary` are served first, and newer packets before older ones.
+ */
 const bodiesOf = (
-  entriesByPriority: readonly RunLogEntry[],
+  entries: readonly RunLogEntry[],
+  summary: SummaryEntries,
   narrator: ExerciseNarrator,
 ): ReadonlyMap<ExercisePacket | null, RecordedPacketBody> => {
+  const newestFirst = [...entries].reverse()
+  const entriesByPriority = [...newestFirst.filter(entry => summary.has(entry)), ...newestFirst]
   const bodies = new Map<ExercisePacket | null, RecordedPacketBody>()
   let room = BODY_LIMITS.totalChars
   for (const { packet } of entriesByPriority) {
@@ -70,7 +71,7 @@ const bodiesOf = (
   return bodies
 }
 
-const recordedMessageOf = (
+const flightOf = (
   packet: ExercisePacket,
   latencyMs: number | null,
   isHiddenInSummary: boolean,
@@ -91,10 +92,11 @@ export const REPLAY_STEP_DEFAULTS = {
 
 /**
  * Turns the full log of a run into a recording of bounded size. If the log is too long, routine entries such as
- * background traffic are dropped first (see `selectEntries`).
- *
- * Each kept entry that has text becomes a `ReplayStep`, and a step of kind `gap` stands for dropped entries. The
- * `messages` are the messages that the map draws in flight.
+ * background traffic are dropped first. The result has:
+ * - `steps`: the story, with a step for each kept entry that has text, and a `gap` where entries were dropped. The
+ *   steps that belong to the summary, the short form of the story, also have a `summaryText`.
+ * - `messages`: the flights of packets, for the map to draw
+ * - `clusterStates`: the state of the machines and links after each change
  */
 export const buildAbridgedRecording = (
   entries: readonly RunLogEntry[],
@@ -102,10 +104,9 @@ export const buildAbridgedRecording = (
 ): Pick<ExerciseRecording, 'steps' | 'messages' | 'clusterStates'> => {
   const summary = summariseRunLog(entries)
   const kept = selectEntries(entries, summary)
-  const keptLatestFirst = entries.filter(entry => kept.has(entry)).reverse()
-  const summaryEntries = keptLatestFirst.filter(entry => summary.has(entry))
-  const bodies = bodiesOf([...summaryEntries, ...keptLatestFirst.filter(entry => !summary.has(entry))], narrator)
-  const summaryPackets = new Set(summaryEntries.map(({ packet }) => packet))
+  const keptEntries = entries.filter(entry => kept.has(entry))
+  const bodies = bodiesOf(keptEntries, summary, narrator)
+  const summaryPackets = new Set(keptEntries.filter(entry => summary.has(entry)).map(({ packet }) => packet))
   const [steps, messages, clusterStates]: [ReplayStep[], RecordedPacketFlight[], RecordedClusterState[]] = [[], [], []]
   let skipped = 0
   let latestState: RunLogEntry['clusterState'] | null = null
@@ -113,10 +114,10 @@ export const buildAbridgedRecording = (
     const { atUs, kind, line, machine, packet, latenciesMs = [], arrowKind, clusterState } = entry
     if (packet !== null && (kept.has(entry) || summaryPackets.has(packet))) {
       const isHiddenInSummary = !summaryPackets.has(packet) && !summaryPackets.has(packet.call ?? packet)
-      messages.push(...latenciesMs.map(ms => recordedMessageOf(packet, ms, isHiddenInSummary)))
+      messages.push(...latenciesMs.map(ms => flightOf(packet, ms, isHiddenInSummary)))
     }
-    // `latestState` is null only at the first entry, which is kept to give the recording an initial state.
-    if (!kept.has(entry) && latestState !== null) {
+    // The first entry is used even if it is not in `kept`, because it gives the recording its initial state.
+    if (!kept.has(entry) && entry !== entries[0]) {
       if (entry.text !== null) skipped++
       continue
     }
@@ -128,7 +129,7 @@ export const buildAbridgedRecording = (
       const sentence = summary.get(entry)?.mergedText ?? text + (entry.summarySuffix ?? '')
       const summaryText = summary.has(entry) ? sanitizeAndTruncate(sentence, MAX_SUMMARY_SENTENCE_LENGTH) : null
       const latencyMs = arrowKind === 'lost' ? null : (latenciesMs[0] ?? atUs / 1000 - (packet?.atMs ?? 0))
-      const arrow = packet && arrowKind ? recordedMessageOf(packet, latencyMs, false) : null
+      const arrow = packet && arrowKind ? flightOf(packet, latencyMs, false) : null
       steps.push({ atUs, kind, text, summaryText, line, machine, arrow, messageBody: bodies.get(packet) ?? null })
     }
     if (clusterState !== latestState) clusterStates.push({ ...clusterState, atUs, stepCount: steps.length })

@@ -1,10 +1,11 @@
 import type { RunLogEntry } from './run-log-entry.ts'
 
 /**
- * Demotes log entries to `background`, so that the run's summary shows only:
- * - the requests and `world.note` calls of the `relevantTypes` (default: all), which the exercise's `outline` lists for
- *   the rule that the run broke
- * - the faults, except for messages lost at a cut link or a crashed machine
+ * Narrows a run's summary to what explains a broken rule, by marking all other log entries as `background`.
+ *
+ * `relevantTypes` names the types of request and of `world.note` that matter for that rule. Their entries stay, and if
+ * it is undefined, those of every type stay. Faults stay too, but not each message that a cut link or a crashed machine
+ * then loses.
  */
 export const demoteEntriesUnrelatedToRule = (
   entries: readonly RunLogEntry[],
@@ -12,11 +13,10 @@ export const demoteEntriesUnrelatedToRule = (
 ): readonly RunLogEntry[] =>
   entries.map(entry => {
     const { requestOrNoteType, kind, faultGroup } = entry
-    const isIncluded =
+    const isRelevant =
       requestOrNoteType === undefined
-        ? kind === 'fault' && !faultGroup?.isUnreachable
+        ? kind === 'fault' && faultGroup?.cause !== 'unreachable-receiver'
         : (relevantTypes?.includes(requestOrNoteType) ?? true)
-    // The summary counts the entries of a `faultGroup` whatever their importance, so a hidden entry must leave its
-    // group.
-    return isIncluded ? entry : { ...entry, importance: 'background', faultGroup: undefined }
+    // Clear `faultGroup` too, or the summary would still count the entry in a sentence such as "12 messages are lost".
+    return isRelevant ? entry : { ...entry, importance: 'background', faultGroup: undefined }
   })

@@ -44,14 +44,15 @@ export class DiskTracker {
     return this.#unsynced.size > 0
   }
 
-  /** Rechecks the unsynced keys against what the simulator has made durable. */
+  /** Finds out which unsynced keys the simulator has made durable by now, and marks them as synced. */
   refreshUnsynced(): void {
     for (const key of [...this.#unsynced]) this.#put(key, this.#values.get(key))
   }
 
   /** Reverts the tracker's copy of each unsynced key to its durable value, and returns those keys. */
   recordCrash(): readonly string[] {
-    // A paused machine handles no events, so the tracker may have missed a sync that finished during a pause.
+    // A disk can finish a sync while its machine is paused. The machine has not heard of it then, and nor has the
+    // tracker.
     this.refreshUnsynced()
     const keys = [...this.#unsynced]
     for (const key of keys)
@@ -63,6 +64,7 @@ export class DiskTracker {
     return json === undefined ? undefined : this.#snapshots.take(JSON.parse(json), this.#shownEntries.get(key)?.value)
   }
 
+  /** Stores the key's value, and marks the key as unsynced exactly if that differs from its durable value. */
   #put(key: string, json: JsonText, lost?: DiskEntry['lost']): void {
     const durable = this.#readDurable(key)
     if (json === undefined) this.#values.delete(key)

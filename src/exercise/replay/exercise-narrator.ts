@@ -8,7 +8,7 @@ import type { ExercisePacket } from '../run/packet.ts'
 
 /**
  * Formats a value on one line. A string of over 40 characters keeps only its first ten, so that it does not hide the
- * fields after it.
+ * fields after it: `inspect` cuts it to 40, and the regular expression removes 30 more.
  */
 const formatInline = (value: unknown): string =>
   inspect(value, { breakLength: Infinity, compact: true, maxStringLength: 40 }).replace(
@@ -51,10 +51,7 @@ export const packetLabelOf = (packet: ExercisePacket): string => {
 }
 
 /** What a sentence calls a packet: its type, such as `charge`, or for a reply `answer` or `refusal`. */
-const nounOf = ({ kind, type, call }: ExercisePacket): string => {
-  const isReply = call !== null
-  return isReply ? kind : type
-}
+const nounOf = ({ kind, type, call: answeredCall }: ExercisePacket): string => (answeredCall === null ? type : kind)
 
 /** Describes machines and packets for the story, using the exercise's sentence templates where it has any. */
 export class ExerciseNarrator {

@@ -9,53 +9,69 @@ import {
 } from './snapshot.ts'
 
 const UUID = /\b([0-9a-f]{4})[0-9a-f]{4}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g
-/** A string that cannot be mistaken for anything else needs no quotes. */
+/**
+ * Matches the strings that are shown without quotes: single words, and the `...` that stands for omitted keys. A word
+ * keeps its quotes if it could be mistaken for another value, such as `true`, or for one of a snapshot's placeholders:
+ * `function`, `symbol` and `circular`.
+ */
 const UNQUOTED_STRING =
   /^(?!(?:true|false|null|undefined|NaN|Infinity|function|symbol|circular)$)(?:[a-z_][\w.:-]*|\.\.\.)$/i
 
 /** An array item is never abbreviated to fewer characters than this. */
 const MIN_ITEM_LENGTH = 12
 
-const formatScalar = (value: unknown, isBrief: boolean): string => {
+interface SnapshotFormatOptions {
+  /** Whether to cut each UUID to its first four digits. */
+  readonly shortensUuids?: boolean
+}
+
+const formatScalar = (value: unknown, { shortensUuids }: SnapshotFormatOptions): string => {
   if (typeof value !== 'string') return replaceUnprintable(typeof value === 'bigint' ? `${value}n` : String(value))
-  const text = isBrief ? value.replace(UUID, '$1..') : value
+  const text = shortensUuids ? value.replace(UUID, '$1..') : value
   return replaceUnprintable(UNQUOTED_STRING.test(text) || /^\w{4}\.\.$/.test(text) ? text : JSON.stringify(text))
 }
 
-const bracketsAndItemsOf = (value: object, isBrief: boolean): readonly [string, readonly string[], string] => {
+const bracketsAndItemsOf = (
+  value: object,
+  options: SnapshotFormatOptions,
+): readonly [string, readonly string[], string] => {
   const kind = containerKindOf(value)
   const name = kind === 'object' ? Reflect.get(value, CLASS_NAME_KEY) : undefined
   const items = entriesOfContainer(value)
     .filter(([key]) => name === undefined || key !== CLASS_NAME_KEY)
     .map(([key, item]) => {
-      const text = formatValueSnapshot(item, isBrief)
-      return kind === 'array' || kind === 'set' ? text : `${formatValueSnapshot(key, isBrief)}: ${text}`
+      const text = formatValueSnapshot(item, options)
+      return kind === 'array' || kind === 'set' ? text : `${formatValueSnapshot(key, options)}: ${text}`
     })
   return kind === 'array' ? ['[', items, ']'] : [name ? `${formatValueSnapshot(name)} {` : '{', items, '}']
 }
 
-/** Formats a value that `Snapshotter` has copied, on one line. `isBrief` cuts each UUID to its first four digits. */
-export const formatValueSnapshot = (value: unknown, isBrief = false): string => {
-  if (!isContainerValue(value)) return formatScalar(value, isBrief)
-  const [open, items, close] = bracketsAndItemsOf(value, isBrief)
+/** Formats a value that `Snapshotter` has copied, on one line. */
+export const formatValueSnapshot = (value: unknown, options: SnapshotFormatOptions = {}): string => {
+  if (!isContainerValue(value)) return formatScalar(value, options)
+  const [open, items, close] = bracketsAndItemsOf(value, options)
   return open + items.join(', ') + close
 }
 
 /**
- * Like `formatValueSnapshot`, but in about `maxLength` characters. An object keeps its first fields, and an array, Set
- * or Map its last items.
+ * Like `formatValueSnapshot`, but in about `maxLength` characters. An object keeps its first fields. An array, Set or
+ * Map keeps its last items, which are usually the newest.
  */
 export const formatValueSnapshotToFit = (value: unknown, maxLength: number): string => {
-  const full = formatValueSnapshot(value, true)
+  const full = formatValueSnapshot(value, { shortensUuids: true })
   if (full.length <= maxLength) return full
   const truncated = `${full.slice(0, Math.max(1, maxLength - 2))}..`
   if (!isContainerValue(value)) return truncated
-  const [open, items, close] = bracketsAndItemsOf(value, true)
+  const [open, items, close] = bracketsAndItemsOf(value, { shortensUuids: true })
   const isRecord = containerKindOf(value) === 'object'
+  // Each of the three forms below shows more than the one before, and replaces it if it fits. The first is a bare
+  // count, or the text cut off.
   let best = isRecord || items.length === 1 ? truncated : `${open}${items.length} items${close}`
+  // The second is an array's last item, itself shortened.
   const prefix = open + (items.length > 1 ? `${items.length - 1} more, ` : '')
   if (Array.isArray(value) && maxLength - prefix.length > MIN_ITEM_LENGTH)
     best = prefix + formatValueSnapshotToFit(value.at(-1), maxLength - prefix.length - 1) + close
+  // The third is as many whole items as fit.
   for (let count = 1; count < items.length; count++) {
     const more = `${items.length - count} more`
     const text =
@@ -122,7 +138,8 @@ const describeChanges = (name: string, before: unknown, after: unknown): readonl
     Array.isArray(after) || after instanceof Set
       ? describeItemChanges(name, [...(before as unknown[])], [...after])
       : describeKeyedChanges(name, before, after)
-  return changes.length === 1 || (changes.length > 1 && formatValueSnapshot(after, true).length > MAX_VALUE_LENGTH)
+  return changes.length === 1 ||
+    (changes.length > 1 && formatValueSnapshot(after, { shortensUuids: true }).length > MAX_VALUE_LENGTH)
     ? changes
     : assignment
 }

@@ -2,24 +2,28 @@ import type { ExercisePacket } from '../run/packet.ts'
 import type { RecordedClusterState, ReplayStep } from '../run/recording.ts'
 
 /**
- * A tag that the log entries of similar message faults share, so that the run's summary reports them in one sentence,
- * such as "12 messages are delayed". Tags are compared by identity, not by their fields.
+ * Marks the log entries of similar message faults, so that the run's summary can tell them in one sentence, such as "12
+ * messages are delayed". Entries form a group by sharing one tag object. Equal fields are not enough, because the
+ * delays in a later part of the run get a sentence of their own.
  */
 export interface FaultGroupTag {
   /** What happens to the messages, such as "are delayed". */
   readonly verbPhrase: string
-  /** Whether the receiver was unreachable (crashed, or behind a cut link). False for random message faults. */
-  readonly isUnreachable: boolean
+  /** `unreachable-receiver` means that the messages were lost at a cut link or a crashed machine. */
+  readonly cause: 'random' | 'unreachable-receiver'
 }
 
-/** An entry in the `ExerciseRecorder`'s full log of a run. The important entries become `ReplayStep`s. */
+/**
+ * An entry in the `ExerciseRecorder`'s full log of a run. An entry with text becomes a step of the run's story, unless
+ * the log is so long that it has to be abridged.
+ */
 export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' | 'machine'> {
   /**
-   * How the run's summary treats the entry:
-   * - `scenario`: always shown. The entry is one of the scenario's requests, or a fault such as a crash or a cut link.
+   * How much the entry matters to the run's summary, from most to least:
+   * - `scenario`: one of the scenario's requests, or a fault such as a crash or a cut link. It is always shown.
    * - `main`: shown, but replaced by a count if it repeats.
-   * - `peer-message`: a message between the solution's machines. Changes of variables are shown in place of such
-   *   messages, so it appears only if the whole run has no change to show.
+   * - `peer-message`: a message between the solution's machines. It is shown only if the run has no changes of
+   *   variables to show, which tell the same story better.
    * - `background`: left out.
    */
   readonly importance: 'scenario' | 'main' | 'peer-message' | 'background'

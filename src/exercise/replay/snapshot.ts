@@ -15,7 +15,7 @@ const MAX_VARIABLES = 30
  * snapshots have used up `MAX_TOTAL_BYTES`.
  */
 const MAX_VALUES = { normal: 5000, reduced: 50 }
-/** The approximate memory budget for all snapshots of a run. */
+/** The approximate memory budget for all copies that one `Snapshotter` makes. Beyond it, each copy is much smaller. */
 const MAX_TOTAL_BYTES = 10e6
 
 type Pair = readonly [unknown, unknown]
@@ -26,7 +26,10 @@ type Pair = readonly [unknown, unknown]
  */
 const isPlaceholder = (value: unknown): boolean => types.isStringObject(value)
 
-/** Whether a value that `Snapshotter` has copied is an array, object, Map or Set. */
+/**
+ * Whether a value that `Snapshotter` has copied is an array, object, Map or Set. The boxed string that stands in for a
+ * function or a cycle does not count.
+ */
 export const isContainerValue = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isPlaceholder(value)
 
@@ -52,14 +55,17 @@ const BUILDERS: Readonly<Record<ContainerKind, (pairs: readonly Pair[]) => objec
 }
 
 /**
- * Creates a placeholder for a value that cannot be copied, such as a function. The text is boxed to distinguish it from
- * a real string. Snapshots are compared by reference, so the `previous` placeholder is reused if it has the same text.
+ * Creates a placeholder for a value that cannot be copied, such as a function. `previous` is what the last snapshot had
+ * in the same place. It is reused if it has the same text, because snapshots are compared by reference.
  */
 const toPlaceholder = (text: string, previous: unknown): unknown =>
   isPlaceholder(previous) && `${previous}` === text ? previous : Object(text)
 
-/** The text for an object that its properties do not describe, such as a Date or an Error. Null for other objects. */
-const opaqueText = (value: object): string | null => {
+/**
+ * A Date, an Error and the like are shown as text, because listing their properties would say little. Returns that
+ * text, or null for an ordinary object.
+ */
+const textOfBuiltIn = (value: object): string | null => {
   if (types.isDate(value)) return value.toJSON() ?? 'Invalid Date'
   if (types.isNativeError(value) || types.isRegExp(value)) return `${value}`.slice(0, MAX_STRING_LENGTH)
   if (types.isTypedArray(value)) return `${value[Symbol.toStringTag]}(${value.length})`
@@ -67,7 +73,10 @@ const opaqueText = (value: object): string | null => {
   return typeof tag === 'string' ? tag.slice(0, MAX_STRING_LENGTH) : null
 }
 
-/** The key-value pairs of an object in the running code, and how many there are. */
+/**
+ * The key-value pairs of an object in the running code, and how many there are. A class instance gets an extra pair, so
+ * that the screen can show the name of its class.
+ */
 const liveEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<Pair>, number] => {
   if (kind === 'array') return [(value as unknown[]).entries(), (value as unknown[]).length]
   if (kind !== 'object') return [(value as Map<unknown, unknown>).entries(), (value as Map<unknown, unknown>).size]
@@ -79,19 +88,20 @@ const liveEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<P
 
 /**
  * Copies a solution's variables and disk values into plain data of bounded size: primitives, arrays, objects, Maps and
- * Sets. A part that has neither changed nor moved is shared with the previous snapshot, so comparing references detects
- * changes.
+ * Sets. A nested value that is unchanged, and still at the same position in its container, is shared with the previous
+ * snapshot. Comparing references is therefore enough to detect changes.
  */
 export class Snapshotter {
   hasTruncated = false
   /** Roughly how many values have been visited so far. Callers use it to limit the time spent on snapshots. */
   visitedValueCount = 0
-  #totalBytes = 0
+  /** The estimated size of all snapshots so far. Once it is over budget, later snapshots are truncated sooner. */
+  #bytesCopied = 0
   #valuesLeft = 0
 
   /** Makes a deep copy of `value`, truncated if too large. It reuses the unchanged parts of the snapshot `before`. */
   take(value: unknown, before: unknown): unknown {
-    this.#valuesLeft = this.#totalBytes < MAX_TOTAL_BYTES ? MAX_VALUES.normal : MAX_VALUES.reduced
+    this.#valuesLeft = this.#bytesCopied < MAX_TOTAL_BYTES ? MAX_VALUES.normal : MAX_VALUES.reduced
     return this.#copy(value, before, [])
   }
 
@@ -102,7 +112,7 @@ export class Snapshotter {
    */
   variablesOf(inspected: unknown, before: InspectedVariables): InspectedVariables {
     const hasNames =
-      isContainerValue(inspected) && containerKindOf(inspected) === 'object' && opaqueText(inspected) === null
+      isContainerValue(inspected) && containerKindOf(inspected) === 'object' && textOfBuiltIn(inspected) === null
     const live = Object.entries(hasNames ? inspected : { state: inspected })
     this.visitedValueCount += live.length
     this.hasTruncated ||= live.length > MAX_VARIABLES
@@ -125,7 +135,7 @@ export class Snapshotter {
     if (types.isMapIterator(value) || types.isSetIterator(value))
       return this.#copy([...(value as Iterable<unknown>)], before, parents)
     const kind = containerKindOf(value)
-    const text = kind === 'object' ? opaqueText(value) : null
+    const text = kind === 'object' ? textOfBuiltIn(value) : null
     if (text !== null) return toPlaceholder(text, before)
     parents.push(value)
     const copy = this.#copyContainer(value, kind, before, parents)
@@ -152,7 +162,7 @@ export class Snapshotter {
     const isSame = ([key, item]: Pair, index: number): boolean =>
       Object.is(key, old?.[index]?.[0]) && Object.is(item, old?.[index]?.[1])
     if (old?.length === pairs.length && pairs.every(isSame)) return before
-    for (const part of pairs.flat()) this.#totalBytes += typeof part === 'string' ? part.length + 4 : 4
+    for (const part of pairs.flat()) this.#bytesCopied += typeof part === 'string' ? part.length + 4 : 4
     return BUILDERS[kind](pairs)
   }
 }

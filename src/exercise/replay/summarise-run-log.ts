@@ -6,18 +6,18 @@ import { type FaultGroupTag, type RunLogEntry, textOfRunLogEntry } from './run-l
 
 /** The summary replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
-/**
- * The summary hides the losses or timeouts of a summarised retry loop once there are this many. That is one fewer than
- * its attempts, because the last may succeed.
- */
+/** The fewest failures, such as timeouts, in a retry loop of `MIN_REPEATS` attempts. The last attempt may succeed. */
 const MIN_REPEATED_FAILURES = MIN_REPEATS - 1
 /** If at least this many faults share a `FaultGroupTag`, the summary merges them into one sentence. */
 const MIN_GROUPED_FAULTS = 3
 
-/** The log entries that a run's summary shows. Where several are merged, the first has a `mergedText` for them all. */
+/**
+ * The log entries that a run's summary shows. Where one sentence covers several entries, only the first of them is in
+ * the map, with that sentence as its `mergedText`.
+ */
 export type SummaryEntries = Map<RunLogEntry, { readonly mergedText?: string }>
 
-/** For an entry about a reply, the call that the reply answers. For any other entry, its own packet. */
+/** The packet that began the exchange that an entry is about: for a reply its call, and otherwise the packet itself. */
 const initiatingPacketOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
 
 const sendsInitiatingPacket = ({ packet, latenciesMs }: RunLogEntry): boolean =>
@@ -35,15 +35,19 @@ const describeRepeats = (repeats: readonly RunLogEntry[]): string => {
 }
 
 /**
- * Adds the entries between two of the scenario's requests or faults to the summary. If `MIN_REPEATS` or more share a
- * `repeatKey`, the first and the last are kept, and a count replaces the rest.
+ * Adds one segment of the log to the summary. If `MIN_REPEATS` or more of its entries share a `repeatKey`, the first
+ * and the last are kept, and a count replaces the rest.
+ *
+ * A segment runs from one of the scenario's requests or faults to the next, so a count never reaches across a crash,
+ * for example.
  */
 const addSegment = (segment: readonly RunLogEntry[], summary: SummaryEntries): void => {
   const groups = [...groupBy(segment, ({ repeatKey }) => repeatKey).values()]
   const retries = groups.filter(group => group.length >= MIN_REPEATS && sendsInitiatingPacket(group[0]!))
   const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(initiatingPacketOf)))
   for (const group of groups) {
-    // When a count such as "5 more times" replaces the attempts of a retry loop, hide their losses and timeouts too.
+    // A count such as "5 more times" replaces the middle attempts of a retry loop, so hide what became of those
+    // attempts too, such as their timeouts. A group too small to be the loop's routine failures stays whole.
     const visible =
       group.length < MIN_REPEATED_FAILURES
         ? group
@@ -60,8 +64,8 @@ const addSegment = (segment: readonly RunLogEntry[], summary: SummaryEntries): v
  */
 export const summariseRunLog = (entries: readonly RunLogEntry[]): SummaryEntries => {
   const summary: SummaryEntries = new Map()
-  // The summary shows messages between the solution's machines only if the run has no change of variables to show
-  // instead.
+  // A change of variables names the message that caused it: "n1 gets n2's gossip: term = 2". So the messages between
+  // the solution's machines need rows of their own only if the run has no such changes.
   const showsPeerMessages = entries.every(({ kind, text }) => kind !== 'change' || text === null)
   const summarisedGroups = new Set<FaultGroupTag | undefined>()
   for (const [faultGroup, faults] of groupBy(entries, entry => entry.faultGroup)) {
@@ -72,6 +76,8 @@ export const summariseRunLog = (entries: readonly RunLogEntry[]): SummaryEntries
     const mergedText = `${formatWithCommas(faults.length)} messages ${faultGroup.verbPhrase}${amount}`
     summary.set(faults[0]!, { mergedText })
   }
+  // The scenario's requests and faults are always shown. They split the log into segments, and repeats are counted
+  // within each segment.
   let segment: RunLogEntry[] = []
   for (const entry of entries) {
     const { importance, text, faultGroup } = entry

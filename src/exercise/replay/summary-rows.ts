@@ -1,6 +1,6 @@
 import type { ExerciseRecording, ReplayStep } from '../run/recording.ts'
 
-/** A row of a run's summary, the short form of its story. */
+/** A row of a run's summary, the short form of its story. `line` is the line of the solution that the row cites. */
 export interface SummaryRow extends Pick<ReplayStep, 'atUs' | 'text' | 'line'> {
   /** An index into the recording's steps. Null if the row only says how much time passes. */
   readonly stepIndex: number | null

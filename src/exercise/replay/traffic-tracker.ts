@@ -4,26 +4,26 @@ import type { FaultGroupTag, RunLogEntry } from './run-log-entry.ts'
 
 const repeatKeyOf = ({ kind, from, to, type }: ExercisePacket): string => `${from} ${to} ${kind} ${type}`
 
-const getOrCreateGroup = (
-  groups: Map<string, FaultGroupTag>,
-  verbPhrase: string,
-  isUnreachable: boolean,
-): FaultGroupTag => {
-  const group = groups.get(verbPhrase) ?? { verbPhrase, isUnreachable }
-  groups.set(verbPhrase, group)
+/** Returns the tag in `groups` that has the same `verbPhrase` as `tag`, after adding `tag` if there is none. */
+const getOrAddGroup = (groups: Map<string, FaultGroupTag>, tag: FaultGroupTag): FaultGroupTag => {
+  const group = groups.get(tag.verbPhrase) ?? tag
+  groups.set(tag.verbPhrase, group)
   return group
 }
 
 /**
- * Follows the messages of a run, to decide how its summary treats each. It recognises background traffic, such as
- * gossip and polling, and sorts message faults into groups that get one sentence each.
+ * Decides how a run's summary treats each message. It recognises background traffic, such as gossip and polling, which
+ * the summary hides. It also groups similar faults, which the summary tells in one sentence, such as "12 messages are
+ * delayed". The log entries of such a group share a `FaultGroupTag`.
  */
 export class TrafficTracker {
   readonly #delayedPackets = new Set<ExercisePacket>()
   readonly #machines: Exercise['machines']
   /** The latest body for each combination of sender, receiver, kind and type, to detect repeats. */
   readonly #latestBodies = new Map<string, string>()
-  readonly #unreachableGroups = new Map<string, FaultGroupTag>()
+  /** The groups that new losses at a cut link or a crashed machine join, by `verbPhrase`. */
+  readonly #unreachableReceiverGroups = new Map<string, FaultGroupTag>()
+  /** The groups that new random losses, delays and duplicates join, by `verbPhrase`. */
   readonly #randomFaultGroups = new Map<string, FaultGroupTag>()
 
   constructor({ machines }: Exercise) {
@@ -56,45 +56,54 @@ export class TrafficTracker {
   }
 
   /**
-   * Records a timeout, and returns `background` to hide it from the run's summary or `main` to show it. A timeout is
-   * hidden if the call is between the solution's machines and stems from their own activity, such as a gossip timer.
+   * Called when a call times out. Returns `background` to hide the timeout from the run's summary, or `main` to show
+   * it. It is hidden if the call is between the solution's machines, and stems from something like a gossip timer
+   * rather than from a client's request or a fault.
    */
   recordTimeout(call: ExercisePacket): RunLogEntry['importance'] {
     if (this.isBetweenSolutionMachines(call) && this.#isSelfInitiated(call)) return 'background'
-    // Forget the call's body, so that `recordSend` does not take a retry for repetitive background traffic.
+    // `recordSend` may hide a message that repeats the previous body. Forget this body, so that a retry is shown.
     this.#latestBodies.delete(repeatKeyOf(call))
     return 'main'
   }
 
   /**
-   * The group in which the summary merges messages lost at a cut link or a crashed machine. Losses with the same
-   * `verbPhrase` share a group until `onReachabilityChange` is called.
+   * The tag for a message that is lost at a cut link or a crashed machine. `verbPhrase` is what happens, such as "are
+   * lost at the cut". Losses with the same phrase get the same tag, so that the summary counts them in one sentence.
+   * The count starts afresh whenever a link or a machine goes down or comes back.
    */
   unreachableGroup(verbPhrase: string): FaultGroupTag {
-    return getOrCreateGroup(this.#unreachableGroups, verbPhrase, true)
+    return getOrAddGroup(this.#unreachableReceiverGroups, { verbPhrase, cause: 'unreachable-receiver' })
   }
 
   /**
-   * The group in which the summary merges random faults with the same `verbPhrase`, until `startNewRandomFaultGroups`
-   * is called. Undefined unless the packet is between the solution's machines: other faults get their own sentences.
+   * The tag for a packet that a random fault has struck. `verbPhrase` is what happens, such as "are delayed". Faults
+   * with the same phrase get the same tag, so that the summary counts them in one sentence. The count starts afresh at
+   * each request, crash or other event of the scenario.
+   *
+   * Only packets between the solution's machines get a tag. A fault of any other packet has its own sentence.
    */
   randomFaultGroup(packet: ExercisePacket, verbPhrase: string): FaultGroupTag | undefined {
     return this.isBetweenSolutionMachines(packet)
-      ? getOrCreateGroup(this.#randomFaultGroups, verbPhrase, false)
+      ? getOrAddGroup(this.#randomFaultGroups, { verbPhrase, cause: 'random' })
       : undefined
   }
 
-  /** Called when links are cut or healed, or when `machine` crashes, pauses or comes back. */
+  /**
+   * Starts a new count of the messages that are lost at a cut link or a crashed machine. Call it with the `machine`
+   * that has crashed, paused or come back, or without one when links are cut or healed.
+   */
   onReachabilityChange(machine?: string): void {
-    this.#unreachableGroups.clear()
+    this.#unreachableReceiverGroups.clear()
+    if (machine === undefined) return
     // Forget the bodies that `machine` last sent, so that its next messages are not hidden as repeats.
     for (const repeatKey of this.#latestBodies.keys())
       if (repeatKey.startsWith(`${machine} `)) this.#latestBodies.delete(repeatKey)
   }
 
   /**
-   * Called at each of the scenario's requests and faults, so that a count such as "12 messages are delayed" covers only
-   * the messages up to the next one.
+   * Starts new counts for sentences such as "12 messages are delayed". It is called at each request, crash or other
+   * event of the scenario, so that no count mixes messages from before and after that event.
    */
   startNewRandomFaultGroups(): void {
     this.#randomFaultGroups.clear()

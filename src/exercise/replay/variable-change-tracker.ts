@@ -8,39 +8,44 @@ import type { MachineProcess } from '../run/machine/machine-process.ts'
 const MAX_STEPS_PER_CALLBACK = 10_000
 
 /**
- * A cheap stand-in for a value: the value itself or, for an array, its length and last item. Comparing fingerprints
- * with `===` misses other changes inside an object, but is fast enough to do after every statement.
+ * A cheap stand-in for a value, always in two parts: an array's length and last item, or any other value and undefined.
+ * Comparing the parts with `===` misses other changes inside an object, but is fast enough to do after every statement.
  */
-const fingerprintOf = (value: unknown): readonly unknown[] =>
+type Fingerprint = readonly [unknown, unknown]
+
+const fingerprintOf = (value: unknown): Fingerprint =>
   Array.isArray(value) ? [value.length, value.at(-1)] : [value, undefined]
 
+const isSameFingerprint = (a: Fingerprint, b: Fingerprint): boolean => a[0] === b[0] && a[1] === b[1]
+
 /**
- * Tracks which line of the solution last changed each variable that the `machine.inspect` callback returns. It does so
- * by reading those variables after every statement.
+ * Tracks which line of the solution last changed each variable that the `machine.inspect` callback returns. After every
+ * statement it reads those variables, and compares a cheap fingerprint of each with the previous one.
  */
 export class VariableChangeTracker {
-  readonly #changes = new Map<string, { readonly fingerprint: readonly unknown[]; readonly line: number | null }>()
+  readonly #changes = new Map<string, { readonly fingerprint: Fingerprint; readonly line: number | null }>()
   #isReading = false
 
-  /** Null if the line is unknown, or if `field`, the variable's name, is undefined. */
-  lineOfLastChange(machine: string, field: string | undefined): number | null {
-    return this.#changes.get(`${machine} ${field}`)?.line ?? null
+  /** Null if the line is unknown. `variable` is undefined if the exercise's invariant check has not named one. */
+  lineOfLastChange(machine: string, variable: string | undefined): number | null {
+    return this.#changes.get(`${machine} ${variable}`)?.line ?? null
   }
 
   afterStatement({ id, inspectCallback, realm }: MachineProcess, line: number): void {
     if (inspectCallback === null || this.#isReading) return
     this.#isReading = true
     try {
-      for (const [field, value] of Object.entries(
+      for (const [variable, value] of Object.entries(
         realm.monitor.runUncounted(MAX_STEPS_PER_CALLBACK, inspectCallback).result as object,
       )) {
-        const [key, fingerprint] = [`${id} ${field}`, fingerprintOf(value)]
+        const [key, fingerprint] = [`${id} ${variable}`, fingerprintOf(value)]
         const previous = this.#changes.get(key)
-        if (!previous?.fingerprint.every((part, index) => part === fingerprint[index]))
+        if (previous === undefined || !isSameFingerprint(previous.fingerprint, fingerprint))
           this.#changes.set(key, { fingerprint, line })
       }
     } catch {
-      // Ignore the error. The `machine.inspect` callback may throw while the variables are only half updated.
+      // The callback may throw while the variables are only half updated. `VariableInspector` reports a callback that
+      // still throws once the event is over.
     } finally {
       this.#isReading = false
     }

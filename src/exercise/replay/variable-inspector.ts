@@ -39,31 +39,34 @@ export class VariableInspector {
   #hasStopped = false
 
   /**
-   * A problem with a `machine.inspect` callback, worded for the learner. Of several problems, the first is kept, unless
-   * a later one stops the inspection.
+   * A problem with a `machine.inspect` callback, worded for the learner. Of several problems, the first is kept. Only
+   * too much work or a side effect replaces it, because those end all inspection in the run.
    */
   get problem(): string | null {
     return this.#problem ?? (this.#snapshots.hasTruncated ? MACHINE_INSPECT_PROBLEMS.resultTooLarge : null)
   }
 
   /**
-   * Reads the machine's variables through its `machine.inspect` callback. `before` is the previous result. Returns null
-   * if the callback is missing, already running or fails, or if inspection has stopped.
+   * Takes a snapshot of the machine's variables through its `machine.inspect` callback. If nothing has changed since
+   * the snapshot `before`, that same object is returned. Returns null if the callback is missing, already running or
+   * fails.
    *
-   * Too much work or a side effect sets `problem` and stops inspection for the rest of the run. Any other failure sets
-   * `problem` unless `isMidEvent`, when the variables may be half updated.
+   * A failure is normally kept in `problem`. With `isMidEvent` it is excused, because the machine is in the middle of a
+   * handler and its variables may be half updated. A side effect or too many steps are never excused, and every later
+   * read in the run returns null.
    */
   read(machineProcess: MachineProcess, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
     if (machineProcess.inspectCallback === null || this.#isReading || this.#hasStopped) return null
-    const first = this.#call(machineProcess, before)
-    const variables = 'variables' in first ? first.variables : null
-    if ('problem' in first && !isMidEvent) this.#problem ??= first.problem
+    const result = this.#takeSnapshot(machineProcess, before)
+    const variables = 'variables' in result ? result.variables : null
+    if ('problem' in result && !isMidEvent) this.#problem ??= result.problem
     if (this.#steps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN)
       return this.#stop(MACHINE_INSPECT_PROBLEMS.resultTooLarge)
     if (variables === null || variables === before) return variables
-    // Call the callback again. A different result means that it has a side effect.
-    const second = this.#call(machineProcess, variables)
-    return 'variables' in second && second.variables === variables
+    // Check for a side effect by taking a second snapshot at once. If the `machine.inspect` callback only reads,
+    // nothing has changed, and so the snapshot is the very same `variables` object.
+    const repeated = this.#takeSnapshot(machineProcess, variables)
+    return 'variables' in repeated && repeated.variables === variables
       ? variables
       : this.#stop(MACHINE_INSPECT_PROBLEMS.hasSideEffect)
   }
@@ -74,7 +77,7 @@ export class VariableInspector {
     return null
   }
 
-  #call(machineProcess: MachineProcess, before: InspectedVariables): InspectResult {
+  #takeSnapshot(machineProcess: MachineProcess, before: InspectedVariables): InspectResult {
     this.#isReading = true
     const { result, steps } = machineProcess.realm.monitor.runUncounted(MAX_STEPS_PER_SNAPSHOT, () =>
       this.#evaluate(machineProcess, before),

@@ -104,11 +104,10 @@ export class ExerciseCluster {
   }
 
   /**
-   * Runs the simulation until:
-   * - `settleMs` after the scenario's last request or fault, if every request has finished
-   * - the exercise's `patienceMs` after it, if one has not
+   * Runs the simulation past the scenario's last request or fault. If every request has finished, it goes on for
+   * `settleMs` more. Otherwise it waits up to the exercise's `patienceMs` for the unfinished ones.
    *
-   * The run stops `limitMs` from now at the latest, except that `settleMs` comes on top of that limit.
+   * The scenario's time limit, counted from now, cuts all of this short except the final `settleMs`.
    */
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this

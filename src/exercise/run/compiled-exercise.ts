@@ -3,8 +3,8 @@ import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { CompiledModule, Realm } from '../code/realm.ts'
 
 /**
- * The `watch` function that an exercise's judge.ts may export. The `Watcher` checks the exercise's invariants, and
- * `InvariantMonitor` calls it after each event.
+ * The `watch` function that an exercise's judge.ts may export, to check invariants while a run is going on. It returns
+ * a `Watcher`, which is shown a machine's variables after each event and reports a broken rule through `tools`.
  */
 export type InvariantWatcherFactory = (tools: WatchTools) => Watcher
 
@@ -16,6 +16,6 @@ export interface CompiledExercise {
   readonly solutionText: string
   /** The exercise's machines.ts: the code of the machines that do not run the solution. */
   readonly machines: CompiledModule
-  /** Undefined if the exercise has no invariants. */
+  /** Creates the object that checks the exercise's invariants during one run. Undefined if the exercise has none. */
   readonly createWatcher?: InvariantWatcherFactory | undefined
 }

@@ -137,7 +137,9 @@ const rowsFor = (
 const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean =>
   width >= CELL_WIDTH.ample ||
   (width >= CELL_WIDTH.min &&
-    rows.every(({ cells }) => cells.every(cell => formatValueSnapshot(cell?.value, true).length <= 3 * width)))
+    rows.every(({ cells }) =>
+      cells.every(cell => formatValueSnapshot(cell?.value, { shortensUuids: true }).length <= 3 * width),
+    ))
 
 /**
  * Chooses one layout of the panel for all steps of a replay. The machines are shown side by side if there is room. The

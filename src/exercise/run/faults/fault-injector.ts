@@ -37,12 +37,15 @@ export class FaultInjector {
     this.#onCrash = onCrash
   }
 
-  /** Schedules the faults with a fixed time. `FaultSampler` and `NoteTriggeredFaultScheduler` see to the others. */
+  /**
+   * Schedules the scenario's faults that have a fixed time. It skips those that wait for a message, an action of a
+   * machine or a `world.note`.
+   */
   schedule(faults: readonly PinnableFault[]): void {
     for (const fault of faults) {
       if (waitsForTrigger(fault)) continue
-      // Apply a clock fault for time 0 at once. A scheduled callback would run only after the machine had booted with
-      // the right time.
+      // Apply a clock fault for time 0 at once, so that the machine boots with its clock already skewed. A scheduled
+      // callback would run only after the boot.
       if (fault.kind === 'clock' && !fault.atMs) this.inject(fault)
       else this.#simulation.at(fault.atMs ?? 0, () => this.inject(fault))
     }
@@ -59,8 +62,8 @@ export class FaultInjector {
   }
 
   /**
-   * Injects a fault now, and schedules its end. For a crash, a pause or a cut that takes effect, the result is a
-   * function that ends the fault early.
+   * Injects a fault now, and schedules its end. For a crash, a pause or a cut, returns a function that ends the fault
+   * early. Returns undefined for other faults, and for one that changes nothing, such as a crash of a crashed machine.
    */
   inject(fault: Fault): EndFault | undefined {
     const simulation = this.#simulation
@@ -69,16 +72,16 @@ export class FaultInjector {
     if (fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate') this.#sampler.activate(fault)
     else if (fault.kind === 'clock') {
       simulation.apply({ act: 'clock', node: nodeId(fault.machine), stepUs: fault.byMs * 1000 })
-      this.#log.addAndExtendRun(fault, 0)
+      this.#log.addFaultAndExtendRun(fault, 0)
       this.#recorder?.recordClockStep(fault.machine, fault.byMs)
     } else if (fault.kind === 'slow-disk') {
       simulation.activeSlowDiskFaults.add(fault)
       simulation.at(simulation.nowMs + fault.forMs, () => simulation.activeSlowDiskFaults.delete(fault))
-      this.#log.addAndExtendRun(fault, fault.forMs + fault.byMs)
+      this.#log.addFaultAndExtendRun(fault, fault.forMs + fault.byMs)
       this.#recorder?.recordSlowDisk(fault.machine, simulation.syncMsOf(fault.machine))
     } else if (fault.kind === 'event') {
       const { machines, type, body, forMs = 0 } = fault
-      this.#log.addAndExtendRun(fault, forMs)
+      this.#log.addFaultAndExtendRun(fault, forMs)
       this.#recorder?.recordRequestOrCustomFault('event', machines[0] ?? '', type, body)
       for (const machine of machines)
         simulation.deliverRequestOrCustomFault(machine, { originId: type, type, body, done: () => {} })
@@ -115,9 +118,12 @@ export class FaultInjector {
     })
   }
 
-  /** Logs a fault that has started, and schedules `undo` for its end. */
+  /**
+   * Logs a fault that has started, and schedules `undo` for its end. Returns a function that ends the fault early, by
+   * running `undo` at once instead.
+   */
   #undoAfter(fault: Fault, forMs: number, undo: () => void): EndFault {
-    const entry = this.#log.add(fault, forMs)
+    const entry = this.#log.addFault(fault, forMs)
     const cancel = this.#simulation.at(entry.endMs, undo)
     return () => {
       if (this.#simulation.nowMs >= entry.endMs) return

@@ -3,17 +3,19 @@ import { type PinnableFault, waitsForTrigger } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 
 /**
- * Records the faults of a run in two forms. `occurrences` is for the exercise's rules to check. `deterministicFaults`
- * is for repeating the run, and pins each random fault to the places where it struck.
+ * Records the faults of a run in two forms. `occurrences` says what happened and when, for the exercise's judge.ts to
+ * read. `deterministicFaults` can replace the scenario's faults, to repeat the run without relying on chance.
  */
 export class FaultLog {
   /** One entry for each injected fault, with its start and end. The exercise's checks read it as `Run.faults`. */
   readonly occurrences: Run['faults'] = []
   /**
    * Faults that reproduce this run, and that shrinking can remove one at a time:
-   * - A fault with a fixed time is always listed, unchanged.
-   * - A fault that waits for a `world.note` is listed unchanged once that note has occurred.
-   * - A random fault becomes one fault for each message that it struck, or each step of a machine, such as a sync.
+   * - A fault with a fixed time is listed unchanged.
+   * - A random fault is listed once for each time that it struck. Each copy is pinned to its target by
+   *   `injectionPointId`: to one message, or to one action of a machine, such as a disk sync.
+   * - A fault that the exercise's code triggers, such as "crash the leader once it is elected", is listed unchanged if
+   *   it was triggered. A rerun reaches the same trigger by itself.
    */
   readonly deterministicFaults: PinnableFault[]
   readonly #simulation: ExerciseSimulation
@@ -26,12 +28,12 @@ export class FaultLog {
   /**
    * Logs a fault that starts now and ends by itself after `forMs`, such as a delay. The run lasts at least until then.
    */
-  addAndExtendRun(fault: Fault, forMs: number): void {
-    this.#simulation.extendScenarioUntil(this.add(fault, forMs).endMs)
+  addFaultAndExtendRun(fault: Fault, forMs: number): void {
+    this.#simulation.extendScenarioUntil(this.addFault(fault, forMs).endMs)
   }
 
   /** Logs a fault that starts now, and returns its entry, so that the caller can correct `endMs` if it ends early. */
-  add(fault: Fault, forMs: number): { endMs: number } {
+  addFault(fault: Fault, forMs: number): { endMs: number } {
     const { nowMs } = this.#simulation
     const entry = { ...fault, atMs: nowMs, endMs: nowMs + forMs }
     this.occurrences.push(entry)

@@ -7,17 +7,21 @@ import { type ExerciseScenario, isMessageFault, type PinnableFault, strikesAfter
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 
+/** One kind of fault from the judge's API, as a scenario holds it: possibly pinned to one message or action. */
 type InScenario<Kind> = PinnableFault & Kind
 
 interface MessageFaultEntry {
   readonly fault: InScenario<MessageFault>
-  /** The fault's number. It seeds the random draws along with the message's id, so that faults strike independently. */
+  /**
+   * A number that sets this fault's random draws apart. Each draw is computed from the seed, the message's id and this
+   * number, so that two faults decide independently about the same message.
+   */
   readonly drawIndex: number
 }
 
 /**
- * The faults of `NoteTriggeredFaultScheduler` are numbered from here, by their `when.turn`. The other message faults
- * are numbered from 1, so the two kinds never share random draws.
+ * The lowest `drawIndex` of a message fault that waits for a `world.note`. The other message faults count up from 1, so
+ * with this offset the two kinds never get the same random numbers.
  */
 const FIRST_TRIGGERED_DRAW_INDEX = 1_000_000
 
@@ -33,11 +37,12 @@ const matchesPacket = ({ between, from, to, answers }: MessageFault, packet: Exe
   (answers === undefined || answers === (packet.call !== null))
 
 /**
- * Makes the random decisions of a run: each message's latency, and where the scenario's faults strike. It records the
- * strikes in the `FaultLog`.
+ * Makes the random decisions of a run: where the scenario's faults strike, and also each message's latency, to which a
+ * fault may add. It records the strikes in the `FaultLog`.
  *
  * An injection point is a place where a fault can strike: a message, or an action of a machine such as a disk sync. The
- * id of an injection point seeds the random decisions about it.
+ * id of an injection point seeds the random decisions about it. A fault with an `injectionPointId` is pinned: it
+ * strikes only there, and does not depend on chance.
  */
 export class FaultSampler {
   readonly #exercise: Exercise
@@ -45,31 +50,43 @@ export class FaultSampler {
   readonly #simulation: ExerciseSimulation
   readonly #log: FaultLog
   /**
-   * The message faults, keyed by the id of the one message that they target, or by `ANY_MESSAGE`. A scenario that
-   * repeats an earlier run may target thousands of single messages, so a linear search would be slow.
+   * The message faults, keyed by the id of the one message that they are pinned to, or by `ANY_MESSAGE`. To repeat a
+   * run, a scenario has a pinned fault for every message that was struck. There may be thousands, so a linear search
+   * would be slow.
    */
   readonly #messageFaults = new Map<string, readonly MessageFaultEntry[]>()
   readonly #afterActionFaults: readonly InScenario<MachineFault>[]
-  /** How many injection points of each kind there have been, for each `ExerciseSimulation.originId`. */
+  /**
+   * Counters that number similar messages and actions, to give each a unique id. A key such as `r3 shop>bank call
+   * charge` stands for the `charge` calls from shop to bank that the request r3 has led to.
+   */
   readonly #injectionPointCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<PinnableFault, number>()
 
   constructor(exercise: Exercise, scenario: ExerciseScenario, simulation: ExerciseSimulation, log: FaultLog) {
+    // A fault with `when` waits for a `world.note`, so it is not in force yet. If it strikes messages, `activate` adds
+    // it later.
     const faults = scenario.faults.filter(fault => !('when' in fault))
     this.#exercise = exercise
     this.#seed = scenario.seed
     this.#simulation = simulation
     this.#log = log
+    // Start `drawIndex` at 1, because draw 0 is each message's normal latency.
     for (const [index, fault] of faults.filter(isMessageFault).entries())
       this.#addMessageFault(fault.injectionPointId ?? ANY_MESSAGE, { fault, drawIndex: index + 1 })
     this.#afterActionFaults = faults.filter(strikesAfterMachineAction)
   }
 
-  /** Puts a message fault into force for its `forMs`. `NoteTriggeredFaultScheduler` decides when. */
+  /**
+   * Puts a message fault into force from now on, because the `world.note` that it was waiting for has occurred. It
+   * lasts for `forMs`, and a fault without that never strikes.
+   */
   activate(fault: InScenario<MessageFault>): void {
     const atMs = this.#simulation.nowMs
     this.#addMessageFault(ANY_MESSAGE, {
       fault: { ...fault, atMs, untilMs: atMs + (fault.forMs ?? 0) },
+      // `turn` is the fault's place in the scenario's sequence of triggers. It stays the same when shrinking removes
+      // other faults, and so do the draws.
       drawIndex: FIRST_TRIGGERED_DRAW_INDEX + (fault.when?.turn ?? 0),
     })
   }
@@ -97,11 +114,14 @@ export class FaultSampler {
       if (!this.#tryStrike(fault, Infinity, injectionPointHash, drawIndex)) continue
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
       const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, drawIndex))
-      // Log a copy that is pinned to this message, so that a replay does not depend on chance. A fault with `when` is
-      // already in that list, unpinned: it replays from the same note and the same seeded draws.
+      // Log a copy that is pinned to this message, so that a replay does not depend on chance. A fault that waits for a
+      // `world.note` (`when`) needs no copy, because it was logged whole when it was triggered.
       if (fault.when === undefined) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.extraDelayMs += byMs
-      this.#log.addAndExtendRun({ ...fault, from: [from], to: [to], type, byMs }, Math.max(byMs, fate.extraDelayMs))
+      this.#log.addFaultAndExtendRun(
+        { ...fault, from: [from], to: [to], type, byMs },
+        Math.max(byMs, fate.extraDelayMs),
+      )
       if (fault.kind === 'lose') return { ...fate, isLost: true }
       if (fault.kind === 'duplicate') fate.duplicateDelaysMs.push(byMs)
     }
@@ -133,11 +153,11 @@ export class FaultSampler {
   }
 
   /**
-   * Returns the id for a message that is being sent, or an action such as a disk sync. An id means, for example, "the
-   * second 'charge' call from shop to bank that request 3 led to".
+   * Returns the id for a message that is being sent, or for an action such as a disk sync. An id means, for example,
+   * "the second 'charge' call from shop to bank that request 3 led to".
    *
-   * Messages are counted per request. If shrinking removes request 2, the messages of request 3 therefore keep their
-   * ids, and with them their random faults and latencies.
+   * Messages are counted per request (`originId`). If shrinking removes request 2, the messages of request 3 therefore
+   * keep their ids, and with them their random faults and latencies.
    */
   #nextInjectionPointId(what: string): string {
     const name = `${this.#simulation.originId} ${what}`
@@ -147,11 +167,13 @@ export class FaultSampler {
   }
 
   /**
-   * Whether the fault targets this injection point and is in force now. Random faults stop at the exercise's `stormMs`
-   * by default, and always before the scenario's `finalRequests`, which check the system at rest.
+   * Whether the fault may strike here and now. A fault can be limited to one injection point, or to one message type,
+   * note type or disk key. It is in force from `atMs` to `untilMs`, which defaults to the time at which the exercise's
+   * random faults stop (`stormMs`). Nothing strikes during the final requests, which check the system at rest.
    */
-  #isDue(fault: InScenario<Aimed>, injectionPointId: string, type: string): boolean {
-    if ((fault.injectionPointId ?? injectionPointId) !== injectionPointId || (fault.type ?? type) !== type) return false
+  #isDue(fault: InScenario<Aimed>, injectionPointId: string, typeOrKey: string): boolean {
+    if ((fault.injectionPointId ?? injectionPointId) !== injectionPointId) return false
+    if ((fault.type ?? typeOrKey) !== typeOrKey) return false
     const { nowMs, isInFinalPhase } = this.#simulation
     return !isInFinalPhase && nowMs >= (fault.atMs ?? 0) && nowMs < (fault.untilMs ?? this.#exercise.stormMs)
   }
