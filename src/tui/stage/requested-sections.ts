@@ -10,13 +10,13 @@ import type { Lab } from '../../lab/definition/lab.ts'
  * - `tradeoff`: the plot of stale reads against latency.
  * - `bars`: the charts.
  */
-type ExtraSection = 'panel' | 'lanes' | 'tradeoff' | 'bars'
+type DiagramOrChart = 'panel' | 'lanes' | 'tradeoff' | 'bars'
 
 /** A part of the stage, filled by one or more `Panel`s. An entry of a page's `show:` asks for at most one section. */
-export type StageSection = 'map' | 'story' | ExtraSection
+export type StageSection = 'map' | 'story' | DiagramOrChart
 
-/** Whether the section is neither the map nor the story. */
-export const isExtraSection = (section: StageSection): section is ExtraSection =>
+/** Whether the section is a diagram or a chart, as opposed to the map and the story, which are shown by default. */
+export const isExtraSection = (section: StageSection): section is DiagramOrChart =>
   section !== 'map' && section !== 'story'
 
 const sectionOf = (entry: ShowEntry): StageSection | undefined => {
@@ -33,25 +33,30 @@ export const requestedSections = (showList: readonly ShowEntry[]): readonly Stag
   ...new Set(showList.map(sectionOf).filter(name => name !== undefined)),
 ]
 
-/** The one or two sections that netsplit's first release drew for a page whose `showList` asks for `main`. */
-const legacySections = (main: ExtraSection, showList: readonly ShowEntry[]): readonly StageSection[] => {
-  const isChart = main !== 'lanes'
-  if (isChart && showList.includes('map')) return ['map', main]
-  // The first release drew `logs`, a form of the story, instead of the chart.
-  if (isChart && showList.includes('logs')) return ['story']
-  return showList.includes('story') ? [main, 'story'] : [main]
+/**
+ * Picks the one or two most important sections of a page that shows `lanes`, `tradeoff` or `bars`. Returns undefined
+ * for any other page.
+ */
+const mainSections = (showList: readonly ShowEntry[]): readonly StageSection[] | undefined => {
+  const story = showList.includes('story') ? (['story'] as const) : []
+  if (showList.includes('lanes')) return ['lanes', ...story]
+  const chart = (['tradeoff', 'bars'] as const).find(name => showList.includes(name))
+  if (chart === undefined) return undefined
+  if (showList.includes('map')) return ['map', chart]
+  // `logs` asks for the story sorted by each machine's own clock, which takes the chart's place.
+  return showList.includes('logs') ? ['story'] : [chart, ...story]
 }
 
 /**
- * The sections that get their rows first. The others appear only if there is room.
+ * The sections that get their rows first. Any other section appears only if there is room.
  *
- * Normally these are all the requested sections. But any page with `lanes`, `tradeoff` or `bars` and no `panel=NAME`
- * may have been written for the first release, so it gets its `legacySections` and looks as its author saw it.
+ * With `panel=NAME` in the list, all the requested sections are mandatory. Otherwise at most two are: `map bars story`
+ * makes the story optional. The limit preserves the look of lessons written for netsplit's first release, which drew at
+ * most two sections and had no `panel=NAME`. New pages without a panel follow the same rule.
  */
 export const mandatorySections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
   const requested = requestedSections(showList)
-  const main = (['lanes', 'tradeoff', 'bars'] as const).find(name => requested.includes(name))
-  return main === undefined || requested.includes('panel') ? requested : legacySections(main, showList)
+  return requested.includes('panel') ? requested : (mainSections(showList) ?? requested)
 }
 
 /** Whether the lab's panel of this name is a still picture, which does not depend on the run. */
@@ -59,8 +64,8 @@ export const isStillPicturePanel = ({ definition }: Lab, panel: string): boolean
   definition.panels?.[panel]?.kind === 'still'
 
 /**
- * Whether the page shows anything but still panels. If not, `addedSectionsOf` adds no map or story, because they would
- * show a run left over from an earlier page.
+ * Whether the page shows anything that depends on the run. False if its stage is empty, or has only fixed pictures
+ * (panels of `kind: still`).
  */
 export const hasLiveContent = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||

@@ -42,17 +42,21 @@ export interface SequenceDiagramView {
    * the side nearer the server that it is attached to.
    */
   readonly lanes: readonly Lane[]
-  /** The texts to write on arrows instead of a message's `MessageInfo.word`. They are the lab's `valueLabels`. */
+  /**
+   * An arrow is labelled with one word for its message, such as `yes` or `vote?`. A lab can replace such words with its
+   * own, as in `{yes: 'agreed'}`.
+   */
   readonly arrowLabelOverrides?: { readonly [word: string]: string }
+  /** Says where in the diagram to mark the given cut links. */
   cutMarkersOf(cuts: CutLinkSet): CutMarkers
 }
 
 /**
  * Classifies cut links into partitions and individual cuts. A gap between two adjacent servers' lanes is a partition if
- * every server left of the gap is cut off from every server right of it, in both directions.
+ * every server left of the gap is cut off from every server right of it, in both directions. It is returned as the
+ * index of the lane on its left.
  *
- * `homeServerOf` maps a client to the server that it is attached to, and any other node to itself. A client's cut link
- * is left out if its home server has the same cut.
+ * `homeServerOf` maps a client to the server that it is attached to, and any other node to itself.
  */
 export const computeCutMarkers = (
   cuts: CutLinkSet,
@@ -72,10 +76,13 @@ export const computeCutMarkers = (
   const links = [...cuts].flatMap(link => {
     const [a = '', b = ''] = link.split('>')
     const [from, to] = [laneOf(a), laneOf(b)]
-    // If Alice is attached to n1 and the link n1–n2 is cut, the cut link Alice–n2 need not be drawn.
-    const isImplied = (homeServerOf(a) !== a || homeServerOf(b) !== b) && isCut(homeServerOf(a), homeServerOf(b))
-    const crossesPartition = partitions.some(partition => from <= partition !== to <= partition)
-    return from < 0 || to < 0 || isImplied || crossesPartition ? [] : [{ from, to }]
+    const involvesClient = homeServerOf(a) !== a || homeServerOf(b) !== b
+    // If Alice is attached to n1 and both are cut off from n2, that looks like one fault, so only n1–n2 is marked.
+    const repeatsServerCut = involvesClient && isCut(homeServerOf(a), homeServerOf(b))
+    const crossesPartition = partitions.some(
+      leftLane => Math.min(from, to) <= leftLane && leftLane < Math.max(from, to),
+    )
+    return from < 0 || to < 0 || repeatsServerCut || crossesPartition ? [] : [{ from, to }]
   })
   return { partitions, links }
 }
@@ -90,13 +97,16 @@ const columnsOf = (lanes: readonly Lane[], width: number): readonly number[] => 
   )
 }
 
+/** The distance between two lanes that fits an arrow labelled with one letter: `│─x─▶│`. */
+const MIN_LANE_DISTANCE = 5
+
 /** The fewest columns in which adjacent lanes have room for their names, and for an arrow labelled with one letter. */
 export const minSequenceDiagramWidth = (lanes: readonly Lane[]): number => {
   const widths = lanes.map(({ name }) => stringWidth(name))
   // Names are centred above their lanes, with at least one space between them.
   const laneDistances = widths.slice(1).map((width, index) => Math.ceil((width + (widths[index] ?? 0)) / 2) + 1)
   const ends = Math.floor((widths[0] ?? 0) / 2) + Math.floor((widths.at(-1) ?? 0) / 2)
-  return (lanes.length - 1) * Math.max(5, ...laneDistances) + ends + 1
+  return (lanes.length - 1) * Math.max(MIN_LANE_DISTANCE, ...laneDistances) + ends + 1
 }
 
 /** A message's arrow. `end` is the arrowhead's column. A lost message stops at the first partition in its path. */

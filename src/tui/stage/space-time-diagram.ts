@@ -10,8 +10,9 @@ import type { Lane } from './sequence-diagram.ts'
 import { drawPanelHeading } from './story-rows.ts'
 
 /**
- * The data of the space-time (Lamport) diagram that `show: lanes` draws. It shows single events on each node's lane,
- * whereas a `SequenceDiagramView` only illustrates the story's lines.
+ * The data of the space-time (Lamport) diagram that `show: lanes` draws. Each event, such as the sending or the arrival
+ * of a message, has a row of its own. By contrast, the sequence diagram beside the story draws a whole message in one
+ * row.
  */
 export interface SpaceTimeView {
   /** `storedValues` are the values that a node currently holds. They are listed below its lane, one per row. */
@@ -46,12 +47,12 @@ const labelOf = ({ name, stamp }: SpaceTimeEvent): string => sanitizeLine(`${nam
 
 /**
  * Finds a path for each message. Its vertical segment goes in the column that touches the fewest labels and other
- * messages. On a tie, the column closest to the receiver wins. `gap` is the number of columns between lanes.
+ * messages. On a tie, the column closest to the receiver wins.
  */
 const pathsOf = (
   placed: readonly PlacedEvent[],
   columnOf: (id: string) => number,
-  gap: number,
+  laneSpacing: number,
 ): readonly MessagePath[] => {
   const paths: MessagePath[] = []
   const visible = placed.filter(({ y }) => y >= 0)
@@ -74,22 +75,22 @@ const pathsOf = (
         placedEvent => x >= placedEvent.left - margin(placedEvent) && x <= placedEvent.right + margin(placedEvent),
       ).length +
       2 * others.filter(({ bend }) => bend === x).length
-    const nearest = gap > 6 ? 3 : 2
-    const columns = Array.from({ length: gap - nearest }, (_, k) => to + Math.sign(start.x - to) * (k + nearest))
+    const nearest = laneSpacing > 6 ? 3 : 2
+    const columns = Array.from(
+      { length: laneSpacing - nearest },
+      (_, k) => to + Math.sign(start.x - to) * (k + nearest),
+    )
     const [bend = to] = columns.sort((a, b) => collisions(a) - collisions(b))
     paths.push({ start, end, bend, bottom })
   }
   return paths
 }
 
-/**
- * Draws a message's arrow except for its vertical segment. That leaves the horizontal segments at both ends, the label
- * and the arrowhead.
- */
+/** Draws the horizontal segments at both ends of a message's arrow, with its label and its arrowhead. */
 const drawHorizontalSegments = (
   canvas: Canvas,
   { start, end, bend, bottom }: MessagePath,
-  gap: number,
+  laneSpacing: number,
   { glyph }: Theme,
 ): void => {
   const isRight = bend > start.x
@@ -98,7 +99,7 @@ const drawHorizontalSegments = (
   const from = isRight ? start.right + 1 : start.left - 1
   drawHorizontal(from, bend, start.y)
   const word = sanitizeLine(start.event.message?.info.word ?? '')
-  const spare = Math.min(Math.abs(bend - from), gap - Math.abs(from - start.x)) - stringWidth(word)
+  const spare = Math.min(Math.abs(bend - from), laneSpacing - Math.abs(from - start.x)) - stringWidth(word)
   const inset = Math.min(1, spare)
   if (spare >= 0) canvas.text(isRight ? from + inset : from + 1 - inset - stringWidth(word), start.y, word, 'message')
   canvas.text(bend, start.y, isRight ? glyph.topRight : glyph.topLeft, 'message')
@@ -141,9 +142,9 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
   if (theme.screenReader) return describeSpaceTime(view, height)
   const { lanes, events } = view
   const { glyph } = theme
-  const gap = Math.min(MAX_LANE_SPACING, Math.floor(columns / lanes.length))
-  const width = gap * lanes.length
-  const columnOf = (id: string): number => Math.floor((lanes.findIndex(lane => lane.id === id) + 0.5) * gap)
+  const laneSpacing = Math.min(MAX_LANE_SPACING, Math.floor(columns / lanes.length))
+  const width = laneSpacing * lanes.length
+  const columnOf = (id: string): number => Math.floor((lanes.findIndex(lane => lane.id === id) + 0.5) * laneSpacing)
   const leftOf = (id: string, text: string): number =>
     Math.max(0, Math.min(width - stringWidth(text), columnOf(id) - Math.floor(stringWidth(text) / 2)))
   const footerRows = Math.max(...lanes.map(({ storedValues = [] }) => storedValues.length))
@@ -160,7 +161,7 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
     const y = firstEventRow + rowsPerEvent * (at - hiddenEventCount)
     return { event, x: columnOf(event.node), y, left, right: left + stringWidth(label) - 1 }
   })
-  const paths = pathsOf(placed, columnOf, gap)
+  const paths = pathsOf(placed, columnOf, laneSpacing)
   for (const { start, bend, bottom } of paths)
     for (let y = Math.max(0, start.y); y < bottom; y++) body.text(bend, y, glyph.dashedVertical, 'message')
   for (const { id, name, storedValues = [] } of lanes) {
@@ -168,7 +169,7 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
     for (let y = 0; y < body.height; y++) body.text(columnOf(id), y, glyph.vertical, 'dim')
     for (const [y, word] of storedValues.map(sanitizeLine).entries()) footer.text(leftOf(id, word), y, word, 'strong')
   }
-  for (const path of paths) drawHorizontalSegments(body, path, gap, theme)
+  for (const path of paths) drawHorizontalSegments(body, path, laneSpacing, theme)
   for (const { event, left, y } of placed) {
     body.text(left, y, labelOf(event), event.name === '' ? 'plain' : 'strong')
     body.text(left, y, sanitizeLine(event.name), ['accent', 'strong'])
@@ -181,9 +182,12 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
 
 const MAX_DESCRIBED_EVENTS = 50
 
-/** The space-time diagram as a panel, which can use any number of rows. */
+/** A rough choice: room for the nodes' names and a few events. */
+const MIN_PANEL_ROWS = 7
+
+/** The space-time diagram as a panel. It has no maximum height, because more rows show more events. */
 export const spaceTimePanel = (view: SpaceTimeView): Panel => ({
-  heightRange: () => ({ min: 7, max: Number.POSITIVE_INFINITY }),
+  heightRange: () => ({ min: MIN_PANEL_ROWS, max: Number.POSITIVE_INFINITY }),
   draw: (width, height, theme) => drawSpaceTimeDiagram(view, width, height, theme),
   describe: () => describeSpaceTime(view, MAX_DESCRIBED_EVENTS),
 })

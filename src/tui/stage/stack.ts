@@ -39,7 +39,7 @@ const byPriority = ({ panel: a }: HeightRequest<Panel>, { panel: b }: HeightRequ
   Number(a.isOptional ?? false) - Number(b.isOptional ?? false) || (a.allocationOrder ?? 0) - (b.allocationOrder ?? 0)
 
 /**
- * Chooses the panels that fit, most important first. The most important panel always gets a place, even if it has to be
+ * Returns the panels that fit, most important first. The most important panel always gets a place, even if it has to be
  * cropped. An optional panel must leave room for the mandatory panels' `ideal` heights, and for blank rows between the
  * panels.
  */
@@ -58,10 +58,11 @@ const selectFittingPanels = <P extends Panel>(
 }
 
 /**
- * Shares out the rows among panels that stand one below the other, in the order of `panels`.
+ * Shares out the rows among panels that stand one below the other, in the order of `panels`. Panels that do not fit are
+ * left out.
  *
- * `selectFittingPanels` chooses which to show, and each of those gets its minimum height. If enough rows remain, blank
- * rows go between them. In `byPriority` order, they then grow to their `ideal` heights, and finally to their maximums.
+ * Each panel first gets its minimum height. If enough rows remain, a blank row goes between neighbours. The panels then
+ * grow to their `ideal` heights, and finally to their maximums. In both rounds, the most important panel grows first.
  */
 export const layOutPanelStack = <P extends Panel>(
   panels: readonly P[],
@@ -69,19 +70,20 @@ export const layOutPanelStack = <P extends Panel>(
   rows: number,
 ): readonly PlacedPanel<P>[] => {
   const requests = panels.map(panel => heightRequestOf(panel, width))
-  const admitted = selectFittingPanels(requests, rows)
-  let spare = rows - sum(admitted.map(({ min }) => min))
-  const gap = spare >= admitted.length - 1 ? 1 : 0
-  spare -= gap * (admitted.length - 1)
+  const fitting = selectFittingPanels(requests, rows)
+  let spare = rows - sum(fitting.map(({ min }) => min))
+  const gap = spare >= fitting.length - 1 ? 1 : 0
+  spare -= gap * (fitting.length - 1)
+  // `fitting` is sorted by importance.
   for (const target of ['ideal', 'max'] as const)
-    for (const request of admitted) {
+    for (const request of fitting) {
       const growth = Math.min(spare, Math.max(0, request[target] - request.height))
       request.height += growth
       spare -= growth
     }
   let top = 0
   return requests
-    .filter(request => admitted.includes(request))
+    .filter(request => fitting.includes(request))
     .map(({ panel, height }) => {
       const placed = { panel, top, height }
       top += height + gap

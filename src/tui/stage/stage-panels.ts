@@ -48,7 +48,7 @@ export interface PanelWithSection extends Panel {
 
 const asksFor = ({ showList }: StageContext, section: StageSection): boolean =>
   requestedSections(showList).includes(section)
-const hasExtraSection = ({ showList }: StageContext): boolean => requestedSections(showList).some(isExtraSection)
+const asksForDiagramOrChart = ({ showList }: StageContext): boolean => requestedSections(showList).some(isExtraSection)
 
 /** The map's usual height, which it has in an 80x24 terminal. Lab authors write their cards' texts to fit it. */
 const DEFAULT_MAP_ROWS = 11
@@ -58,7 +58,11 @@ const MAX_MAP_ROWS = 21
 
 const TWO_LINE_CARD_ROWS = 4
 
-/** The map's height if every row of nodes, even a row of clients only, is as tall as a two-line card. */
+/**
+ * The height that a map above a diagram or chart may take, so that its cards can show two lines of text. Each row of
+ * nodes, even one with only clients, counts as one card high, and there is one screen row to spare. The result never
+ * exceeds the map's usual height.
+ */
 const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
   const nodeRowCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
   return Math.min(DEFAULT_MAP_ROWS, TWO_LINE_CARD_ROWS * nodeRowCount + 1)
@@ -67,16 +71,17 @@ const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
 const maxMapRows = (context: StageContext, view: MapView): number => {
   const { rows } = context.layout
   if (asksFor(context, 'panel')) return Math.max(DEFAULT_MAP_ROWS, Math.round(rows / 3))
-  if (hasExtraSection(context)) return Math.max(Math.round(rows / 3), heightForTwoLineCards(view))
+  if (asksForDiagramOrChart(context)) return Math.max(Math.round(rows / 3), heightForTwoLineCards(view))
   return Math.min(MAX_MAP_ROWS, asksFor(context, 'story') ? Math.max(DEFAULT_MAP_ROWS, Math.round(rows * 0.6)) : rows)
 }
 
 /**
- * The map's minimum height on a single-pane screen with no diagram or chart: all the rows that the story can spare.
- * Undefined on any other screen, where the map has its usual minimum.
+ * The rows that the map claims if the screen shows one pane at a time and the page has no diagram or chart. The map
+ * claims all but the story's minimum, so that it is as large as possible while the story still fits. Undefined in any
+ * other case, where the map works out its own minimum height.
  */
 const singlePaneMinMapRows = (context: StageContext): number | undefined =>
-  context.layout.isSideBySide || hasExtraSection(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
+  context.layout.isSideBySide || asksForDiagramOrChart(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
 
 const pageContextOf = ({ run: { setupEndUs, session }, highlightedNames }: StageContext): PanelPageContext => ({
   setupEndUs,
@@ -95,7 +100,7 @@ const silentWhilePlaying = ({ run }: StageContext, panel: Panel): Panel =>
 const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
     const view = buildMapViewOfRun(context.run, context.selectionState, context.showList, context.highlightedNames)
-    // A map that only fills spare rows is worth showing only if two lines of text fit on each card.
+    // A tall screen can add a map that the page did not ask for. That is worthwhile only if each card gets two lines.
     const minCardLines = asksFor(context, 'map') ? 1 : 2
     return [
       clusterMapPanel(view, maxMapRows(context, view), { minCardLines, minPanelRows: singlePaneMinMapRows(context) }),
@@ -126,29 +131,40 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
 const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection[]
 
 /**
- * The sections to show in addition to those that the page asks for. The map has no spoken form, so a screen reader gets
- * the story, unless the space-time diagram (`lanes`) already lists the events.
+ * The sections to show in addition to those that the page asks for. Spare rows go to the story and, on a page with a
+ * diagram or chart, to the map.
  */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
   const { showList, run, layout, fillsSpareRows = layout.isTall } = context
+  // Beside a fixed picture, the map and the story would show a run left over from an earlier page.
   if (!hasLiveContent(showList, run.session.lab)) return []
+  // The map has no spoken form, so a screen reader needs the story, unless `lanes` already lists the events.
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
-  return hasExtraSection(context) ? ['map', 'story'] : ['story']
+  return asksForDiagramOrChart(context) ? ['map', 'story'] : ['story']
 }
 
-/** A section's `Panel.allocationOrder`. Lower numbers get their rows first. */
+/**
+ * A section's turn when the stage's rows are shared out, lowest number first. It does not affect the section's position
+ * on the screen.
+ *
+ * Diagrams and charts are served first, then the map, then the story. But the map moves to the front if the stage is
+ * beside the text, because charts shrink more gracefully than its cards. It never overtakes a lab's own diagram
+ * (`panel=NAME`), which is the subject of its page.
+ */
 const allocationOrderOf = (context: StageContext, section: StageSection): number => {
   if (section === 'story') return 2
   if (section !== 'map') return 0
-  // Charts shrink more gracefully than the map's cards, so the map normally goes first. It follows the diagrams and
-  // charts on a single-pane screen, and on a page with one of the lab's own panels.
-  return context.layout.isSideBySide && !asksFor(context, 'panel') ? -1 : 1
+  const isMapServedFirst = context.layout.isSideBySide && !asksFor(context, 'panel')
+  return isMapServedFirst ? -1 : 1
 }
 
 /**
  * Creates the stage's panels, from top to bottom. Each entry of `showList` asks for a section, a large screen or a
- * screen reader may add more, and each section has one or more panels. `layOutPanelStack` decides which of them fit.
+ * screen reader may add more, and each section has one or more panels.
+ *
+ * They may not all fit, so each says whether it can be left out (`isOptional`), and when it gets its share of the rows
+ * (`allocationOrder`).
  */
 export const createStagePanels = (context: StageContext, screenReader: boolean): readonly PanelWithSection[] => {
   const mandatory = mandatorySections(context.showList)

@@ -41,7 +41,10 @@ interface StageRunData {
 /** A run of a lab on the stage, whether playing or paused. */
 export type StageRun = Playback<StageRunData>
 
-/** The fields of a `StageRun` that are drawn. The `PlaybackTimers` are left out, because they change every frame. */
+/**
+ * The part of a `StageRun` that is needed to draw it. It has none of playback's timers, which change with every frame
+ * and would force a redraw each time. It has no `script` either, which only a restart needs.
+ */
 export type DrawableRun = Omit<StageRunData, 'script'> & { readonly playing: boolean }
 
 const withoutPlaybackState = ({
@@ -65,10 +68,16 @@ const withoutPlaybackState = ({
 export const playStageRun = (run: StageRunData, spaceKeepsPlaying = false): ActivePlayback<StageRunData> =>
   startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
 
-/** Pauses playback as the learner would, so `autoPaused` becomes false. */
+/**
+ * Pauses the run until the learner plays it again. A key that the lab defines, such as one that sends a request, does
+ * not resume it.
+ */
 export const pauseStageRun = (run: StageRunData): PausedPlayback<StageRunData> => pausePlayback(labPlaybackDriver, run)
 
-/** Like `pauseStageRun`, but a run that is already auto-paused stays so, and still resumes on a lab key. */
+/**
+ * Pauses a playing run, and leaves a paused one as it is. That matters if the run paused by itself for lack of anything
+ * to show: it still resumes when the learner presses one of the lab's keys, which it would not after `pauseStageRun`.
+ */
 export const pauseStageRunKeepingAutoPause = (run: StageRun): PausedPlayback<StageRunData> =>
   run.playing ? pauseStageRun(run) : run
 
@@ -76,8 +85,8 @@ export const pauseStageRunKeepingAutoPause = (run: StageRun): PausedPlayback<Sta
 export const isAutoPaused = (run: StageRun): boolean => !run.playing && run.autoPaused
 
 /**
- * The simulated time at which the learner starts watching the run. A lab sets it later than 0 to skip its set-up, such
- * as the first leader election.
+ * The simulated time at which a lab's set-up, such as the first leader election, ends. The run opens at this time, so
+ * the learner does not watch the set-up. It is 0 for a lab without one.
  */
 export const setupEndUsOf = (lab: Lab): number => lab.openAtMs * 1000
 
@@ -96,8 +105,10 @@ export const createStageRun = (
 ): StageRun => openSession(LabSession.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
- * Restarts the run, paused where the learner first started watching. Ignores the knobs that the learner cannot change
- * from the keyboard, because only the script sets those, and the restart replays the script.
+ * Restarts the run, paused where the learner first started watching, and schedules the run's `script` again.
+ *
+ * Only knobs that have a keyboard key take their value from `settings`. The others go back to their initial values,
+ * because only scripted commands change them, and those will be replayed.
  */
 export const restartStageRun = (
   { session, script, showsBackgroundTraffic, setupEndUs }: StageRun,
@@ -129,8 +140,8 @@ const openSession = (
 }
 
 /**
- * A copy of the run with a new `session`, and the story of that session. After a mere rewind (the same commands), the
- * longer story is kept, so that the stage can show the later lines dimmed.
+ * A copy of the run with a new `session`, and the story of that session. If the session was merely rewound, the run
+ * keeps its old story, so that the stage can show the later lines dimmed.
  */
 export const stageRunWithSession = <Run extends StageRunData>(run: Run, session: LabSession): Run => {
   const story = storyAfterSetup(session, run.setupEndUs)
@@ -141,13 +152,15 @@ export const stageRunWithSession = <Run extends StageRunData>(run: Run, session:
 /** The maximum number of events in one tick, so that a busy lab never delays keyboard input. */
 const MAX_EVENTS_PER_TICK = 400
 
+/** Whether any of the session's clients keeps sending requests by itself. */
+const hasWorkload = ({ lab, clients }: LabSession): boolean =>
+  lab.workloads.some(load => load.clients.some(client => clients.includes(client)))
+
 /**
- * The fixed pace for a lab with a workload (clients that keep sending requests), in simulated microseconds per real
- * second. Other labs get 0, meaning no fixed pace. Slowing down for each message would not suit a workload, which
- * always has a message in flight.
+ * The fixed pace for a lab with a workload, in simulated microseconds per real second. Other labs get 0, meaning no
+ * fixed pace. Slowing down for each message would not suit a workload, which always has a message in flight.
  */
-const workloadPaceUsPerS = ({ lab, clients }: LabSession): number =>
-  lab.workloads.some(load => load.clients.some(client => clients.includes(client))) ? lab.paceMsPerS * 1000 : 0
+const workloadPaceUsPerS = (session: LabSession): number => (hasWorkload(session) ? session.lab.paceMsPerS * 1000 : 0)
 
 const latenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonly number[] =>
   session.messagesInFlight.flatMap(({ message, arrivesUs }) =>
@@ -156,12 +169,14 @@ const latenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonl
       : [arrivesUs - message.sentUs],
   )
 
-/** Playback pauses by itself once `PlaybackTimers.quietMs` passes this, unless a client awaits a reply. */
+/** Playback pauses by itself once it has played this long with nothing to see, unless a client awaits a reply. */
 const AUTO_PAUSE_MS = 2500
 
 /**
- * While a scheduled command is waiting, playback pauses only after this long, which covers about a simulated minute. A
- * command that has not fired by then probably needs the learner to act.
+ * Replaces `AUTO_PAUSE_MS` while a scheduled command is waiting for its time or its condition.
+ *
+ * Playback fast-forwards while there is nothing to see, so these few seconds cover about a minute of simulated time. A
+ * command that still waits by then probably has a condition that only the learner can bring about.
  */
 const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
 
@@ -186,7 +201,7 @@ const shouldAutoPause = ({ session, quietMs }: ActivePlayback<StageRunData>): bo
 
 /** Whether a workload, a pending request or a scheduled command will give the learner something to watch. */
 export const willActWithoutInput = ({ session }: StageRun): boolean =>
-  workloadPaceUsPerS(session) > 0 ||
+  hasWorkload(session) ||
   session.history.some(isAwaitingReply) ||
   session.commandLog.some(({ state }) => state === 'waiting')
 
@@ -217,7 +232,12 @@ export const tickStageRunWithoutAutoPause = (
   elapsedMs: number,
 ): ActivePlayback<StageRunData> => tickPlaybackWithoutAutoPause(labPlaybackDriver, run, elapsedMs)
 
-/** Advances a playing run by `elapsedMs` of real time, and pauses it once there is nothing more to see. */
+/**
+ * Advances a playing run by `elapsedMs` of real time, and pauses it once there is nothing more to see.
+ *
+ * `shouldEndTick` is checked after each event. If it holds, this call simulates no further, so that the caller can
+ * react at that very event.
+ */
 export const tickStageRun = (run: StageRun, elapsedMs: number, shouldEndTick?: TickEndCondition): StageRun =>
   tickPlayback<StageRunData>(
     { ...labPlaybackDriver, advance: (current, options) => advance(current, options, shouldEndTick) },
@@ -232,38 +252,41 @@ const seekPastEvent = (session: LabSession, eventIndex: number): LabSession =>
 const MAX_EVENTS_PER_ARROW_PRESS = 5000
 
 /**
- * Moves to the next or previous event that shows on the map, and pauses. Going back, it also stops at each story line.
- * Going forwards, it stays where it is if neither such an event nor the run's end is within
- * `MAX_EVENTS_PER_ARROW_PRESS` events.
+ * The session at the next event that shows on the map, or at the run's end. Null if the search gives up first, as it
+ * does when only hidden heartbeats are left.
  */
-export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageRun => {
-  const isVisible = (event: TraceEvent): boolean => isEventVisibleOnMap(event, run.showsBackgroundTraffic)
-  if (direction === 1) {
-    const next = run.session.advanceTo(Number.POSITIVE_INFINITY, {
-      events: MAX_EVENTS_PER_ARROW_PRESS,
-      isAt: isVisible,
-    })
-    const hasArrived = next.ended || (next.event !== null && isVisible(next.event))
-    return pauseStageRun(hasArrived ? stageRunWithSession(run, next) : run)
-  }
-  // Of the events that show on the map or in the story, the latest is on the screen now. Go to the one before it.
-  const [, previousEventIndex = -1] = [...run.session.trace.filter(isVisible), ...run.session.story]
-    .map(({ index }) => index)
-    .filter((index, at, all) => all.indexOf(index) === at)
-    .sort((a, b) => b - a)
-  return pauseStageRun(stageRunWithSession(run, seekPastEvent(run.session, previousEventIndex)))
+const sessionAtNextVisibleEvent = ({ session, showsBackgroundTraffic }: StageRunData): LabSession | null => {
+  const isVisible = (event: TraceEvent): boolean => isEventVisibleOnMap(event, showsBackgroundTraffic)
+  const next = session.advanceTo(Number.POSITIVE_INFINITY, { events: MAX_EVENTS_PER_ARROW_PRESS, isAt: isVisible })
+  return next.ended || (next.event !== null && isVisible(next.event)) ? next : null
+}
+
+/** The session at the previous event that shows on the map or has a story line, or else at the run's start. */
+const sessionAtPreviousVisibleEvent = ({ session, showsBackgroundTraffic }: StageRunData): LabSession => {
+  const eventsOnMap = session.trace.filter(event => isEventVisibleOnMap(event, showsBackgroundTraffic))
+  const eventIndexes = new Set([...eventsOnMap, ...session.story].map(({ index }) => index))
+  // The latest of these events is on the screen now. Go to the one before it.
+  const [, previousEventIndex = -1] = [...eventIndexes].sort((a, b) => b - a)
+  return seekPastEvent(session, previousEventIndex)
 }
 
 /**
- * The position in `story` of the latest line that has already happened, or -1.
- *
- * A line's `index` is that of its event. A knob change has no event, so its line has the next event's index, and counts
- * once the clock has passed the line's `atUs`.
+ * Moves to the next (1) or previous (-1) event that the learner can see, and pauses. If there is no next one in sight,
+ * the run only pauses.
  */
+export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageRun => {
+  const session = direction === 1 ? sessionAtNextVisibleEvent(run) : sessionAtPreviousVisibleEvent(run)
+  return pauseStageRun(session === null ? run : stageRunWithSession(run, session))
+}
+
+/** The index in `story` of the latest line that has already happened, or -1. */
 export const currentStoryLineIndex = ({ story, session }: Pick<StageRun, 'story' | 'session'>): number =>
-  story.findLastIndex(
-    ({ index, atUs }) => index < session.eventCount || (index === session.eventCount && atUs < session.nowUs),
-  )
+  story.findLastIndex(({ index: eventIndex, atUs }) => {
+    // A knob change happens between two events, and its line is filed under the later one. Its time must be strictly in
+    // the past, or this test would also accept a line about the next event itself, which may be due right now.
+    const isPastKnobChange = eventIndex === session.eventCount && atUs < session.nowUs
+    return eventIndex < session.eventCount || isPastKnobChange
+  })
 
 /** Moves the run to the next or previous story line, skipping other lines about the current event. */
 const stepStoryLine = (run: StageRunData, direction: 1 | -1): StageRunData => {
@@ -284,6 +307,7 @@ export const labPlaybackDriver: PlaybackDriver<StageRunData> = {
   fixedPaceUsPerS: ({ session }) => workloadPaceUsPerS(session),
   latenciesUs,
   advance,
+  // Playback pauses by itself when this holds, even if the simulation could go on.
   isDone: run => run.session.ended || shouldAutoPause(run) || hasPlaybackBecomeRepetitive(run),
   stepEvent: stepToVisibleEvent,
   stepStoryLine,

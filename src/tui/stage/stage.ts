@@ -66,8 +66,11 @@ export const layOutStage = (
   run: DrawableRun,
   layout: Layout,
   options: StageOptions,
-): readonly PlacedPanel<PanelWithSection>[] =>
-  layOutPanelStack(createStagePanels(stageContextOf(run, layout, options), false), layout.stageColumns, layout.rows)
+): readonly PlacedPanel<PanelWithSection>[] => {
+  const screenReader = false
+  const panels = createStagePanels(stageContextOf(run, layout, options), screenReader)
+  return layOutPanelStack(panels, layout.stageColumns, layout.rows)
+}
 
 /** The height of the map, which is always the top panel, or 0 if it is not shown. */
 export const heightOfMapPanel = (run: DrawableRun, layout: Layout, options: StageOptions): number =>
@@ -93,7 +96,7 @@ export const cardsWithOverlongText = (
 }
 
 /**
- * The id of the machine, client or message at this cell of the stage, or null. Pass the `options` that the stage was
+ * The id of the node or message at this cell of the stage, or null. Pass the `options` that the stage was
  * drawn with, because `showList` and the selection affect the map's layout.
  */
 export const hitTestStage = (

@@ -41,7 +41,7 @@ const drawRowsWithSequenceDiagram = memoizeLast(
   },
 )
 
-/** Draws each message's arrow on the row of its story line. The footer calls this view the timeline. */
+/** Draws the story with each message's arrow on the row of its story line. The screen calls this view the timeline. */
 export const drawStoryWithSequenceDiagram = (
   story: StoryView,
   diagram: SequenceDiagramView,

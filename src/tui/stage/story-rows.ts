@@ -15,11 +15,11 @@ export interface StoryView {
   readonly playing: boolean
 }
 
-/** Draws `title` and `end` with a horizontal line between them, as in `what happened ────── 1.03 s ▶`. */
-export const drawPanelHeading = (title: string, end: string, width: number, theme: Theme): Line => {
-  const used = title.length + end.length + 2
+/** Draws `title` and `rightText` with a horizontal line between them, as in `what happened ────── 1.03 s ▶`. */
+export const drawPanelHeading = (title: string, rightText: string, width: number, theme: Theme): Line => {
+  const used = title.length + rightText.length + 2
   return line(
-    `${title} ${theme.glyph.horizontal.repeat(Math.max(1, width - used))}${end === '' ? '' : ` ${end}`}`,
+    `${title} ${theme.glyph.horizontal.repeat(Math.max(1, width - used))}${rightText === '' ? '' : ` ${rightText}`}`,
     'dim',
   )
 }
@@ -81,7 +81,7 @@ export const storyRows = (
   theme: Theme,
 ): readonly StoryRow[] => {
   // A long run has hundreds of story lines. Each takes at least one row, so only those within about `height` lines of
-  // the current line can be visible.
+  // the current line can be visible. The `+ 2` covers the current line itself and one line to spare.
   const first = Math.max(0, view.current - height)
   const near = view.lines.slice(first, Math.max(0, view.current) + height + 2)
   const timeColumns = Math.max(MIN_TIME_COLUMNS, formatUsAsSeconds(Math.max(0, ...near.map(({ atUs }) => atUs))).length)
@@ -108,15 +108,16 @@ export const storyRows = (
  * The story up to the current line. It has no running clock or moving marker, so that only new lines change the text.
  * After a rewind, it ends with `back at` and the current line.
  *
- * If `current` is -1, all lines are read out. That is how a prediction's page lists the commands that are still to
- * come.
+ * If no line has happened yet, all lines are read out as a preview. A page that asks the learner to predict a run
+ * relies on this: its story, titled `what will happen`, lists the commands that the run will carry out.
  */
 export const describeStoryForScreenReader = ({ title, lines, current }: StoryView, { glyph }: Theme): Line[] => {
-  const sentences = lines.slice(0, current < 0 ? lines.length : current + 1).map(storyLine => {
+  const isPreview = current < 0
+  const sentences = (isPreview ? lines : lines.slice(0, current + 1)).map(storyLine => {
     const findingMark = storyLine.kind === 'finding' ? `${glyph.note} ` : ''
     return `${formatUsAsSeconds(storyLine.atUs)} ${findingMark}${storyLine.text}`
   })
-  const isBack = current >= 0 && current < lines.length - 1
+  const isBack = !isPreview && current < lines.length - 1
   return [title, ...sentences, ...(isBack ? [`back at ${sentences.at(-1)}`] : [])].map(text => line(text))
 }
 

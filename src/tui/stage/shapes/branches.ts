@@ -12,19 +12,19 @@ import { chipOfLabel, textSpanOfLabel } from './label.ts'
 /** Each branch takes four rows: the labels above its tree nodes, the nodes, the labels below them, and its caption. */
 const BRANCH_ROWS = 4
 /**
- * A chain of at least 8 tree nodes is replaced by a count such as `9 more`. If the tree is still too wide, so is a
- * chain of at least 4.
+ * If the tree is too wide, long chains of tree nodes are replaced by a count such as `9 more`. These are the minimum
+ * lengths of such a chain in the first pass and, if that is not enough, in the second.
  */
 const FOLD_THRESHOLDS = [8, 4]
 /**
- * The oldest ancestors are folded into a count such as `7 earlier` only if it replaces at least this many of them.
- * Fewer would save no space.
+ * The fewest of the oldest ancestors that are worth replacing by a count such as `7 earlier`. That text is itself about
+ * as wide as two or three tree nodes.
  */
 const MIN_FOLDED_ANCESTORS = 4
 
 /**
- * A column of the diagram. It shows the tree nodes at one depth, in full or as small squares. A `count` column replaces
- * several columns with their number: `9 more`.
+ * A column of the diagram. Its `form` says what it shows: the `root`, the tree nodes at one depth (in `full` or as
+ * `small` squares), or a `count` such as `9 more` that stands for several hidden columns.
  */
 interface TreeColumn {
   /**
@@ -32,10 +32,9 @@ interface TreeColumn {
    */
   readonly depth: number
   /**
-   * Whether the column has a labelled node, a fork or a branch's tip. Such a column is dropped only as a last resort
-   * (see `fitColumns`).
+   * Whether the column has a labelled node, a fork or a branch's tip. Such a column is dropped only as a last resort.
    */
-  readonly mustStayVisible: boolean
+  readonly isLandmark: boolean
   readonly form: 'root' | 'full' | 'small' | 'count'
   readonly text: string
   readonly width: number
@@ -48,21 +47,21 @@ const fullColumns = (branches: readonly BranchRow[]): TreeColumn[] => {
   return Array.from({ length: Math.max(...branches.map(tipDepthOf)) - first + 1 }, (_, index) => {
     const depth = first + index
     const nodes = branches.flatMap(({ startDepth, elements }) => elements[depth - startDepth] ?? [])
-    const mustStayVisible =
+    const isLandmark =
       nodes.some(({ labelAbove, labelBelow }) => labelAbove ?? labelBelow) ||
       branches.some(
         branch => tipDepthOf(branch) === depth || (branch.parent !== undefined && branch.startDepth === depth + 1),
       )
     const width = Math.max(0, ...nodes.map(({ label }) => stringWidth(textSpanOfLabel(label).text)))
     return depth === 0
-      ? { depth, mustStayVisible, form: 'root', text: '', width: width + 1 }
-      : { depth, mustStayVisible, form: 'full', text: '', width: width + 3 }
+      ? { depth, isLandmark, form: 'root', text: '', width: width + 1 }
+      : { depth, isLandmark, form: 'full', text: '', width: width + 3 }
   })
 }
 
 const countColumn = (depth: number, text: string): TreeColumn => ({
   depth,
-  mustStayVisible: false,
+  isLandmark: false,
   form: 'count',
   text,
   width: text.length + 1,
@@ -81,10 +80,10 @@ const fitColumns = (branches: readonly BranchRow[], width: number): readonly Tre
   const all = (): readonly TreeColumn[] =>
     columns[0]!.depth > 0 ? [countColumn(-1, `${columns[0]!.depth - 1} earlier`), ...columns] : columns
   const isTooWide = (): boolean => all().reduce((sum, column) => sum + column.width, -1) > width
-  const firstUnfoldable = columns.findIndex(({ mustStayVisible }) => mustStayVisible)
+  const firstUnfoldable = columns.findIndex(({ isLandmark }) => isLandmark)
   if (firstUnfoldable > MIN_FOLDED_ANCESTORS && isTooWide()) {
     columns.splice(0, MIN_FOLDED_ANCESTORS)
-    while (isTooWide() && !columns[0]!.mustStayVisible) columns.shift()
+    while (isTooWide() && !columns[0]!.isLandmark) columns.shift()
   }
   // Shrink every column, even if fewer would do. With mixed sizes, a branch's length would not show how many tree nodes
   // it has.
@@ -93,7 +92,7 @@ const fitColumns = (branches: readonly BranchRow[], width: number): readonly Tre
       if (column.form === 'full') columns[index] = { ...column, form: 'small', width: 2 }
   for (const minCount of FOLD_THRESHOLDS)
     for (let index = 0; index < columns.length && isTooWide(); index++) {
-      const count = columns.slice(index).findIndex(({ mustStayVisible }) => mustStayVisible)
+      const count = columns.slice(index).findIndex(({ isLandmark }) => isLandmark)
       if (count >= minCount && columns[index]!.form !== 'root')
         columns.splice(index, count, countColumn(columns[index]!.depth, `${count} more`))
     }

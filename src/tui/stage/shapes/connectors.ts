@@ -27,6 +27,7 @@ export const drawConnectors = (canvas: Canvas, connectors: readonly Connector[])
     directionMaskByCell.set(key, mask)
     canvas.text(cell.x, cell.y, SOLID_LINE_GLYPHS.charAt(mask), style)
   }
+  // The most prominent connector is drawn last, so that its style overwrites the others.
   for (const { cells, style } of connectors.toSorted((a, b) => prominenceOf(a.style) - prominenceOf(b.style))) {
     let [x, y] = cells[0]!
     for (const [toX, toY] of cells)

@@ -24,48 +24,49 @@ export const gaugeLimitColumn = (gauge: Gauge, width: number): number | undefine
   gauge.limit && Math.max(0, Math.round((gauge.limit.amount / scaleOf(gauge)) * (width - 1)))
 
 /** Rounds the parts' widths to whole cells. Each non-empty part gets at least one, at the expense of the largest. */
-const cellCounts = (exact: readonly number[]): readonly number[] => {
-  const counts = exact.map(cells => (cells > 0 ? Math.max(1, Math.round(cells)) : 0))
-  const excess = Math.round(counts.reduce((extra, count, index) => extra + count - exact[index]!, 0))
-  const largest = exact.indexOf(Math.max(...exact))
+const cellCounts = (unroundedWidths: readonly number[]): readonly number[] => {
+  const counts = unroundedWidths.map(cells => (cells > 0 ? Math.max(1, Math.round(cells)) : 0))
+  const excess = Math.round(counts.reduce((extra, count, index) => extra + count - unroundedWidths[index]!, 0))
+  const largest = unroundedWidths.indexOf(Math.max(...unroundedWidths))
   return counts.map((count, index) => (index === largest && count > 0 ? Math.max(1, count - excess) : count))
 }
 
 /** The columns that the bar's parts can fill: all but the column of the limit's marker. */
 const fillableWidth = ({ limit }: Gauge, width: number): number => Math.max(0, limit ? width - 1 : width)
 
-const exactCells = (gauge: Gauge, width: number): readonly number[] =>
+const unroundedPartWidths = (gauge: Gauge, width: number): readonly number[] =>
   gauge.parts.map(({ amount }) => (Math.max(0, amount) / scaleOf(gauge)) * fillableWidth(gauge, width))
 
 /** The column at which each part of a gauge's stacked bar begins, or undefined for an empty part. */
 export const gaugePartStartColumns = (gauge: Gauge, width: number): readonly (number | undefined)[] =>
-  cellCounts(exactCells(gauge, width)).map((count, index, counts) => {
+  cellCounts(unroundedPartWidths(gauge, width)).map((count, index, counts) => {
     if (count === 0) return undefined
     const start = sum(counts.slice(0, index))
     const limitColumn = gaugeLimitColumn(gauge, width)
+    // The limit's marker takes a column of its own, which pushes later parts to the right.
     return limitColumn !== undefined && start >= limitColumn ? start + 1 : start
   })
 
 /** Draws a gauge's bar, `width` columns wide. The order of `names`, the legend's entries, decides the fill patterns. */
 export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, theme: Theme): Line => {
   const { glyph, unicode } = theme
-  const length = fillableWidth(gauge, width)
-  const exact = exactCells(gauge, width)
-  const counts = cellCounts(exact)
+  const fillableCells = fillableWidth(gauge, width)
+  const unroundedWidths = unroundedPartWidths(gauge, width)
+  const counts = cellCounts(unroundedWidths)
   const filled = gauge.parts.flatMap(({ name, tint = 'plain' }, index): TextSpan[] => {
     const fill = gaugeFillOf(name === undefined ? 0 : names.indexOf(name), unicode)
     // Only the last part may use a partial block character, because the rest of that cell stays blank.
     const isLast = index === counts.findLastIndex(count => count > 0)
-    const isSliver = unicode && isLast && fill === glyph.block && exact[index]! < 1
-    const cells = isSliver ? barText(exact[index]!, 1, 1, theme) : fill.repeat(counts[index]!)
+    const usesPartialBlock = unicode && isLast && fill === glyph.block && unroundedWidths[index]! < 1
+    const cells = usesPartialBlock ? barText(unroundedWidths[index]!, 1, 1, theme) : fill.repeat(counts[index]!)
     return [...cells].map(text => ({ text, style: tint }))
   })
   // Named parts are filled with patterns. A shaded remainder would look like one more part, so it gets dots.
   const unfilledGlyph = names.length > 0 ? glyph.dot : glyph.shade
-  const end = gaugeLimitColumn(gauge, width) ?? length
+  const limitColumn = gaugeLimitColumn(gauge, width) ?? fillableCells
   const bar = Array.from(
-    { length },
-    (_, x): TextSpan => filled[x] ?? { text: x < end ? unfilledGlyph : ' ', style: 'dim' },
+    { length: fillableCells },
+    (_, x): TextSpan => filled[x] ?? { text: x < limitColumn ? unfilledGlyph : ' ', style: 'dim' },
   )
-  return gauge.limit ? bar.toSpliced(end, 0, { text: glyph.heavyVertical, style: 'strong' }) : bar
+  return gauge.limit ? bar.toSpliced(limitColumn, 0, { text: glyph.heavyVertical, style: 'strong' }) : bar
 }

@@ -17,10 +17,13 @@ import { textSpanOfLabel } from './label.ts'
 
 const MAX_PANEL_COLUMNS = 84
 const MIN_BAR_COLUMNS = 18
-/** The columns reserved for the gauges' readings, so that the bars keep their length as the numbers change. */
+/**
+ * The columns reserved for the gauges' readings, so that the bars keep their length as the numbers change. It is a
+ * rough choice, which fits a reading like `120 of 1000`.
+ */
 const MIN_VALUE_COLUMNS = 11
-/** The panel's minimum height fits this many gauges. */
-const MIN_GAUGES = 5
+/** The panel insists on room for up to this many gauges (a rough choice). Any more are left out if rows are short. */
+const MAX_REQUIRED_GAUGES = 5
 
 interface Layout {
   readonly width: number
@@ -199,9 +202,13 @@ const describeGauge = ({ label, value, parts, limit, note }: Gauge): string => {
 export const gaugesPanel = ({ gauges }: GaugesShape): Panel => ({
   heightRange: width => {
     const layout = layoutOf(gauges, width)
-    const legendRows = legendLines(legendOf(gauges), layout.width, true).length
+    // The legend is equally tall with and without Unicode.
+    const unicode = true
+    const legendRows = legendLines(legendOf(gauges), layout.width, unicode).length
+    // One row says how many gauges are left out, as in `and 3 more`.
+    const overflowRows = gauges.length > MAX_REQUIRED_GAUGES ? 1 : 0
     return {
-      min: rowCount(gauges.slice(0, MIN_GAUGES), layout) + legendRows + Number(gauges.length > MIN_GAUGES),
+      min: rowCount(gauges.slice(0, MAX_REQUIRED_GAUGES), layout) + legendRows + overflowRows,
       max: rowCount(gauges, layout) + legendRows + gapCount(gauges, legendRows),
     }
   },

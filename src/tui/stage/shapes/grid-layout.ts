@@ -182,31 +182,53 @@ const withExchange = (row: PlacedRow, exchange: GridRow['exchange'], width: numb
   }
 }
 
+/** The widths of a grid's row headers and of all its columns, in view or not, and the spaces between them. */
+interface GridWidths {
+  readonly headWidth: number
+  readonly widths: readonly number[]
+  readonly gap: number
+}
+
+/** Measures a grid for a panel that is `panelWidth` wide, of which the grid's text may use `room`. */
+const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWidths => {
+  const count = shape.columns.length
+  // Each column has at least one space before it, and so have the rows' notes.
+  const minSpaces = count
+  const reservedForNotes = shape.noteWidth ? shape.noteWidth + 1 : 0
+  const [wantedHeadWidth = 0, ...wantedWidths] = columnWidths(shape, room - minSpaces - reservedForNotes)
+  const omittedAtLeft = shape.sequence?.earlier ?? 0
+  const scrolls = omittedAtLeft > 0 || wantedHeadWidth + sum(wantedWidths) + minSpaces > room
+  // A scrolling grid counts its hidden columns above the row headers. The headers may take at most half of the room.
+  const headWidth = scrolls
+    ? Math.min(Math.max(wantedHeadWidth, `${omittedAtLeft + count} earlier`.length), Math.floor(room / 2))
+    : wantedHeadWidth
+  // No column may be too wide to fit beside the row headers.
+  const widths = wantedWidths.map(width => Math.min(width, room - headWidth - 1))
+  const noteWidth = shape.noteWidth ?? widthOf(shape.rows.map(({ note }) => note))
+  const fitsWideGaps = headWidth + sum(widths) + (count + 1) * WIDE_GAP + noteWidth <= room
+  return { headWidth, widths, gap: panelWidth >= MIN_WIDTH_FOR_WIDE_GAP && fitsWideGaps ? WIDE_GAP : 1 }
+}
+
 /** Decides which columns are shown and how wide they are, and wraps their text. */
 export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
-  const count = shape.columns.length
   const reservesRowFrames = shape.rows.some(({ frame }) => frame !== undefined)
+  // A box around rows or columns, or a divider, may need a vertical line to the right of the last column.
   const room = width - (shape.frame || shape.divider || reservesRowFrames ? 1 : 0)
-  const [naturalHead = 0, ...natural] = columnWidths(shape, room - count - (shape.noteWidth ? shape.noteWidth + 1 : 0))
-  const omitted = shape.sequence?.earlier ?? 0
-  const scrolls = omitted > 0 || naturalHead + sum(natural) + count > room
-  const head = scrolls ? Math.min(Math.max(naturalHead, `${omitted + count} earlier`.length), room >> 1) : naturalHead
-  const widths = natural.map(columnWidth => Math.min(columnWidth, room - head - 1))
-  const notes = shape.noteWidth ?? widthOf(shape.rows.map(({ note }) => note))
-  const gap =
-    width >= MIN_WIDTH_FOR_WIDE_GAP && head + sum(widths) + (count + 1) * WIDE_GAP + notes <= room ? WIDE_GAP : 1
-  const [first, last] = visibleRange(shape, widths, room - head)
-  let right = head
+  const { headWidth, widths, gap } = measureGrid(shape, width, room)
+  const [first, last] = visibleRange(shape, widths, room - headWidth)
+  let right = headWidth
   const columns = widths.slice(first, last + 1).map((columnWidth, index) => {
     right += gap + columnWidth
     return { index: first + index, x: right - columnWidth, width: columnWidth }
   })
   const place = (rowHead: GridCell, cells: Cells): PlacedRow =>
     rowOf([
-      placeText(rowHead, 0, head),
+      placeText(rowHead, 0, headWidth),
       ...columns.map(column => ({ ...placeText(cells[column.index], column.x, column.width), centred: true })),
     ])
-  const corner = omitted + first > 0 ? `${omitted + first} earlier` : (shape.corner ?? '')
+  // The shape itself may already leave out the start of a sequence, such as a log's oldest entries.
+  const hiddenColumnsAtLeft = (shape.sequence?.earlier ?? 0) + first
+  const corner = hiddenColumnsAtLeft > 0 ? `${hiddenColumnsAtLeft} earlier` : (shape.corner ?? '')
   const hasHeader = corner !== '' || shape.frame !== undefined || shape.columns.some(({ text }) => text !== '')
   return {
     columns,
@@ -214,13 +236,13 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
     header: hasHeader ? place({ text: corner, tint: 'dim' }, shape.columns) : rowOf([]),
     rows: shape.rows.map(row => ({
       ...withExchange(
-        withNote(place(row.head, row.cells), row.note, head + gap, right + gap + 1, width),
+        withNote(place(row.head, row.cells), row.note, headWidth + gap, right + gap + 1, width),
         row.exchange,
         width,
       ),
       isFramed: row.frame === 'drawn',
     })),
     reservesRowFrames,
-    hiddenColumnsAtRight: count - first - columns.length + (shape.sequence?.later ?? 0),
+    hiddenColumnsAtRight: shape.columns.length - first - columns.length + (shape.sequence?.later ?? 0),
   }
 }

@@ -10,10 +10,10 @@ import { type GridLayout, layOutGrid, type PlacedRow } from './grid-layout.ts'
 import { chipOfLabel, textSpanOfLabel, wrapLabel } from './label.ts'
 
 /**
- * The most lines that a grid demands as its minimum height, so that it pushes no other panel off the stage. A taller
- * grid leaves out rows if space is short.
+ * A grid insists on at most this many screen lines. A taller grid leaves out rows if space is short, rather than push
+ * other panels off the stage. The number is a rough choice.
  */
-const MIN_HEIGHT_CAP = 12
+const MAX_REQUIRED_LINES = 12
 
 const cellText = ({ text, detail }: GridCell): string => (detail?.text ? `${text} (${detail.text})` : text)
 const inline = (cell: GridCell): GridCell => ({ ...cell, text: cellText(cell), detail: undefined })
@@ -30,9 +30,9 @@ const bodyHeight = ({ header, rows }: GridLayout): number =>
   rows.reduce((total, { height }) => total + height, header.height)
 
 /**
- * The total number of separator lines to insert between the grid's rows if there is room. Separators hold the outline
- * of a framed row, and keep apart rows that have filled cells or wrapped text. A grid with arrows between its rows
- * gets none, because an arrow must touch the rows at both its ends.
+ * The number of blank screen lines to insert between the grid's rows if there is room. They keep apart rows that have
+ * filled cells or wrapped text. If rows can have a box around them, the boxes' top and bottom edges are drawn in these
+ * lines. A grid with arrows between its rows gets none, because an arrow must touch the rows at both its ends.
  */
 const separatorLineCount = (layout: GridLayout): number => {
   const { rows } = layout
@@ -42,8 +42,8 @@ const separatorLineCount = (layout: GridLayout): number => {
 }
 
 /**
- * Draws the boxes around framed rows. The top and bottom edges need a line between rows, so without `hasSeparatorLines`
- * only the sides are drawn.
+ * Draws the boxes around framed rows. The top and bottom edges each need a blank screen line between the grid's rows,
+ * so without `hasSeparatorLines` only the sides are drawn.
  */
 const drawRowFrames = (
   canvas: Canvas,
@@ -217,7 +217,7 @@ export const gridPanel = (shape: GridShape): Panel => {
     heightRange: width => {
       const full = layoutFor(width, Number.POSITIVE_INFINITY)
       return {
-        min: Math.min(MIN_HEIGHT_CAP, heightOf(shape, layoutFor(width, MIN_HEIGHT_CAP), width)),
+        min: Math.min(MAX_REQUIRED_LINES, heightOf(shape, layoutFor(width, MAX_REQUIRED_LINES), width)),
         max: heightOf(shape, full, width) + separatorLineCount(full),
       }
     },

@@ -11,13 +11,16 @@ export const textSpanOfLabel = ({ text, tint = 'plain' }: TintedText): TextSpan 
   style: tint,
 })
 
-/** Sanitises a label and wraps it into one label per line. An empty label still takes a line. */
+/**
+ * Sanitises a label's text and wraps it to `width`. Each resulting line is returned with the label's tint. An empty
+ * label still takes a line.
+ */
 export const wrapLabel = ({ text, tint }: TintedText, width: number): readonly TintedText[] =>
   text === '' ? [{ text, tint }] : wrapText(sanitizeLine(text), width).map(row => ({ text: plainText(row), tint }))
 
 /**
- * A label on a filled background, at least `width` wide including a space at each end. If the label is dimmed or the
- * terminal has no colour, it gets brackets instead: `[text]`.
+ * Draws a label as a chip: text on a filled background, with a space at each end, and at least `width` wide in all. If
+ * the label is dimmed or the terminal has no colour, it gets brackets instead: `[text]`.
  */
 export const chipOfLabel = ({ text, tint = 'plain' }: TintedText, theme: Theme, width = 0): TextSpan => {
   const clean = sanitizeLine(text)

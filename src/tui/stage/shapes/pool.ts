@@ -5,7 +5,7 @@ import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 
-/** The panel is drawn no wider than this, however wide the stage is. */
+/** The panel is drawn no wider than this, however wide the stage is. The number is a rough choice. */
 const MAX_WIDTH = 84
 /**
  * The number of workers shown at the panel's minimum height if some have to be left out. A line such as `and 6 more`
@@ -98,15 +98,17 @@ const drawPool = (shape: PoolShape, width: number, height: number, theme: Theme)
 }
 
 /**
- * Draws a worker pool, with its queue below. Each busy worker has a bar that shows how long its outgoing call has
- * waited. The bar is full when that call times out.
+ * A panel that shows a worker pool, with its queue below. Each busy worker has a bar that shows how long its outgoing
+ * call has waited. The bar is full when that call times out.
  */
 export const poolPanel = (shape: PoolShape): Panel => ({
   heightRange: () => {
-    const others = FIXED_ROWS + (shape.bulkhead ? 1 : 0)
+    const nonWorkerRows = FIXED_ROWS + (shape.bulkhead ? 1 : 0)
     return {
-      min: others + Math.min(shape.workers.length, MIN_SHOWN_WORKERS + 1),
-      max: others + shape.workers.length + 1,
+      // The extra row counts the workers that are left out, as in `and 6 more`.
+      min: nonWorkerRows + Math.min(shape.workers.length, MIN_SHOWN_WORKERS + 1),
+      // The extra row is a blank line above the queue.
+      max: nonWorkerRows + shape.workers.length + 1,
     }
   },
   draw: (width, height, theme) =>

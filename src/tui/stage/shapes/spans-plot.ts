@@ -5,7 +5,7 @@ import { sanitizeLine } from '../../sanitize.ts'
 import type { Style, Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import { chipOfLabel } from './label.ts'
-import { maxTextWidth, type PlacedSpanBar, type TimeSpansScale } from './spans-scale.ts'
+import { maxTextWidth, type PlacedSpanBar, type SpansScale } from './spans-scale.ts'
 
 /**
  * A canvas that tracks which cells are taken, so that `tryPut` can place a label without covering anything.
@@ -56,17 +56,21 @@ export interface BarSubrow {
 
 const fitsText = ({ left, right, lines }: PlacedSpanBar): boolean => maxTextWidth(lines) + 2 <= right - left
 
+/** The fewest blanks between a bar's text and a note inside the bar, so that the two do not read as one phrase. */
+const MIN_BLANKS_BEFORE_NOTE = 3
+
 /**
- * A bar's text with its `note` right-aligned inside the bar, or undefined if the note has to go outside. Only a thick
- * bar that is still growing holds its note. The note must also be `dim`, because text inside a bar loses its own
- * colour.
+ * A bar's text followed by its `note`, for a bar that is still growing. The note sits inside the bar, at the growing
+ * end. Undefined if the note goes beside the bar instead, as it does for any finished or thin bar.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: PlacedSpanBar): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
   const blanks = right - left - 2 - stringWidth(text + note)
   const isUnfinishedBlock = bar.isOpen && !bar.isThin
-  const fitsOnOneLine = text !== '' && note !== '' && second === undefined && blanks >= 3
-  return isUnfinishedBlock && fitsOnOneLine && bar.note?.tint === 'dim' ? text + ' '.repeat(blanks) + note : undefined
+  const fitsOnOneLine = text !== '' && note !== '' && second === undefined && blanks >= MIN_BLANKS_BEFORE_NOTE
+  // Text inside a bar takes the bar's colour, so a note whose own colour matters stays outside.
+  const canLoseColour = bar.note?.tint === 'dim'
+  return isUnfinishedBlock && fitsOnOneLine && canLoseColour ? text + ' '.repeat(blanks) + note : undefined
 }
 
 const drawBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Theme): void => {
@@ -94,55 +98,58 @@ const drawBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Th
 }
 
 /**
- * Draws a subrow's bars and `marks` in the `height` screen lines from `top`.
+ * Draws one line of a chart's bars, with its symbols for single moments (`subrow.marks`) and its labels. It may use
+ * `height` screen lines from `top`.
  *
- * Labels outside the bars compete for space. Each bar's `note` is placed first, and then any bar's own `text` that
- * does not fit inside it. In both groups, later bars go first.
+ * A label outside a bar is left out if it finds no free space. The bars' notes choose their places first, and then the
+ * texts that are too long for their bars. Within each group, the most recent bar chooses first.
  */
 export const drawBarSubrow = (
   plot: PlotCanvas,
   subrow: BarSubrow,
-  scale: TimeSpansScale,
+  scale: SpansScale,
   top: number,
   height: number,
   theme: Theme,
 ): void => {
-  const rowBelowBars = top + Math.min(height - 1, subrow.placedBars[0]?.lines.length ?? 1)
+  const yBelowBars = top + Math.min(height - 1, subrow.placedBars[0]?.lines.length ?? 1)
   const annotate = (label: TintedText | undefined, left: number, right: number, y: number): boolean => {
     const text = sanitizeLine(label?.text ?? '')
     if (text === '') return false
     const columnLeftOfBar = left - stringWidth(text) - 1
+    const hasLineBelow = yBelowBars > y
+    const overrunsRightEdge = plot.clampColumn(left, text) < left
     // If the plot's right edge pushes a label to the left of its bar, add an arrow that points at the bar. Without it,
     // the label would seem to belong to a neighbour.
-    const isShifted = rowBelowBars > y && plot.clampColumn(left, text) < left && columnLeftOfBar >= 0
+    const needsArrow = hasLineBelow && overrunsRightEdge && columnLeftOfBar >= 0
     const candidatePlaces: readonly (readonly [number, number, string])[] = [
       [right + 1, y, text],
-      isShifted
-        ? [columnLeftOfBar, rowBelowBars, `${text} ${theme.glyph.up}`]
-        : [plot.clampColumn(left, text), rowBelowBars, text],
+      needsArrow
+        ? [columnLeftOfBar, yBelowBars, `${text} ${theme.glyph.up}`]
+        : [plot.clampColumn(left, text), yBelowBars, text],
       [columnLeftOfBar, y, text],
-      [columnLeftOfBar, rowBelowBars, text],
+      [columnLeftOfBar, yBelowBars, text],
     ]
-    return candidatePlaces.some(([column, row, shown]) => plot.tryPut(column, row, { ...label, text: shown }))
+    return candidatePlaces.some(([labelX, labelY, shown]) => plot.tryPut(labelX, labelY, { ...label, text: shown }))
   }
   for (const placed of subrow.placedBars) {
     drawBar(plot, placed, top, theme)
     const point = placed.bar.pointUs === undefined ? undefined : scale.columnOf(placed.bar.pointUs)
-    if (point !== undefined && rowBelowBars > top) plot.put(point, rowBelowBars, theme.glyph.above, 'strong')
+    if (point !== undefined && yBelowBars > top) plot.put(point, yBelowBars, theme.glyph.above, 'strong')
   }
   const marks = subrow.marks.flatMap(mark => {
     const x = scale.columnOf(mark.atUs)
     return x === undefined ? [] : [{ mark, x }]
   })
-  const markRow = marks.every(({ x }) => plot.isFree(x, top)) ? top : rowBelowBars
-  for (const { mark, x } of marks) plot.put(x, markRow, theme.glyph[mark.sign], mark.tint)
+  const markY = marks.every(({ x }) => plot.isFree(x, top)) ? top : yBelowBars
+  for (const { mark, x } of marks) plot.put(x, markY, theme.glyph[mark.sign], mark.tint)
   const annotateBar = (label: TintedText | undefined, { bar, left, right }: PlacedSpanBar): boolean =>
     annotate(label, left, right + (bar.isOpen ? 1 : 0), top)
   for (const placed of subrow.placedBars.toReversed())
-    if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && rowBelowBars === top)
+    if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && yBelowBars === top)
       annotate(placed.bar.note, subrow.placedBars[0]?.left ?? 0, placed.right, top)
   for (const placed of subrow.placedBars.toReversed()) if (!fitsText(placed)) annotateBar(placed.bar, placed)
   const labelledMarkTexts = new Set<string>()
   for (const { mark, x } of marks.toReversed())
-    if (!labelledMarkTexts.has(mark.text) && annotate(mark, x, x + 1, markRow)) labelledMarkTexts.add(mark.text)
+    if (!labelledMarkTexts.has(mark.text) && annotate(mark, x, x + 1, markY)) labelledMarkTexts.add(mark.text)
 }

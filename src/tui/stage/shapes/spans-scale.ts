@@ -15,7 +15,7 @@ export interface PlacedSpanBar {
  * Maps bars (time intervals) and moments to the columns of a plot. A bar that is out of view has no entry in
  * `placedBars`. For a moment that is out of view, `columnOf` returns undefined.
  */
-export interface TimeSpansScale {
+export interface SpansScale {
   readonly placedBars: ReadonlyMap<SpanBar, PlacedSpanBar>
   /**
    * How many bars are left out. On a time axis, these are the bars that ended before the axis starts. On an axis that
@@ -29,12 +29,13 @@ export interface TimeSpansScale {
  * If the axis has a break (it jumps from `toUs` to `endAfterBreakUs`), the part before it gets this share of the width.
  */
 const SHARE_BEFORE_BREAK = 0.65
-/**
- * The scale is rounded down so that `TimeAxis.unitUs` is a whole number of columns, which makes all bars of that
- * duration equally long. The rounding is skipped if it would shrink the plot below this share of its width.
- */
+/** Rounding the columns per microsecond down narrows the plot. It must keep at least this share of its width. */
 const MIN_SHARE_AFTER_ROUNDING = 0.7
 
+/**
+ * How many columns one microsecond takes. If several bars have the same duration (`unitUs`), the result is rounded down
+ * so that this duration is a whole number of columns. Those bars then look equally long.
+ */
 const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, columns: number): number => {
   const exact = (columns * (endAfterBreakUs === undefined ? 1 : SHARE_BEFORE_BREAK)) / Math.max(1, toUs - fromUs)
   const even = unitUs === undefined ? exact : Math.floor(exact * unitUs) / unitUs
@@ -42,23 +43,27 @@ const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, colum
 }
 
 /**
- * Places the shape's bars on a scale that is linear in time, `width` columns wide. If the axis has a break, all times
- * within it share one column, and `endAfterBreakUs` is at the right edge.
+ * Places the shape's bars on a scale that is linear in time, `width` columns wide.
+ *
+ * An axis can skip a long period, which is called a break. It is then linear only up to `axis.toUs`, and jumps from
+ * there to `endAfterBreakUs` at the right edge. All the skipped times share one column.
  */
-export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: number): TimeSpansScale => {
+export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: number): SpansScale => {
   const { fromUs, endAfterBreakUs } = axis
-  const toUs = endAfterBreakUs ?? axis.toUs
-  const factor = columnsPerUs(axis, width - 2)
+  const endUs = endAfterBreakUs ?? axis.toUs
+  // A bar that starts at the very end of the axis still needs one column for itself and one for its arrowhead.
+  const endColumn = width - 2
+  const factor = columnsPerUs(axis, endColumn)
   const column = (atUs: number): number =>
     endAfterBreakUs !== undefined && atUs >= endAfterBreakUs
-      ? width - 2
+      ? endColumn
       : Math.round((Math.min(axis.toUs, Math.max(fromUs, atUs)) - fromUs) * factor)
   const bars = rows.flatMap(row => row.bars)
   const placedBars = new Map<SpanBar, PlacedSpanBar>()
-  for (const bar of bars.filter(candidate => candidate.toUs >= fromUs && candidate.fromUs <= toUs)) {
+  for (const bar of bars.filter(candidate => candidate.toUs >= fromUs && candidate.fromUs <= endUs)) {
     const left = column(bar.fromUs)
     placedBars.set(bar, {
-      bar: bar.toUs > toUs ? { ...bar, isOpen: true } : bar,
+      bar: bar.toUs > endUs ? { ...bar, isOpen: true } : bar,
       left,
       right: Math.max(left + 1, column(bar.toUs)),
       lines: [sanitizeLine(bar.text)],
@@ -67,7 +72,7 @@ export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: n
   return {
     placedBars,
     hiddenBarCount: bars.filter(bar => bar.toUs < fromUs).length,
-    columnOf: atUs => (atUs < fromUs || atUs > toUs ? undefined : column(atUs)),
+    columnOf: atUs => (atUs < fromUs || atUs > endUs ? undefined : column(atUs)),
   }
 }
 
@@ -94,7 +99,7 @@ const packLeft = (
   bars: readonly SpanBar[],
   hiddenBarCount: number,
   usesTwoLines: boolean,
-): TimeSpansScale => {
+): SpansScale => {
   const texts = bars.map(({ text }) => (usesTwoLines ? splitInTwoLines(sanitizeLine(text)) : [sanitizeLine(text)]))
   const firstUs = hiddenBarCount > 0 ? Math.min(...bars.map(bar => bar.fromUs)) : -Infinity
   const instants = [...(shape.rules ?? []), ...shape.rows.flatMap(row => row.marks ?? [])].map(({ atUs }) => atUs)
@@ -118,21 +123,25 @@ const packLeft = (
   return { placedBars: new Map(placedBars), hiddenBarCount, columnOf: atUs => columns.get(atUs) }
 }
 
-/** A low estimate of a bar's width, which caps the number of bars that `layOutSpansByOrder` tries to fit. */
+/**
+ * A rough guess at the width of the narrowest bar. It caps the number of bars that `layOutSpansByOrder` tries to fit,
+ * so too high a guess would hide bars that have room.
+ */
 const ESTIMATED_MIN_BAR_COLUMNS = 5
 
 /**
  * Places the shape's bars in the order of their events, ignoring the time between them. Each bar is at least as wide as
- * its text, so some may not fit. Bars with `isPinned` are kept first, and then the latest ones. With `allowsTwoLines`,
- * texts are split over two lines if more bars fit that way.
+ * its text, so some may not fit. The oldest bars are then left out, and pinned bars (`isPinned`) only as a last resort.
+ * With `allowsTwoLines`, texts are split over two lines if more bars fit that way.
  */
-export const layOutSpansByOrder = (shape: SpansShape, width: number, allowsTwoLines: boolean): TimeSpansScale => {
+export const layOutSpansByOrder = (shape: SpansShape, width: number, allowsTwoLines: boolean): SpansScale => {
   const bars = shape.rows
     .flatMap(row => row.bars)
     .sort((a, b) => Number(b.isPinned ?? false) - Number(a.isPinned ?? false) || b.toUs - a.toUs)
   for (let count = Math.min(bars.length, Math.ceil(width / ESTIMATED_MIN_BAR_COLUMNS)); count > 0; count--)
     for (const usesTwoLines of allowsTwoLines ? [false, true] : [false]) {
       const scale = packLeft(shape, bars.slice(0, count), bars.length - count, usesTwoLines)
+      // A bar that has not ended (`isOpen`) needs one more column for its arrowhead.
       if ([...scale.placedBars.values()].every(({ bar, right }) => right + (bar.isOpen ? 1 : 0) <= width)) return scale
     }
   return packLeft(shape, bars.slice(0, 1), Math.max(0, bars.length - 1), false)

@@ -20,7 +20,7 @@ import {
   layOutSpansByTime,
   maxTextWidth,
   type PlacedSpanBar,
-  type TimeSpansScale,
+  type SpansScale,
   tieBrokenEndUs,
 } from './spans-scale.ts'
 
@@ -38,7 +38,7 @@ const headerAndAxisRows = (shape: SpansShape): number => headerRows(shape) + (sh
 const rowCount = ({ rows, reservedRows = 0 }: SpansShape): number => Math.max(rows.length, reservedRows)
 const maxSubrowHeight = ({ isDense, axis }: SpansShape): number => (isDense ? 1 : axis.kind === 'time' ? 2 : 3)
 
-const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: TimeSpansScale, max: number): readonly BarSubrow[] => {
+const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max: number): readonly BarSubrow[] => {
   const subrows: PlacedSpanBar[][] = [[]]
   for (const placed of bars.flatMap(bar => scale.placedBars.get(bar) ?? [])) {
     const free = subrows.find(subrow => subrow.length === 0 || tieBrokenEndUs(subrow.at(-1)!.bar) < placed.bar.fromUs)
@@ -62,7 +62,7 @@ const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] =
 }
 
 interface Arrangement {
-  readonly scale: TimeSpansScale
+  readonly scale: SpansScale
   readonly subrows: readonly BarSubrow[]
   readonly subrowHeight: number
 }
@@ -84,7 +84,7 @@ const arrangeSubrows = (shape: SpansShape, width: number, height: number, allows
 const drawTicks = (
   plot: PlotCanvas,
   { fromUs, toUs, endAfterBreakUs }: TimeAxis,
-  scale: TimeSpansScale,
+  scale: SpansScale,
   y: number,
   theme: Theme,
 ): void => {
@@ -99,8 +99,8 @@ const drawTicks = (
 }
 
 /**
- * Draws `//` where the axis skips a period of time, both on the axis and in the bars that cross that period. Also
- * labels the time at the end of the axis.
+ * Draws `//` where the axis skips a period of time, both on the axis and in the bars that cross that period. The
+ * ordinary ticks stop before the break, so this also draws the one tick after it, at the end of the axis.
  */
 const drawBreak = (
   plot: PlotCanvas,
@@ -125,8 +125,9 @@ const drawBreak = (
 }
 
 /**
- * Draws `shape.gap`, a dashed line which shows that one bar ended before another began. The line runs from the upper of
- * the two bars down to the axis. Its text goes on the axis, unless time ticks take that space.
+ * Draws a dashed line in the gap between two bars (`shape.gap`), to show that one precedes the other: it ended before
+ * the other began. The line runs from the upper bar down to the axis. Its text goes on the axis, unless time ticks take
+ * that space.
  */
 const drawPrecedenceLine = (
   plot: PlotCanvas,
@@ -152,7 +153,7 @@ const drawPrecedenceLine = (
   if (left !== undefined && left + stringWidth(text) <= plot.width) plot.put(left, bottom, text, 'dim')
 }
 
-const drawOrderAxis = (plot: PlotCanvas, { text }: OrderAxis, scale: TimeSpansScale, y: number, theme: Theme): void => {
+const drawOrderAxis = (plot: PlotCanvas, { text }: OrderAxis, scale: SpansScale, y: number, theme: Theme): void => {
   if (text !== undefined) {
     const name = ` ${sanitizeLine(text)} ${theme.glyph.right}`
     plot.put(plot.clampColumn(plot.width, name), y, name, 'dim')
@@ -165,7 +166,7 @@ const drawOrderAxis = (plot: PlotCanvas, { text }: OrderAxis, scale: TimeSpansSc
 const drawVerticalLines = (
   plot: PlotCanvas,
   shape: SpansShape,
-  scale: TimeSpansScale,
+  scale: SpansScale,
   bottom: number,
   theme: Theme,
 ): void => {

@@ -64,15 +64,16 @@ const placeNodes = (nodes: readonly TreeNode[], width: number): readonly PlacedN
   return placed
 }
 
+const shareColumns = (a: PlacedNode, b: PlacedNode): boolean => a.left < b.right && b.left < a.right
+
 /**
- * Whether `a` competes with `b` for the same cells: either `a` is on the same level and overlaps `b`, or the line to
- * `a` from one of its parents would pass through `b`.
+ * Whether `b` is in the way of `a`. On the same level, it is if the two share columns. On a level between `a` and one
+ * of its parents, it is if it shares columns with that parent, because the line to `a` drops straight down from there.
  */
 const collides = (a: PlacedNode, b: PlacedNode): boolean =>
-  a !== b &&
-  [a, ...a.parents.filter(({ level }) => level < b.level)].some(
-    part => (part === a ? a.level === b.level : b.level < a.level) && part.left < b.right && b.left < part.right,
-  )
+  a.level === b.level
+    ? a !== b && shareColumns(a, b)
+    : b.level < a.level && a.parents.some(parent => parent.level < b.level && shareColumns(parent, b))
 
 /**
  * The row numbers of one level of the tree. The lines from the parents spread sideways in `branchRow`. `endRow` is
@@ -160,8 +161,8 @@ const depthFirst = (placed: readonly PlacedNode[], parent?: PlacedNode): readonl
   placed.filter(({ parents }) => parents.at(-1) === parent).flatMap(child => [child, ...depthFirst(placed, child)])
 
 /**
- * Draws a tree from the top down, or as an indented outline if it does not fit. A node may have several parents, so
- * branches can merge.
+ * Draws a tree from the top down, or as an indented outline if it does not fit. Unlike in a strict tree, branches can
+ * merge, so a node may have several parents.
  */
 export const treePanel = ({ nodes }: TreeShape): Panel => ({
   heightRange: width => {
@@ -175,13 +176,8 @@ export const treePanel = ({ nodes }: TreeShape): Panel => ({
     if (rows <= height) return drawTree(placed, levels, new Canvas(width, rows, theme), theme)
     const ordered = depthFirst(placed)
     const outline = ordered.map(({ node, level }) => [{ text: '  '.repeat(level) }, ...describe(node)])
-    return drawTextFallback(
-      outline,
-      ordered.findLastIndex(({ node }) => node.label.tint !== 'dim'),
-      width,
-      height,
-      theme,
-    )
+    const rowToKeepVisible = ordered.findLastIndex(({ node }) => node.label.tint !== 'dim')
+    return drawTextFallback(outline, rowToKeepVisible, width, height, theme)
   },
   describe: () => placeNodes(nodes, MAX_TREE_WIDTH).map(sentenceOf),
 })
