@@ -65,11 +65,11 @@ export type GlyphName = keyof typeof GLYPH_FORMS
 /** The character for each glyph, in either Unicode or ASCII. */
 export type Glyphs = Readonly<Record<GlyphName, string>>
 
-const glyphsInColumn = (column: 0 | 1): Glyphs =>
-  Object.fromEntries(Object.entries(GLYPH_FORMS).map(([name, forms]) => [name, forms[column]])) as Glyphs
+const pickGlyphs = (pick: (forms: readonly [unicode: string, ascii: string]) => string): Glyphs =>
+  Object.fromEntries(Object.entries(GLYPH_FORMS).map(([name, forms]) => [name, pick(forms)])) as Glyphs
 
-export const UNICODE_GLYPHS: Glyphs = glyphsInColumn(0)
-export const ASCII_GLYPHS: Glyphs = glyphsInColumn(1)
+export const UNICODE_GLYPHS: Glyphs = pickGlyphs(([unicode]) => unicode)
+export const ASCII_GLYPHS: Glyphs = pickGlyphs(([, ascii]) => ascii)
 
 /** The nine glyphs for a vertical bar. The glyph at index n fills n eighths of a cell, from the bottom. */
 export const verticalBarGlyphs = (unicode: boolean): readonly string[] => [...(unicode ? ' ▁▂▃▄▅▆▇█' : ' ..::||##')]

@@ -4,13 +4,14 @@
  */
 export type KeyAction =
   | 'help'
+  // Esc: goes back to the previous screen. Only `quit` ends the program.
   | 'leave'
   | 'quit'
   | 'up'
   | 'down'
   | 'left'
   | 'right'
-  // Enter: goes to the next page or question, or opens what is selected.
+  // Enter: goes on. That is to the next page or question or, in a menu, into the selected entry.
   | 'next'
   | 'previous'
   // Tab: switches to the next `StageMode`, or to the exercise screen's next mode.
@@ -26,7 +27,7 @@ export type KeyAction =
   | 'share'
   // Shows or hides detail: a lab's background traffic, such as heartbeats, or the minor steps of an exercise's run.
   | 'toggle-verbose'
-  // In a workshop, shows the learner's vote as a banner that fills the screen.
+  // In a workshop, shows the answer that the learner voted for in a prediction, as a banner that fills the screen.
   | 'vote-banner'
   // In a workshop, shows a banner with which the learner signals "done" or "help" to the instructor.
   | 'status-banner'
@@ -45,7 +46,9 @@ export type KeyAction =
   // that finding.
   | 'search-for-finding'
 
-/** A `TerminalKey` after it has been looked up in `keymap`. The screens' key functions receive this. */
+/**
+ * A key press with its action from `keymap`. This is what the screens' key handlers, such as `onLessonKey`, receive.
+ */
 export interface PressedKey {
   /** The key's name, such as `p`, `enter` or `ctrl+c`. */
   readonly id: string
@@ -70,7 +73,10 @@ const bind = (scope: KeyScope, keys: string, action: KeyAction, description: str
   description,
 })
 
-/** The fixed key bindings. The keys' actions, the help menu and the search results for keys come from this table. */
+/**
+ * The fixed key bindings. The keys' actions, the help menu and the search results for keys come from this table.
+ * Related keys, such as `u` and `U`, have the same description so that they share one row of the help.
+ */
 export const keymap: readonly KeyBinding[] = [
   bind('everywhere', '?', 'help', 'this list'),
   bind('everywhere', 'escape', 'leave', 'leave this screen; it never quits'),

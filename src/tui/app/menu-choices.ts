@@ -130,7 +130,7 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
  * presses that key in the lesson or sandbox from which the menu was opened.
  */
 const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: string): AppUpdateResult => {
-  if (value === 'about' || value === 'sources')
+  if (value === 'further-reading' || value === 'sources')
     return [replaceCurrentScreen(model, { ...screen, openText: value, scrolledRows: 0 }), []]
   if (value === 'glossary')
     return [pushScreen(popScreen(model), { kind: 'glossary', highlighted: '' }), [{ type: 'load-glossary' }]]

@@ -1,7 +1,7 @@
 import { allDetectors } from '../../check/findings/detectors.ts'
 import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
 
-/** A term and its definition (`says`), as the glossary lists them. */
+/** A term as the glossary lists it. `says` is the definition, named after its key in the glossary's YAML file. */
 export type GlossaryRow = Pick<GlossaryEntry, 'id' | 'term' | 'says'>
 
 /**

@@ -43,8 +43,9 @@ export const homeEntriesForCodingProjects = ({
   course: { exercises },
   progress,
 }: ScreenContext): DescribedMenuEntries =>
-  exercises.flatMap(({ project, continues }) => {
-    if (project === undefined || continues !== undefined) return []
+  exercises.flatMap(({ project, continues: previousExercise }) => {
+    const startsProject = project !== undefined && previousExercise === undefined
+    if (!startsProject) return []
     const projectExercises = exercises.filter(exercise => exercise.project === project)
     const statusOf = ({ id }: ExerciseSummary): string => exerciseStatus(progress.exercises.get(id))
     const next = projectExercises.find(exercise => statusOf(exercise) !== 'passed') ?? projectExercises.at(-1)!

@@ -22,13 +22,15 @@ const hasStage = (state: LessonState): boolean =>
 const columnsOf = (state: LessonState, { size }: ScreenContext): number =>
   hasStage(state) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, size.columns - 2)
 
-const openTextWindowOf = (
+const scrollWindowOfOpenText = (
   { openText, scrolledRows }: HelpMenuState,
   state: LessonState,
   context: ScreenContext,
 ): ScrollWindow => {
   const blocks =
-    openText === 'about' ? currentPageOf(state).more : state.lesson.sources.map(({ cite }) => paragraphBlock(cite))
+    openText === 'further-reading'
+      ? currentPageOf(state).more
+      : state.lesson.sources.map(({ cite }) => paragraphBlock(cite))
   return scrollWindowOf(
     proseLines(blocks, columnsOf(state, context), context.theme.screenReader),
     context,
@@ -37,16 +39,16 @@ const openTextWindowOf = (
 }
 
 /**
- * Returns the new scroll offset, after a key press, of the text opened from the help menu: a page's further reading or
- * its lesson's sources. Returns 0 if no such text is open.
+ * How many rows a page's further reading, or its lesson's sources, are scrolled down after this key. The help menu
+ * opens both texts. Returns 0 if neither is open.
  */
 export const helpTextScrollOffsetAfterKey = (
   helpMenu: HelpMenuState,
   state: LessonState | null,
-  { id }: PressedKey,
+  key: PressedKey,
   context: ScreenContext,
 ): number =>
-  state === null || helpMenu.openText === null ? 0 : openTextWindowOf(helpMenu, state, context).topAfter(id)
+  state === null || helpMenu.openText === null ? 0 : scrollWindowOfOpenText(helpMenu, state, context).topAfter(key.id)
 
 /**
  * Shows the text that was opened from the help menu: a page's further reading or its lesson's sources. The text scrolls
@@ -58,7 +60,7 @@ export const FurtherReadingScreen = ({
   helpMenu,
 }: ScreenComponentProps<LessonState> & { readonly helpMenu: HelpMenuState }): ReactNode => {
   const { size, theme } = context
-  const { lines, keys } = openTextWindowOf(helpMenu, state, context)
+  const { lines, keys } = scrollWindowOfOpenText(helpMenu, state, context)
   const columns = columnsOf(state, context)
   const page = currentPageOf(state)
   const pageWithMore = { ...page, blocks: [...page.blocks, ...page.more] }

@@ -58,7 +58,7 @@ const QUIZ_ENTRY: DescribedMenuEntries[number] = {
   about: 'Ten questions that show where you stand, or endless questions about fresh runs.',
 }
 
-/** The last entries of the home menu, whose text never changes. */
+/** The home menu ends with these entries. Their text does not depend on the learner's progress. */
 const FIXED_ACTIVITY_ENTRIES: DescribedMenuEntries = [
   {
     value: 'sandbox',
@@ -123,6 +123,16 @@ const joinGroups = (...groups: readonly DescribedMenuEntries[]): DescribedMenuEn
     })),
   )
 
+/** The rows of the home menu that remain below the `topGroups` of entries and the collapsed tracks. */
+const rowsLeftForActivities = (topGroups: readonly DescribedMenuEntries[], { course, size }: ScreenContext): number => {
+  const layout = layoutOf(size)
+  // `layout.rows` allows for two rows of key hints in the footer. A menu has only one, and gets the other for itself.
+  const menuRows = layout.rows + 1
+  // A blank row follows each top group and the tracks. A screen with room for only one pane cannot spare those rows.
+  const blankRows = layout.isSideBySide ? topGroups.length + 1 : 0
+  return menuRows - topGroups.flat().length - course.tracks.length - blankRows
+}
+
 /** The "More" entry expands like a track, so it needs an id that no real track can have. */
 const OVERFLOW_GROUP_ID = '+'
 
@@ -132,7 +142,7 @@ const OVERFLOW_GROUP_ID = '+'
  */
 export const homeEntries = (context: ScreenContext, expandedId: string | null): DescribedMenuEntries => {
   const { tracks, gallery } = context.course
-  const { rows, isSideBySide } = layoutOf(context.size)
+  const { isSideBySide } = layoutOf(context.size)
   const entriesOf = (track: Track): DescribedMenuEntries => [
     trackEntry(context, track),
     ...(track.id === expandedId
@@ -150,14 +160,10 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
   const top = [next, menuEntriesOfRoutes(context)].filter(group => group.length > 0)
   const menuWithActivities = (visible: DescribedMenuEntries): DescribedMenuEntries =>
     joinGroups(...top, tracks.flatMap(entriesOf), visible)
-  // Blank rows between the groups make the list easier to scan, but a small screen cannot spare them.
-  const blanks = isSideBySide ? top.length + 1 : 0
-  // A menu has no row of key hints for a page (`ScreenProps.keys`), so it is one row taller.
-  const menuRows = rows + 1
-  const freeRows = menuRows - top.flat().length - tracks.length - blanks
+  const freeRows = rowsLeftForActivities(top, context)
   const expanded = tracks.find(({ id }) => id === expandedId)
   if (expanded !== undefined) {
-    // Measure the longest track (its lessons and its recap), not this one, so that all tracks expand in the same way.
+    // Either all tracks expand in place or none does, so measure the longest. The extra row is for its recap.
     const longestTrackRows = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
     const expandsInPlace = longestTrackRows + activities.length <= freeRows
     if (expandsInPlace) return menuWithActivities(activities)

@@ -94,7 +94,10 @@ const drawMenuPreview = (
   )
 }
 
-/** A menu on the left, and a description of the highlighted entry on the right. */
+/**
+ * Shows a menu on the left, and a description of the highlighted entry on the right. The help and search menus also
+ * depend on `underlying`, the screen from which they were opened.
+ */
 export const MenuScreen = (props: MenuScreenProps): ReactNode => {
   const { context, state, underlying, send } = props
   const menu = menuViewOf(context, state, underlying)

@@ -16,12 +16,10 @@ import { optionalPageMenuEntries } from './optional-pages.ts'
 import { puzzleMenuEntries } from './puzzles.ts'
 import { type CourseSearchItem, createSearchIndex, findSearchHits, menuValueOfSearchItem } from './search.ts'
 
-/**
- * The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. A menu is named after what
- * it lists: `labs` for the sandbox, quiz `topics`, the atlas's `systems`, or the `gallery` of notable runs.
- */
+/** The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. */
 export type MenuState =
   | { readonly kind: 'home'; readonly highlighted: string; readonly expandedTrack: string | null }
+  /** The plain lists. `labs` has the title "Sandbox", `topics` "Quiz", and `systems` "Real systems". */
   | {
       readonly kind: 'exercises' | 'labs' | 'puzzles' | 'gallery' | 'topics' | 'glossary' | 'systems'
       readonly highlighted: string
@@ -36,11 +34,8 @@ export type MenuState =
   | {
       readonly kind: 'help'
       readonly highlighted: string
-      /**
-       * Which text is shown in place of the menu, if any: the page's further reading (`about`), or the lesson's
-       * citations (`sources`).
-       */
-      readonly openText: 'about' | 'sources' | null
+      /** The text that is shown in place of the menu, if any. */
+      readonly openText: 'further-reading' | 'sources' | null
       /** How many rows `openText` is scrolled down. */
       readonly scrolledRows?: number
     }
@@ -101,7 +96,7 @@ const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScr
       ...(page !== null && page.more.length > 0
         ? [
             {
-              value: 'about',
+              value: 'further-reading',
               label: 'More about this',
               about: 'What this page leaves out. You do not need it to continue.',
               endsGroup: true,

@@ -44,7 +44,7 @@ export const lessonToOpenAfter = (
   id: string,
 ): LessonSummary | undefined => {
   const lessons = allLessons(course)
-  // The home screen follows the first lesson, because a newcomer starts in that lesson without seeing the menu.
+  // After the first lesson, show the home screen. A newcomer starts in that lesson, and has not seen the menu yet.
   if (workshop.role === 'alone' && !course.isWorkshopSelection)
     return id === lessons[0]?.id ? undefined : nextUnfinishedLesson(course, progress, id)
   return lessons[lessons.findIndex(lesson => lesson.id === id) + 1]

@@ -19,8 +19,9 @@ export const offeredOptionalPages = ({ course }: ScreenContext, lesson: string):
     ?.optionalPages.filter(({ revealsPredictionAnswer }) => !revealsPredictionAnswer) ?? []
 
 /**
- * The label for what follows a lesson: an exercise in the workshop's plan, a track's recap, or the next lesson. Null if
- * the home screen follows. For what follows one of the lesson's exercises, pass its id as `finishedExercise`.
+ * What the learner goes on to after a lesson: an exercise in the workshop's plan, a track's recap, or the next lesson.
+ * Null if the home screen comes next. If the learner has just done one of the lesson's exercises, pass its id as
+ * `finishedExercise`.
  */
 export const labelOfWhatFollows = (
   context: ScreenContext,
@@ -37,6 +38,7 @@ export const labelOfWhatFollows = (
 /** The entries of the "Going deeper" menu at the end of a lesson. */
 export const optionalPageMenuEntries = (context: ScreenContext, lesson: string): DescribedMenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
+  const { event: filledCircle, open: emptyCircle } = context.theme.glyph
   const next = labelOfWhatFollows(context, lesson)?.label ?? 'all lessons'
   return [
     {
@@ -47,7 +49,7 @@ export const optionalPageMenuEntries = (context: ScreenContext, lesson: string):
     },
     ...offeredOptionalPages(context, lesson).map(({ id, title, position }) => ({
       value: `${position}`,
-      label: `${context.theme.glyph[pagesRead.includes(id) ? 'event' : 'open']} ${title}`,
+      label: `${pagesRead.includes(id) ? filledCircle : emptyCircle} ${title}`,
       about: 'Read on from this optional page. You can leave at any time, and the lesson stays finished.',
     })),
   ]

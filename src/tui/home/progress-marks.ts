@@ -11,19 +11,20 @@ type ProgressGlyphs = Record<LessonStatus | 'solved' | 'solvedAfterWatching', st
 const ASCII_GLYPHS: ProgressGlyphs = { new: 'o', started: '-', finished: 'x', solved: '*', solvedAfterWatching: '+' }
 
 /**
- * The glyph for each state of a lesson. ASCII themes get a separate set, because in ASCII the half-filled circle
- * (`glyph.half`) and the empty circle (`glyph.open`) are both "o".
+ * The glyph for each state of a lesson: a circle that fills up (○ ◐ ●), and then a star for the puzzle. ASCII has a set
+ * of its own, because the usual fallback for both ○ and ◐ is "o".
  */
-export const progressGlyphsOf = ({ glyph }: Theme): ProgressGlyphs =>
-  glyph.half === glyph.open
-    ? ASCII_GLYPHS
-    : {
-        new: glyph.open,
-        started: glyph.half,
-        finished: glyph.event,
-        solved: glyph.star,
-        solvedAfterWatching: glyph.hollowStar,
-      }
+export const progressGlyphsOf = ({ glyph, unicode }: Theme): ProgressGlyphs => {
+  if (!unicode) return ASCII_GLYPHS
+  const { open: emptyCircle, half: halfCircle, event: filledCircle, star, hollowStar } = glyph
+  return {
+    new: emptyCircle,
+    started: halfCircle,
+    finished: filledCircle,
+    solved: star,
+    solvedAfterWatching: hollowStar,
+  }
+}
 
 /** The glyph that shows the learner's progress in a lesson and its puzzle. */
 export const lessonProgressGlyph = (lesson: LessonSummary, progress: Progress, theme: Theme): string => {

@@ -3,14 +3,17 @@ import { allLessons, type CourseIndex } from '../../course/catalogue/course.ts'
 import type { GlossaryRow } from '../glossary/glossary-rows.ts'
 import { formatKeyboardKey, keymap } from '../keymap.ts'
 
-/** Something that the `/` search can find. A `system` is in the atlas, and a `page` is a lesson's optional page. */
+/**
+ * Something that the `/` search can find: a lesson, a term of the glossary, a real system such as etcd, an optional
+ * page of a lesson, or a keyboard shortcut.
+ */
 export type CourseSearchItem = { readonly title: string; readonly description: string } & (
   | { readonly kind: 'lesson' | 'glossary' | 'system'; readonly id: string }
   | { readonly kind: 'page'; readonly lessonId: string; readonly position: number }
   | { readonly kind: 'shortcut' }
 )
 
-/** The words that identify an item among those of its kind. */
+/** An id for the item that is unique among the items of its kind. */
 const identityOf = (item: CourseSearchItem): string => {
   if (item.kind === 'page') return `${item.lessonId} ${item.position}`
   return item.kind === 'shortcut' ? item.title : item.id

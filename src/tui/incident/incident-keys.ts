@@ -16,7 +16,7 @@ import type { ScreenTransition } from '../screen/transition.ts'
 import {
   currentIncidentShareText,
   EVIDENCE_MENU_CHOICES,
-  type EvidenceKindDescriptor,
+  type EvidenceKind,
   hasShopFullyRecovered,
   INCIDENTS_PSEUDO_LESSON_ID,
   type IncidentPhase,
@@ -28,21 +28,16 @@ import {
 type IncidentTransition = ScreenTransition<IncidentState>
 
 /**
- * Starts animating the effect of a remedy or a mitigation. `guesses` is appended to `guessedCauses`. It holds the cause
- * that the learner named for a remedy, and is empty for a mitigation, which needs no diagnosis.
+ * Starts animating the effect of a change that the learner has made to the shop. `simulation` already includes that
+ * effect. If the shop has recovered, the transition also has the event that records the incident as solved.
  */
-const showEffectOfAction = (
-  before: IncidentState,
-  simulation: IncidentSimulation,
-  guesses: readonly IncidentCause[],
-): IncidentTransition => {
+const showEffectOfAction = (before: IncidentState, simulation: IncidentSimulation): IncidentTransition => {
   const state: IncidentState = {
     ...before,
     simulation,
     simulationForEvidence: areRecentRequestsHealthy(simulation) ? before.simulationForEvidence : simulation,
     phase: { kind: hasShopFullyRecovered(simulation) ? 'debrief-cause' : 'evidence' },
     shownEvidence: 'dashboard',
-    guessedCauses: [...before.guessedCauses, ...guesses],
   }
   const solved = {
     kind: 'incident-solved',
@@ -54,21 +49,24 @@ const showEffectOfAction = (
 }
 
 const tryRemedy = (state: IncidentState, guess: IncidentCause, remedy: RemedyName, db = ''): IncidentTransition =>
-  showEffectOfAction(state, applyOrUndoRemedy(state.simulation, remedy, db), [guess])
+  showEffectOfAction(
+    { ...state, guessedCauses: [...state.guessedCauses, guess] },
+    applyOrUndoRemedy(state.simulation, remedy, db),
+  )
 
 const toPhase = (state: IncidentState, phase: IncidentPhase): IncidentTransition => ({
   state: { ...state, phase },
   focus: 'prose',
 })
 
-const showEvidence = (state: IncidentState, evidence: EvidenceKindDescriptor | 'dashboard'): IncidentTransition => {
+const showEvidence = (state: IncidentState, evidence: EvidenceKind | 'dashboard'): IncidentTransition => {
   const isNew = evidence !== 'dashboard' && !state.seenEvidence.includes(evidence)
   return {
     state: {
       ...state,
       shownEvidence: evidence,
       seenEvidence: isNew ? [...state.seenEvidence, evidence] : state.seenEvidence,
-      evidenceRepeatCount: evidence === state.shownEvidence ? state.evidenceRepeatCount + 1 : 0,
+      timesEvidenceReopened: evidence === state.shownEvidence ? state.timesEvidenceReopened + 1 : 0,
     },
     focus: 'stage',
   }
@@ -81,7 +79,7 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
   const [guess, remedy, db] = [candidateCauses[index], REMEDY_NAMES[index], dbs[index]]
   const mitigation = availableMitigations(state.simulation)[index]
   if (phase.kind === 'mitigation' && mitigation !== undefined)
-    return showEffectOfAction(state, applyMitigation(state.simulation, mitigation), [])
+    return showEffectOfAction(state, applyMitigation(state.simulation, mitigation))
   const option = EVIDENCE_MENU_CHOICES[index]
   if (phase.kind === 'evidence' && option !== undefined)
     return option === 'mitigation' ? toPhase(state, { kind: 'mitigation' }) : showEvidence(state, option)
@@ -106,6 +104,8 @@ export const tickIncident = (state: IncidentState, elapsedMs: number): IncidentT
   return { state: { ...state, shownMs }, ...(shownMs >= nowMs && { focus: 'prose' }) }
 }
 
+const skipAnimation = (state: IncidentState): IncidentTransition => tickIncident(state, Number.POSITIVE_INFINITY)
+
 const copyResult = (state: IncidentState, progress: Progress): IncidentTransition => {
   const text =
     savedIncidentShareText(progress, state.simulation.incident.id) ??
@@ -124,8 +124,24 @@ const onDebriefKey = (state: IncidentState, { action }: PressedKey): IncidentTra
 }
 
 /**
- * Handles a key in an incident. After each remedy or mitigation, the dashboard is animated to reveal the effect. During
- * that animation, enter skips to its end and other keys are ignored.
+ * Shows the next tip. The last tip gives the answer. It also tells the learner to undo any wrong remedy that could keep
+ * the shop from recovering.
+ */
+const showNextTip = (state: IncidentState): IncidentTransition => {
+  const { simulation } = state
+  const tips = incidentTips(simulation.incident)
+  const tipsShown = Math.min(state.tipsShown + 1, tips.length)
+  const wrongRemedies = simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)
+  // For a remedy that is in force, `actionForRemedy` returns the action that undoes it.
+  const undoAdvice = wrongRemedies.map(name => ` ${actionForRemedy(simulation, name).description}.`).join('')
+  const tip = `Tip ${tipsShown} of ${tips.length}: ${tips[tipsShown - 1]}`
+  const notice = tipsShown < tips.length ? tip : tip + undoAdvice
+  return { state: { ...state, tipsShown }, notice }
+}
+
+/**
+ * Handles a key in an incident. After each change that the learner makes to the shop, the dashboard is animated to
+ * reveal the effect. During that animation, enter skips to its end and other keys are ignored.
  */
 export const onIncidentKey = (
   state: IncidentState,
@@ -134,18 +150,11 @@ export const onIncidentKey = (
 ): IncidentTransition => {
   const { simulation, phase } = state
   const { id, action } = key
-  if (state.shownMs < simulation.nowMs) return action === 'next' ? tickIncident(state, simulation.nowMs) : { state }
+  if (state.shownMs < simulation.nowMs) return action === 'next' ? skipAnimation(state) : { state }
   if (action === 'share') return copyResult(state, progress)
   if (isIncidentSolved(state)) return onDebriefKey(state, key)
   if (/^[1-9]$/.test(id)) return choose(state, Number(id) - 1)
   if (action === 'next' && phase.kind === 'evidence') return toPhase(state, { kind: 'cause' })
   if (action === 'leave' || action === 'previous') return toPhase(state, { kind: 'evidence' })
-  if (action !== 'tip') return { state }
-  const tips = incidentTips(simulation.incident)
-  const tipsShown = Math.min(state.tipsShown + 1, tips.length)
-  const wrongRemedies =
-    tipsShown < tips.length ? [] : simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)
-  const wrongRemedyText = wrongRemedies.map(name => ` ${actionForRemedy(simulation, name).description}.`).join('')
-  const notice = `Tip ${tipsShown} of ${tips.length}: ${tips[tipsShown - 1]}${wrongRemedyText}`
-  return { state: { ...state, tipsShown }, notice }
+  return action === 'tip' ? showNextTip(state) : { state }
 }

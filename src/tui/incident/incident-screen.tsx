@@ -149,7 +149,7 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
 }
 
 const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState): readonly Panel[] => {
-  const { simulation, shownEvidence, evidenceRepeatCount, shownMs } = state
+  const { simulation, shownEvidence, timesEvidenceReopened, shownMs } = state
   const layout = layoutOf(size)
   const dashboard = rowsPanel(drawIncidentDashboard(simulation, shownMs, theme))
   if (isIncidentSolved(state)) {
@@ -162,16 +162,20 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
   }
   const overview = [dashboard, rowsPanel(drawShopArchitecture(simulation.incident.dbs))]
   if (shownEvidence === 'dashboard') return overview
-  const evidence = shownEvidence.build(state.simulationForEvidence, evidenceRepeatCount)
+  const evidence = shownEvidence.build(state.simulationForEvidence, timesEvidenceReopened)
   const extras = layout.isWide && !theme.screenReader ? overview.map(panel => ({ ...panel, isOptional: true })) : []
   return [...extras, rowsPanel(drawIncidentEvidence(evidence, layout))]
 }
 
-/** The options of an incident's current phase, beside the shop's dashboard or the evidence that was opened. */
+/**
+ * The screen on which the learner diagnoses an outage of a simulated online shop. It lists what they can do next,
+ * beside the dashboard or the evidence that they have opened.
+ */
 export const IncidentScreen = ({ context, state }: ScreenComponentProps<IncidentState>): ReactNode => {
   const { heading, paragraphs, options = [], keys } = proseOf(context, state)
   const { id } = state.simulation.incident
-  const saved = savedIncidentShareText(context.progress, id)
+  const wasSolvedBefore = savedIncidentShareText(context.progress, id) !== undefined
+  const hasBegunNewAttempt = state.guessedCauses.length > 0
   const { stageColumns, rows } = layoutOf(context.size)
   const isViewingEvidence = state.phase.kind === 'evidence' && state.shownEvidence !== 'dashboard'
   return (
@@ -179,9 +183,7 @@ export const IncidentScreen = ({ context, state }: ScreenComponentProps<Incident
       context={context}
       title={isIncidentDate(id) ? `The incident of ${id}` : `Game day: incident ${id}`}
       indicator={
-        state.guessedCauses.length > 0 || saved === undefined ? null : (
-          <StyledText style="dim">solved; y copies result</StyledText>
-        )
+        wasSolvedBefore && !hasBegunNewAttempt ? <StyledText style="dim">solved; y copies result</StyledText> : null
       }
       prose={
         <Box flexDirection="column" rowGap={1} flexShrink={0}>

@@ -5,7 +5,7 @@ import { sum } from '../../kernel/sum.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
 import { blankLine, type Line, line, lineWidth, type TextSpan } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
-import type { Theme } from '../theme.ts'
+import type { Theme, Tone } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
 const LABEL_COLUMNS = 16
@@ -15,9 +15,24 @@ const ROUND_SECONDS = INCIDENT_ROUND_MS / 1000
 const MIN_BAR_EIGHTHS = 4
 
 /**
- * Draws a chart of the symptoms that customers see, with a column for each second up to `shownMs`. A round is the
- * simulated time (`INCIDENT_ROUND_MS`) that passes after each remedy or mitigation. The chart shows the last two rounds
- * with a divider between them, or the first round alone with its columns spaced out to fill the width.
+ * A request's symptoms, each with the time at which the chart shows it. That is normally when the request completed.
+ * But the bank may charge a second time later than that. Such a double charge appears when it happens, so that it does
+ * not change a column that the learner has already seen.
+ */
+const symptomsWithTimes = ({ atMs: completedMs, symptoms, appliedTimesMs }: IncidentSimulation['requests'][number]) => {
+  const [, secondChargeMs = 0] = appliedTimesMs
+  return symptoms.map(symptom => ({
+    symptom,
+    atMs: symptom === 'charged again' ? Math.max(completedMs, secondChargeMs) : completedMs,
+  }))
+}
+
+/**
+ * Draws a chart of the symptoms that customers see, with a column for each second. The simulation has run up to
+ * `nowMs`, but the columns stop at `shownMs`, so that the caller can reveal them one by one.
+ *
+ * Each change that the learner makes is followed by a round of simulated time (`INCIDENT_ROUND_MS`). The chart shows
+ * the last two rounds with a divider between them, or the first round alone, spaced out to fill the width.
  */
 export const drawIncidentDashboard = (
   { requests, nowMs }: IncidentSimulation,
@@ -26,16 +41,9 @@ export const drawIncidentDashboard = (
 ): readonly Line[] => {
   const startS = Math.max(0, nowMs / 1000 - 2 * ROUND_SECONDS)
   const isFirstRound = nowMs === INCIDENT_ROUND_MS
-  // Count a double charge at the request's end or at the second charge, whichever is later. Otherwise a charge in the
-  // next round would change a column that is already drawn.
-  const noticed = requests.flatMap(({ atMs, symptoms, appliedTimesMs }) =>
-    symptoms.map(symptom => ({
-      symptom,
-      atMs: symptom === 'charged again' ? Math.max(atMs, appliedTimesMs[1] ?? 0) : atMs,
-    })),
-  )
+  const timedSymptoms = requests.flatMap(symptomsWithTimes)
   const seconds = Array.from({ length: Math.floor(shownMs / 1000) - startS }, (_, index) =>
-    noticed.filter(({ atMs }) => Math.floor(atMs / 1000) === startS + index).map(({ symptom }) => symptom),
+    timedSymptoms.filter(({ atMs }) => Math.floor(atMs / 1000) === startS + index).map(({ symptom }) => symptom),
   )
   const barOf = (count: number): string => verticalBarGlyphs(unicode)[Math.min(8, MIN_BAR_EIGHTHS + count - 1)] ?? ''
   const cell = (count: number, index: number): TextSpan[] => [
@@ -72,6 +80,11 @@ export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] =>
   ),
 ]
 
+/** Suspicious rows stand out in the same colour as the footer's notices. */
+const ANOMALY_TONE: Tone = 'unknown'
+
+const hasText = (row: Line): boolean => lineWidth(row) > 0
+
 /**
  * Draws an incident's evidence, such as a log or a table of metrics, with its legend. Rows that do not fit are replaced
  * by "and N more lines".
@@ -81,16 +94,14 @@ export const drawIncidentEvidence = (
   layout: Layout,
 ): readonly Line[] => {
   const legendLines = wrapText(line(legend, 'dim'), layout.stageColumns)
-  const maxRows = layout.rows - legendLines.length - (headerRow ? 2 : 1)
+  const headings = [line(title, 'title'), line(headerRow ?? '', 'dim')]
+  // Blank lines, such as an empty header, do not count, because they are dropped if room is short.
+  const maxRows = layout.rows - headings.filter(hasText).length - legendLines.length
   const visibleRows: IncidentEvidence['rows'] =
     rows.length > maxRows
       ? [...rows.slice(0, maxRows - 1), { text: `and ${rows.length - maxRows + 1} more lines` }]
       : rows
-  const body = [
-    line(title, 'title'),
-    line(headerRow ?? '', 'dim'),
-    ...visibleRows.map(({ text, isAnomalous }) => line(text, isAnomalous ? 'unknown' : 'plain')),
-  ]
-  const all = [...body, blankLine, ...legendLines]
-  return all.length <= layout.rows ? all : all.filter(row => lineWidth(row) > 0)
+  const body = visibleRows.map(({ text, isAnomalous }) => line(text, isAnomalous ? ANOMALY_TONE : 'plain'))
+  const all = [...headings, ...body, blankLine, ...legendLines]
+  return all.length <= layout.rows ? all : all.filter(hasText)
 }

@@ -23,15 +23,18 @@ export type IncidentPhase =
   | { readonly kind: 'db'; readonly guess: IncidentCause; readonly remedy: RemedyName }
 
 /** The menu label of one kind of evidence, such as the traces, and the function that builds that evidence. */
-export type EvidenceKindDescriptor = (typeof EVIDENCE_KINDS)[number]
+export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
 
 /**
- * The menu of the `evidence` phase, numbered from 1. The dashboard is drawn directly, so it has no descriptor. The last
- * choice leads to the `mitigation` phase.
+ * The menu that the learner sees while investigating, numbered from 1. It offers the dashboard, then each kind of
+ * evidence, such as the logs, and last the way to first aid (`mitigation`).
  */
 export const EVIDENCE_MENU_CHOICES = ['dashboard', ...EVIDENCE_KINDS, 'mitigation'] as const
 
-/** The state of the screen on which the learner diagnoses an outage of the simulated shop. */
+/**
+ * The state of the screen on which the learner diagnoses an outage of a simulated online shop. The learner can try
+ * remedies, which are meant to fix the cause, and mitigations, which only relieve the symptoms.
+ */
 export interface IncidentState {
   /** The simulation, including the effects of all the learner's actions so far. */
   readonly simulation: IncidentSimulation
@@ -41,18 +44,20 @@ export interface IncidentState {
    */
   readonly simulationForEvidence: IncidentSimulation
   /**
-   * The simulated time up to which the dashboard is drawn. The effect of a remedy or a mitigation is simulated all at
-   * once. `shownMs` then gradually catches up with the simulation, which animates the dashboard.
+   * The simulated time up to which the dashboard is drawn. When the learner changes something in the shop, the seconds
+   * that follow are simulated all at once. `shownMs` then gradually catches up, which animates the dashboard.
    */
   readonly shownMs: number
   readonly phase: IncidentPhase
-  readonly shownEvidence: EvidenceKindDescriptor | 'dashboard'
+  /** What is on the stage now. */
+  readonly shownEvidence: EvidenceKind | 'dashboard'
   /**
    * How many times in a row the learner has chosen `shownEvidence` again. The evidence "traces" uses this count to show
    * a different request each time.
    */
-  readonly evidenceRepeatCount: number
-  readonly seenEvidence: readonly EvidenceKindDescriptor[]
+  readonly timesEvidenceReopened: number
+  /** Every kind of evidence that the learner has opened so far. The text to share says how many there were. */
+  readonly seenEvidence: readonly EvidenceKind[]
   readonly tipsShown: number
   /** The causes that the learner has named, in order. The learner must name one before each remedy that they try. */
   readonly guessedCauses: readonly IncidentCause[]
@@ -65,7 +70,10 @@ export const INCIDENTS_PSEUDO_LESSON_ID = 'incidents'
 export const savedIncidentShareText = (progress: Progress, id: string): string | undefined =>
   lessonProgress(progress, INCIDENTS_PSEUDO_LESSON_ID).incidents.get(id)
 
-/** Whether the shop has recovered without relying on a database being kept out of rotation. */
+/**
+ * Whether the incident's online shop serves its customers well again, with all of its databases in use. Taking a faulty
+ * database out of use (`drainedDb`) helps the customers too, but is not a full recovery.
+ */
 export const hasShopFullyRecovered = (simulation: IncidentSimulation): boolean =>
   simulation.drainedDb === null && areRecentRequestsHealthy(simulation)
 
@@ -78,11 +86,12 @@ export const initialIncidentState = (id: string): IncidentState => {
   const simulation = startIncidentSimulation(incidentOf(id))
   return {
     simulation,
+    // This one is not updated while customers are fine, so that the evidence still shows the outage.
     simulationForEvidence: simulation,
     shownMs: simulation.nowMs,
     phase: { kind: 'evidence' },
     shownEvidence: 'dashboard',
-    evidenceRepeatCount: 0,
+    timesEvidenceReopened: 0,
     seenEvidence: [],
     tipsShown: 0,
     guessedCauses: [],

@@ -22,9 +22,10 @@ const advanceRunTo = (run: StageRun, untilUs: number): StageRun =>
 /**
  * The runs with which a page can end:
  * - On a page with goals, the solution of each goal.
- * - In a puzzle with test scenarios, the solution's run in each scenario.
+ * - In a puzzle, its solution. A `hold` puzzle has a run for each scenario that the solution must pass.
+ * - On a page with a prediction, the run that it asks about.
  * - On a page that reveals a prediction's answer, none, because its run is already over when the page opens.
- * - On any other page, a single run.
+ * - On any other page, its own run, played for at most `MAX_PLAYED_US`.
  */
 const finalRuns = ({ task, lab, run }: LessonState): readonly StageRun[] => {
   const fresh = { ...run, story: [] }

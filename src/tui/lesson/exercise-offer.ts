@@ -5,18 +5,18 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { currentPageOf, isAtEndOfMainPathOrLesson, type LessonState } from './lesson-state.ts'
 
-type ExerciseKeyHint = KeyHint & { readonly id: string }
+/** A key with its label for the footer, and the `id` of the exercise that the key opens. */
+type ExerciseOffer = KeyHint & { readonly id: string }
 
 /**
- * The keys that open a lesson's coding exercise and its project (a series of exercises), with their footer labels. They
- * appear on the last page of the main path and on the last optional page, but not during a quiz question.
- *
- * Each offer has the `id` of the exercise that its key opens, so the app also looks a pressed key up here.
+ * The coding exercises that a lesson offers on its last page, each with the key that opens it and a label for the
+ * footer. `e` opens a single exercise, and `b` (build) one from a project, which is a series of exercises. Nothing is
+ * offered on other pages, or during a quiz question.
  */
 export const exerciseKeyOffers = (
   state: LessonState,
   { course, progress, hasExplicitExerciseFolder }: ScreenContext,
-): readonly ExerciseKeyHint[] => {
+): readonly ExerciseOffer[] => {
   const { lesson, task } = state
   if (!isAtEndOfMainPathOrLesson(state) || (task.kind === 'questions' && task.quiz !== null)) return []
   const ofLesson = course.exercises.filter(({ after }) => after === lesson.id)
@@ -35,5 +35,5 @@ export const exerciseKeyOffers = (
       key: keyFor('b'),
       label: sanitizeLine(`${projectExercise.project}${exercise ? '' : where}`),
     },
-  ].flatMap(hint => hint ?? [])
+  ].flatMap(offer => offer ?? [])
 }

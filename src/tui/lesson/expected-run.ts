@@ -19,20 +19,21 @@ export const sessionWithGoalSolved = (lab: Lab, goal: Goal): LabSession => {
 }
 
 /**
- * Rebuilds the run that the page at index `page` would inherit if the learner had solved the goals of the earlier
- * pages. Null if the page starts its own run.
+ * Rebuilds the run that a page would inherit if the learner had solved the goals of the earlier pages. Null if the page
+ * starts its own run.
  */
-export const inheritedRunWithGoalsSolved = (lesson: Lesson, lab: Lab, page: number): StageRun | null => {
-  if (!inheritsRun(lesson, page)) return null
+export const inheritedRunWithGoalsSolved = (lesson: Lesson, lab: Lab, pageIndex: number): StageRun | null => {
+  if (!inheritsRun(lesson, pageIndex)) return null
   const before = initialLessonStateAt(
     lesson,
     lab,
-    page - 1,
+    pageIndex - 1,
     foldProgress([]),
-    inheritedRunWithGoalsSolved(lesson, lab, page - 1),
+    inheritedRunWithGoalsSolved(lesson, lab, pageIndex - 1),
   )
-  const goal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
-  return goal === undefined
-    ? before.run
-    : stageRunWithSession({ ...before.run, story: [] }, sessionWithGoalSolved(lab, goal))
+  // Every solution is a whole run from the beginning, so the last goal's solution would replace those before it.
+  const lastGoal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
+  if (lastGoal === undefined) return before.run
+  // The old story is cleared, or `stageRunWithSession` might take the new session for a rewind and keep that story.
+  return stageRunWithSession({ ...before.run, story: [] }, sessionWithGoalSolved(lab, lastGoal))
 }

@@ -2,7 +2,10 @@ import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 import { isRedundantWithPage } from './prediction-setup.ts'
 
-/** Null unless the learner answered the prediction wrongly or skipped it. */
+/**
+ * The sentence that gives a prediction's right answer to a learner who answered wrongly or skipped it. Null in all
+ * other cases.
+ */
 export const correctionOfMissedPrediction = ({ task }: LessonState): string | null => {
   const right =
     task.kind === 'answer' && task.chosenIndex !== task.correctIndex

@@ -12,12 +12,11 @@ import type { ScreenTransition } from '../screen/transition.ts'
 import { stringWidth } from '../width.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 
-/**
- * The columns and rows that are available to a page without a stage in an 80x24 terminal. Pages are written for that
- * size.
- */
-const FULL_WIDTH_COLUMNS = 78
-const { rows: FULL_WIDTH_ROWS } = layoutOf({ columns: 80, rows: 24 })
+/** Pages are written for a terminal of this size. */
+const PAGE_TERMINAL_SIZE = { columns: 80, rows: 24 }
+/** The width of a page without a stage in that terminal: all but a margin of one column on either side. */
+const FULL_WIDTH_COLUMNS = PAGE_TERMINAL_SIZE.columns - 2
+const FULL_WIDTH_ROWS = layoutOf(PAGE_TERMINAL_SIZE).rows
 
 const linesOf = ({ title, blocks }: Page, columns: number, screenReader = false): Line[] =>
   proseLines([paragraphBlock({ text: title, style: 'strong' }), ...blocks], columns, screenReader)

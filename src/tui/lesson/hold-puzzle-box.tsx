@@ -16,15 +16,19 @@ export const ConditionMark = ({ holds }: { readonly holds: boolean | undefined }
   return <StyledText style={holds ? 'ok' : 'bad'}>{`${holds ? glyph.ok : glyph.bad} `}</StyledText>
 }
 
+const isSolved = ({ best: bestScore }: PuzzleTaskState): boolean => bestScore !== null
+
 interface Props {
   readonly task: PuzzleTaskState
   readonly run: StageRun
 }
 
 /**
- * Shows one of a puzzle's conditions, with its progress in the scenario on the stage. The scenarios are judged before
- * they play. If all that include the condition pass, it gets its tick at once. Otherwise its tick or cross waits for
- * the end of the run on the stage.
+ * Shows one of a puzzle's conditions, with a mark and its progress in the scenario that is playing on the stage.
+ *
+ * All scenarios are simulated before one is played, so their results are known in advance. If every scenario that tests
+ * this condition has passed, the tick appears at once. Otherwise the mark describes only the scenario on the stage, and
+ * appears when that scenario has played to its end.
  */
 const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPart }): ReactNode => {
   const { puzzle, scenarioResults, scenarioIndex } = task
@@ -37,9 +41,9 @@ const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPar
       : []
   const isJudged = isScenarioOver(task, run) && (session.ended || isPermanentlyFalse(part.when, session))
   const holdsInAllItsScenarios = scenarioNumbers.every(number => scenarioResults[number - 1]?.isReached)
-  // A scenario's run stops as soon as one condition fails, which leaves the other conditions unjudged. Such a condition
-  // gets a half-filled circle if it was true (`done`) when the run stopped.
-  const heldSoFar = !holdsInAllItsScenarios && !isJudged && isScenarioOver(task, run) && conditionState?.done
+  // A scenario stops as soon as one condition fails, which leaves the others undecided.
+  const isLeftUndecided = isScenarioOver(task, run) && !isJudged && !holdsInAllItsScenarios
+  const heldSoFar = isLeftUndecided && conditionState?.done
   const mark = <ConditionMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.done : undefined)} />
   return (
     <HangingIndent marker={heldSoFar ? <StyledText style="ok">{`${glyph.half} `}</StyledText> : mark}>
@@ -56,12 +60,12 @@ const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPar
 }
 
 /**
- * The task box of a `hold` puzzle, in which the learner sets knobs to make a guarantee hold. It lists the goal's
+ * The task box of a "make it hold" puzzle, in which the learner sets knobs until a guarantee holds. It lists the goal's
  * conditions, and the test scenarios with their results. The text on the screen calls a scenario a "day".
  */
 export const HoldPuzzleBox = ({ task, run }: Props): ReactNode => (
   <Box flexDirection="column">
-    <HangingIndent marker={<ConditionMark holds={task.best === null ? undefined : true} />}>
+    <HangingIndent marker={<ConditionMark holds={isSolved(task) ? true : undefined} />}>
       <StyledText style="strong">{task.puzzle.description}</StyledText>
     </HangingIndent>
     <Box flexDirection="column" paddingLeft={2}>

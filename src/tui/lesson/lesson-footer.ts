@@ -120,9 +120,19 @@ const enterLabelsOf = (
   }
 }
 
+/** Whether the page is meant for playing the run, rather than for looking at one moment of it or at still pictures. */
+const invitesPlayback = (state: LessonState): boolean => {
+  if (state.task.kind === 'goal') return true
+  const page = currentPageOf(state)
+  const showsRun = hasLiveContent(page.showList, state.lab)
+  const startsNewRun = page.startScript !== null || state.page === 0
+  const opensAtStartOfRun = startsNewRun && page.jumpToCondition === null
+  return showsRun && (page.offeredKeys.length > 0 || opensAtStartOfRun || mentionsSpace(page))
+}
+
 /**
- * The footer hints for the general lesson keys that work on this page, such as enter and space. `afterLesson` is null
- * if the home screen follows the lesson.
+ * The footer hints for the general lesson keys that work on this page, such as enter and space. `afterLesson` is where
+ * enter leads from the last page, or null for the home screen.
  */
 export const lessonCommonKeyHints = (
   state: LessonState,
@@ -132,20 +142,11 @@ export const lessonCommonKeyHints = (
   const { task, run, stageMode } = state
   const page = currentPageOf(state)
   const enter = enterLabelsOf(state, context, afterLesson)
-  // A page with a goal always offers to play the run. Any other page that shows the run does so in three cases:
-  // - The page has lab keys.
-  // - The page begins a new run (it has a `start`, or is the first page), and does not jump ahead in that run with
-  //   `at`.
-  // - The page tells the learner to press **space**.
-  const invitesPlaying =
-    page.offeredKeys.length > 0 ||
-    (page.jumpToCondition === null && (page.startScript !== null || state.page === 0)) ||
-    mentionsSpace(page)
-  const plays = task.kind === 'goal' || (invitesPlaying && hasLiveContent(page.showList, state.lab))
-  const canRestart = plays && run.session.commands.length > 0
-  // The long label "more about this" fits only if the footer has no hints for the restart key (`!`) and the tip key
-  // (`t`).
-  const hasRoomForLongLabel = task.kind !== 'goal' && !canRestart
+  const isPlayable = invitesPlayback(state)
+  const canRestart = isPlayable && run.session.commands.length > 0
+  const hasTip = task.kind === 'goal'
+  // The footer has no room for "more about this" beside the hint for a tip or a restart.
+  const hasRoomForLongLabel = !hasTip && !canRestart
   const tab = tabHints(tabKeyDestinationInLesson(state, context), stageMode, layoutOf(context.size).isSideBySide)
   const more: KeyHint = {
     key: '?',
@@ -168,15 +169,15 @@ export const lessonCommonKeyHints = (
       priority: 5,
       ...(task.kind === 'predict' ? { label: 'to the end' } : enter),
     },
-    ...(plays && !run.session.ended ? [{ key: 'space', priority: 3, label: run.playing ? 'stop' : 'run' }] : []),
+    ...(isPlayable && !run.session.ended ? [{ key: 'space', priority: 3, label: run.playing ? 'stop' : 'run' }] : []),
     ...(run.playing
       ? [{ key: '+', label: 'faster' }]
       : hasLiveContent(page.showList, state.lab) && task.kind !== 'questions'
         ? [{ key: '← →', label: 'step' }]
         : []),
-    ...(plays ? [{ key: 'u', label: 'undo' }] : []),
+    ...(isPlayable ? [{ key: 'u', label: 'undo' }] : []),
     ...(canRestart ? [{ key: '!', label: 'again' }] : []),
-    ...(task.kind === 'goal' ? [{ key: 't', priority: 3, label: 'tip' }] : []),
+    ...(hasTip ? [{ key: 't', priority: 3, label: 'tip' }] : []),
     ...tab,
     ...withPreviousPage,
     more,

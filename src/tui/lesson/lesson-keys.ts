@@ -105,13 +105,15 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
 }
 
 /**
- * Advances the lesson by `elapsedMs` of real time. When a prediction's run ends, the lesson turns to the page with the
- * answer.
+ * Plays the page's run for `elapsedMs` of real time. When a prediction's run ends, the lesson turns to the page with
+ * the answer. If playback pauses by itself with a goal still open, a notice says so, and the tip is brought up to date.
  */
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonScreenTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
   const wereUnreachable = areGoalsUnreachable(state, state.run.session)
-  const run = tickStageRun(state.run, elapsedMs, view => !wereUnreachable && areGoalsUnreachable(state, view))
+  // End the tick at the very event that puts the goals out of reach, so that `onRunChanged` pauses there.
+  const shouldEndTick = (view: RunView): boolean => !wereUnreachable && areGoalsUnreachable(state, view)
+  const run = tickStageRun(state.run, elapsedMs, shouldEndTick)
   const isOver = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
   if (isOver) return turnPage({ ...state, run }, 1, progress)
   const transition = onRunChanged(state, run)
@@ -148,12 +150,15 @@ const warnOrSkip = (state: LessonState, warning: string, progress: Progress): Le
     ? turnPage(state, 1, progress)
     : { state: { ...state, hasWarnedAboutSkipping: true }, notice: warning }
 
-/** Makes enter warn again before it skips the task. Call it when the learner goes on with the task. */
-const withoutSkipWarning = (state: LessonState): LessonState => ({ ...state, hasWarnedAboutSkipping: false })
+/**
+ * Forgets that the learner was warned about skipping the task. Call it when they go on with the task, so that their
+ * next attempt to skip it gets a new warning.
+ */
+const resetSkipWarning = (state: LessonState): LessonState => ({ ...state, hasWarnedAboutSkipping: false })
 
 /**
- * Moves to the next question or page. If the page's goal, prediction, puzzle or incidents are unfinished, the first
- * call only warns, and the next one skips them.
+ * Handles the enter key, which moves to the next question or page. If the page's goal, prediction, puzzle or incidents
+ * are unfinished, the first press only warns, and the next one skips them.
  */
 export const advanceLesson = (state: LessonState, progress: Progress): LessonScreenTransition => {
   const { task } = state
@@ -163,7 +168,8 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonScr
   }
   // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
-  // Ignore enter while the answer is being saved, or it would skip the run that starts next. A vote starts no run.
+  // A final answer (unlike a workshop's vote) starts the run as soon as it is saved. The run has not started, so the
+  // save is still under way. Ignore the key, or the learner would miss the run.
   const isSavingAnswer = task.kind === 'predict' && task.chosenIndex !== null && !task.isVoting
   if (isSavingAnswer) return { state }
   const warning = skipWarningOf(state)
@@ -171,9 +177,12 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonScr
 }
 
 /**
- * Answers the page's prediction with the option that has this digit. A plain answer is final, and starts the run (see
- * `onLessonProgressSaved`). Workshops vote before and after a discussion: with `voteRound`, the answer is such a vote,
- * and replaces any earlier one.
+ * Chooses the option with this digit as the answer to the page's prediction, and returns the event to save. The run
+ * does not start yet, because it would reveal the outcome before the answer is on record. `onLessonProgressSaved`
+ * starts it.
+ *
+ * With `voteRound`, the answer is only a vote, as in a workshop before and after a discussion. A vote replaces any
+ * earlier one, and does not start the run.
  */
 export const answerPrediction = (state: LessonState, digit: number, voteRound?: number): LessonScreenTransition => {
   const { task, lesson } = state
@@ -187,7 +196,7 @@ export const answerPrediction = (state: LessonState, digit: number, voteRound?: 
     lesson: lesson.id,
     prediction: task.prediction.id,
     option: option.id,
-    // A placeholder that the journal's format requires. `Progress.calibration` ignores predictions.
+    // The stored event must have a certainty, but the learner is not asked for one. This value enters no statistics.
     certainty: CERTAINTY_FAIRLY_SURE,
     ...(isVote && { vote: voteRound }),
   }
@@ -226,7 +235,7 @@ const onQuestionsPageKey = (
   const isFinished = lessonProgress(progress, state.lesson.id).status === 'finished'
   if (isAsking && isFinished && action === 'next' && task.quiz !== null && isAnswerInputEmpty(task.quiz.input))
     return warnOrSkip(state, SKIP_WARNINGS.questions, progress)
-  if (isAsking) return answerQuestion(withoutSkipWarning(state), id, progress)
+  if (isAsking) return answerQuestion(resetSkipWarning(state), id, progress)
   if (action === 'next') return advanceLesson(state, progress)
   const again =
     task.quiz === null && id === QUIZ_RETRY_KEY
@@ -256,28 +265,26 @@ const showNextTip = (state: LessonState): LessonScreenTransition => {
 }
 
 const applyRunAfterKeyPress = (state: LessonState, transition: RunAfterKeyPress): LessonScreenTransition =>
-  onRunChanged(withoutSkipWarning(state), transition.run, transition.notice)
+  onRunChanged(resetSkipWarning(state), transition.run, transition.notice)
 
-/**
- * Handles a key in a lesson, according to the page's task. `tab` (the `next-mode` action) is ignored here, because the
- * app handles it before calling this function.
- */
+/** Handles a key in a lesson, according to the page's task. */
 export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonScreenTransition => {
   const { action } = key
   const { task } = state
   if (task.kind === 'questions') return onQuestionsPageKey(state, key, progress)
+  // The app switches the stage's mode on `tab`. The key gets here only if there is no other mode to switch to.
+  if (action === 'next-mode') return { state }
   if (action === 'next') return advanceLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
-  if (task.kind === 'puzzle' && action !== undefined && action !== 'next-mode' && action !== 'share')
-    return onPuzzleKeyAction({ ...withoutSkipWarning(state), task }, action)
+  if (task.kind === 'puzzle' && action !== undefined && action !== 'share')
+    return onPuzzleKeyAction({ ...resetSkipWarning(state), task }, action)
   if (action === 'tip') return showNextTip(state)
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
-  if (action === 'next-mode') return { state }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
   if (action !== undefined) return applyRunAfterKeyPress(state, applyRunControlAction(state.run, action))
   const letter = offeredKeyFor(state, key.id)
-  if (task.kind === 'puzzle') return onPuzzleLabKeyOrDigit({ ...withoutSkipWarning(state), task }, letter ?? key.id)
+  if (task.kind === 'puzzle') return onPuzzleLabKeyOrDigit({ ...resetSkipWarning(state), task }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLabKey(state, letter)
 }
 
@@ -288,11 +295,11 @@ export const lessonBindsKey = (state: LessonState, id: string): boolean => {
 }
 
 /**
- * The page's key that a typed key stands for. Shift is optional: `k` presses `K`, unless the page offers both.
- * `resolveIntendedKey` handles only the opposite slip, a `K` typed with caps lock on.
+ * Finds the typed letter among those that the page offers. Shift is optional: typing `k` finds `K`, unless the page
+ * offers both.
  */
-const offeredKeyFor = (state: LessonState, id: string): string | undefined =>
-  [id, id.toUpperCase()].find(letter => currentPageOf(state).offeredKeys.includes(letter))
+const offeredKeyFor = (state: LessonState, typed: string): string | undefined =>
+  [typed, typed.toUpperCase()].find(letter => currentPageOf(state).offeredKeys.includes(letter))
 
 /** Presses a key that the lab defines, even one that the page does not list (the help menu offers those). */
 export const pressLessonLabKey = (state: LessonState, letter: string): LessonScreenTransition =>
@@ -310,9 +317,9 @@ export const startPredictionRun = (state: LessonState): LessonState => {
 }
 
 /**
- * Updates the lesson after progress events have been saved. Three things wait for that save: marking an incident as
- * solved, showing the feedback on an answer, and starting a prediction's run. In a workshop, that run starts only once
- * the voting is over.
+ * Updates the lesson after progress events have been saved. It marks an incident as solved, shows the feedback on an
+ * answer, or starts a prediction's run. These wait for the save so that the learner never sees the outcome of something
+ * that is not on record. After a mere vote, the run does not start.
  */
 export const onLessonProgressSaved = (state: LessonState, events: readonly NewProgressEvent[]): LessonState => {
   const { task } = state

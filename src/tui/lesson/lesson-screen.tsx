@@ -31,6 +31,7 @@ import type { Theme } from '../theme.ts'
 import type { WhatFollowsLabel } from '../workshop/plan-order.ts'
 import { answerExplanationFooter, instructorNotice } from '../workshop/projector.ts'
 import { hintsDuringVote } from '../workshop/vote.ts'
+import type { WorkshopFooter } from '../workshop/workshop.ts'
 import { wrapText } from '../wrap-text.ts'
 import { exerciseKeyOffers } from './exercise-offer.ts'
 import { correctionOfMissedPrediction, taskExplanationOf } from './explanation.ts'
@@ -48,7 +49,8 @@ import { PredictionFeedback, TaskBox } from './task.tsx'
  * before the dots depends on the user:
  * - A learner on their own sees the playback speed if it is not 1x. At 1x, the first page shows the lesson's duration
  *   instead.
- * - A workshop participant is reminded that `#` shows a "done" or "help" banner.
+ * - A workshop participant is reminded of `#`, which shows the instructor a big sign saying "done" or "help".
+ * - The instructor sees no text.
  */
 const LessonProgressIndicator = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
   const { glyph, screenReader } = context.theme
@@ -96,10 +98,10 @@ export const drawLessonStage = (
 }
 
 /**
- * The cache slot for the stage's drawn lines. The arguments serve only as its key: when one changes, a new, empty slot
- * is returned. The drawing itself cannot be memoized, because it takes the whole state, which changes more often.
+ * Returns the same object as last time if the arguments are the same, and otherwise a new, empty one. `cachedStage`
+ * keeps its drawing in that object.
  */
-const stageCacheEntry = memoizeLast((..._inputs: readonly unknown[]): { lines?: readonly Line[] } => ({}))
+const drawingHolderFor = memoizeLast((..._inputs: readonly unknown[]): { lines?: readonly Line[] } => ({}))
 
 /**
  * Draws the stage, or reuses the previous drawing. The stage is the most expensive part of a frame, and many keys and
@@ -107,7 +109,8 @@ const stageCacheEntry = memoizeLast((..._inputs: readonly unknown[]): { lines?: 
  */
 const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, rows: number): readonly Line[] => {
   const { session, story, playing, showsBackgroundTraffic, setupEndUs } = state.run
-  const entry = stageCacheEntry(
+  // List everything that can change the picture. The whole `state` would not do, because it changes far more often.
+  const holder = drawingHolderFor(
     session,
     story,
     playing,
@@ -120,8 +123,8 @@ const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, r
     theme,
     rows,
   )
-  entry.lines ??= drawLessonStage(state, page, size, theme, rows)
-  return entry.lines
+  holder.lines ??= drawLessonStage(state, page, size, theme, rows)
+  return holder.lines
 }
 
 const titleOf = (page: Page, task: LessonState['task']): string =>
@@ -161,7 +164,7 @@ export const PageProse = ({
   )
 }
 
-/** Where the enter key leads from the last page. Null if it leads to the home screen. */
+/** The activity to which enter leads from the last page, as the footer names it. Null for the home screen. */
 const activityAfterLastPage = (
   context: ScreenContext,
   { id, route: routeId }: Lesson,
@@ -191,40 +194,53 @@ const tipTextOf = (task: LessonState['task']): string | null => {
   return task.kind === 'puzzle' ? (task.puzzle.tips[task.tipsShown - 1] ?? null) : null
 }
 
+/**
+ * The keys and the instruction that a workshop puts in the footer, during a vote or after the instructor has answered a
+ * question. Null at other times.
+ */
+const workshopFooterOf = ({ task }: LessonState, { workshop: { role } }: ScreenContext): WorkshopFooter | null =>
+  hintsDuringVote(task, role) ?? (role === 'instructor' ? answerExplanationFooter(task) : null)
+
+/**
+ * The text for the footer's notice row. Several may compete for that row, and they are tried in order of priority. Tips
+ * go there so that the prose and the goal stay visible with them.
+ */
+const noticeOf = (state: LessonState, context: ScreenContext): string | null => {
+  const { workshop, focus, notice, size } = context
+  const tip = tipTextOf(state.task)
+  const instructorAdvice = workshop.role === 'instructor' && !tip ? instructorNotice(state, focus) : null
+  if (instructorAdvice !== null) return instructorAdvice
+  if (notice !== null) return notice
+  if (tip) return `Tip: ${tip}`
+  // A tall screen has the explanation below the prose instead.
+  const explanation = layoutOf(size).isTall ? null : taskExplanationOf(state)
+  return workshopFooterOf(state, context)?.instruction ?? explanation
+}
+
+/** Shows the current page of a lesson: its prose and task, the stage, and the footer. */
 export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
-  const { size, focus, notice, theme, course, workshop } = context
-  const { role } = workshop
+  const { size, focus, theme, course, workshop } = context
   const page = currentPageOf(state)
   const { run, lesson, task } = state
   const layout = layoutOf(size)
-  const number = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
-  // A tip is shown in the notice row, so that the prose and the goal stay visible with it.
-  const tipText = tipTextOf(task)
-  const tip = tipText ? `Tip: ${tipText}` : null
-  const indicator = <LessonProgressIndicator context={context} state={state} />
-  const workshopHints = hintsDuringVote(task, role) ?? (role === 'instructor' ? answerExplanationFooter(task) : null)
-  const [rightAnswer, explanation] = [correctionOfMissedPrediction(state), taskExplanationOf(state)]
-  // On a tall screen the footer is too far from the prose to be noticed. So a prediction's right answer and the
-  // explanation, which normally go in the footer, go directly below the prose.
-  const below = layout.isTall ? [rightAnswer, explanation].filter(text => text !== null) : []
+  const lessonNumber = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
+  const correction = correctionOfMissedPrediction(state)
+  // On a tall screen the footer is too far from the prose to be noticed. So the correction of a wrong prediction and
+  // the explanation, which normally go in the footer, go directly below the prose.
+  const textsBelowProse = layout.isTall ? [correction, taskExplanationOf(state)].filter(text => text !== null) : []
   const exerciseHints = exerciseKeyOffers(state, context)
-  const common = {
+  const frameProps = {
     context,
-    title: role === 'alone' ? lesson.title : `${number}. ${lesson.title}`,
-    indicator,
-    notice:
-      (role === 'instructor' && tip === null ? instructorNotice(state, focus) : null) ??
-      notice ??
-      tip ??
-      workshopHints?.instruction ??
-      (layout.isTall ? null : explanation),
-    aside: task.kind === 'predict' ? task.knobSummary : layout.isTall ? null : rightAnswer,
-    keys: workshopHints?.keys ?? pageKeyHints(state, page).concat(exerciseHints),
+    title: workshop.role === 'alone' ? lesson.title : `${lessonNumber}. ${lesson.title}`,
+    indicator: <LessonProgressIndicator context={context} state={state} />,
+    notice: noticeOf(state, context),
+    aside: task.kind === 'predict' ? task.knobSummary : layout.isTall ? null : correction,
+    keys: workshopFooterOf(state, context)?.keys ?? pageKeyHints(state, page).concat(exerciseHints),
     commonKeyHints: lessonCommonKeyHints(state, context, activityAfterLastPage(context, lesson, page)),
   }
   if (takesWholeWidth(page)) {
     const { lines, keys } = scrollWindowOfFullWidthPage(state, context)
-    return <Screen {...common} fullWidth={lines} keys={keys.concat(exerciseHints)} />
+    return <Screen {...frameProps} fullWidth={lines} keys={keys.concat(exerciseHints)} />
   }
   if (state.stageMode === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
     const rows = drawStoryWithSequenceDiagram(
@@ -234,12 +250,12 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
       layout.rows,
       theme,
     )
-    return <Screen {...common} fullWidth={rows} />
+    return <Screen {...frameProps} fullWidth={rows} />
   }
   const prose = (
     <>
       <PageProse state={state} isSideBySide={layout.isSideBySide} />
-      {below.map(text => (
+      {textsBelowProse.map(text => (
         <Box key={text} marginTop={1} flexShrink={0}>
           <WrappedText>
             <StyledText style="unknown">{withNoBreakSpaces(text)}</StyledText>
@@ -250,12 +266,12 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
         page={page}
         glossary={context.glossary}
         size={size}
-        takenRows={maxRowsOfTexts(below, layout) + 1}
+        takenRows={maxRowsOfTexts(textsBelowProse, layout) + 1}
       />
     </>
   )
   const stage = (rows: number): readonly Line[] => cachedStage(state, page, size, theme, rows)
   const fitsInto = (rows: number): boolean => layout.isSideBySide && pageFitsInto(state, layout, rows)
   const columns = task.kind === 'questions' && task.quiz ? questionProseWidth(task.quiz, layout) : layout.proseColumns
-  return <Screen {...common} prose={prose} proseColumns={columns} stage={stage} contentFitsIn={fitsInto} />
+  return <Screen {...frameProps} prose={prose} proseColumns={columns} stage={stage} contentFitsIn={fitsInto} />
 }

@@ -11,10 +11,11 @@ import type { Theme } from '../theme.ts'
 import { type LessonState, predictionCommandsAfterSetup } from './lesson-state.ts'
 
 /**
- * Draws a page's run as its `showList` asks, or in the stage mode that the learner has selected with `tab`.
+ * Draws a page's run as its `showList` asks, or in the stage mode that the learner has selected with `tab`. `title` is
+ * the story's heading.
  *
- * `title` is the story's heading. It is ignored before a prediction's run starts, because the story then lists the
- * upcoming requests under a heading of its own.
+ * While a prediction is still open, the story gives way to a preview of what the clients will do, which has its own
+ * heading.
  */
 export const drawPageRun = (
   state: LessonState,
@@ -27,14 +28,17 @@ export const drawPageRun = (
   if (page.showList.length === 0) return []
   const showList = entriesShownInStageMode(state.stageMode, page.showList)
   const highlighted = proseLinkTargetsOf(page.blocks, 'highlight')
-  if (task.kind !== 'predict' || task.hasRunStarted || page.showList.includes('logs')) {
+  // A prediction with `logs` needs no preview: its run is already over, and the learner answers by reading the logs.
+  const needsPreview = task.kind === 'predict' && !task.hasRunStarted && !page.showList.includes('logs')
+  if (!needsPreview) {
     const story = storyForShowList(showList, storyViewOf(run, title), run.session, theme)
     return drawStage(run, layout, theme, { story, showList, highlightedNames: highlighted })
   }
-  // The prediction's run has not started yet. The story lists what the clients will do, without revealing the outcome.
   const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
-  const canUseShowList =
-    lines.length === 0 || showList.includes('lanes') || shownNamesOfKind(showList, 'panel').length > 0
+  // The preview is drawn as the story, which the page may not ask for. So switch to the map and the story, unless that
+  // would hide a diagram: the space-time diagram (`lanes`), or one of the lab's panels.
+  const hasDiagram = showList.includes('lanes') || shownNamesOfKind(showList, 'panel').length > 0
+  const switchesToMapAndStory = lines.length > 0 && !hasDiagram
   const story = {
     ...storyViewOf(run, lines.length === 0 ? 'what happens next?' : 'what will happen'),
     lines,
@@ -42,7 +46,7 @@ export const drawPageRun = (
   }
   return drawStage(run, layout, theme, {
     story,
-    showList: canUseShowList ? showList : entriesShownInStageMode('map', showList),
+    showList: switchesToMapAndStory ? entriesShownInStageMode('map', showList) : showList,
     highlightedNames: highlighted,
   })
 }

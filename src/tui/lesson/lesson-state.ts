@@ -60,11 +60,11 @@ export type PageTaskState =
       readonly chosenIndex: number | null
       readonly hasRunStarted: boolean
       /**
-       * Whether the learner has begun to vote, which they can also do outside a workshop by pressing V. Unlike a plain
-       * answer, a vote does not start the run.
+       * Whether the learner has begun to vote. In a workshop, participants vote on the answer, discuss it with a
+       * neighbour, and vote again before they see the run. Outside a workshop, pressing V starts the same procedure.
        */
       readonly isVoting: boolean
-      /** The latest round in which the learner voted: 1 before talking to a neighbour, 2 after it, or 0 for none. */
+      /** The learner's latest round of voting: 1 before a workshop's discussion, 2 after it, or 0 for no vote yet. */
       readonly lastVoteRound: number
     }
   /** The page that reveals a prediction's answer. Both indexes are into `prediction.options`. */
@@ -93,14 +93,17 @@ export interface LessonState {
   readonly task: PageTaskState
   /** The page's run, playing or paused, with its story. */
   readonly run: StageRun
-  /** The knob settings with which the page opened, so that tips can tell which knobs have since been set. */
+  /**
+   * The knob settings with which the page opened. A tip compares with them, so as not to ask for a change that the
+   * learner has already made.
+   */
   readonly openingSettings: KnobSettings
   readonly stageMode: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
   readonly scrolledRows?: number
   /** Whether the learner has been warned that the task is unfinished, so that the next enter skips it. */
   readonly hasWarnedAboutSkipping: boolean
-  /** The state of the lesson's quiz, kept while the learner goes back to reread a page. */
+  /** The state of the lesson's quiz, kept in memory while the learner goes back to reread a page. */
   readonly savedQuestions: Extract<PageTaskState, { readonly kind: 'questions' }> | null
 }
 
@@ -117,9 +120,15 @@ export const withTaskChanges = <T extends PageTaskState>(
     draft.task = { ...task, ...change }
   })
 
-/** True on two pages: the last of the main path, and the last of the optional ones. `skipped` pages do not count. */
-export const isAtEndOfMainPathOrLesson = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
-  lesson.pages.slice(page + 1).every(({ skipped, optional }) => skipped || (optional && !lesson.pages[page]?.optional))
+/**
+ * Whether the lesson ends after this page. Pages that a workshop or a route leaves out (`skipped`) are ignored.
+ * Optional pages count only for a learner who is already on one, so a lesson also ends with its last required page.
+ */
+export const isAtEndOfMainPathOrLesson = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean => {
+  const isOnOptionalPage = lesson.pages[page]?.optional
+  const laterPages = lesson.pages.slice(page + 1).filter(({ skipped }) => !skipped)
+  return isOnOptionalPage ? laterPages.length === 0 : laterPages.every(({ optional }) => optional)
+}
 
 /** Whether no page comes before this one, apart from those that a workshop or a route leaves out (`skipped`). */
 export const isFirstPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
@@ -221,7 +230,10 @@ export const createPredictionRun = (lab: Lab, { run }: PredictionQuestion, shows
  */
 const MAX_SEEK_EVENTS = 200_000
 
-/** Seeks to the moment when the condition first holds. Returns the session unchanged if it never does. */
+/**
+ * Seeks to the moment when the condition first holds. Returns the session unchanged if that moment does not come within
+ * `MAX_SEEK_EVENTS`.
+ */
 const seekToCondition = (session: LabSession, condition: string | null): LabSession => {
   if (condition === null) return session
   const wanted = parseCondition(condition, session.lab.names)
@@ -252,9 +264,9 @@ const initialDataWrittenAtUs = ({ session }: StageRun): number =>
 /** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (page: Page, task: PageTaskState, lab: Lab, before: StageRun | null): StageRun => {
   if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
-  // Stop short of the events to predict: run only the set-up (before `setupEndUsOf`), and any faults that directly
-  // follow it. A page that shows the machines' `logs` gets the finished run instead, because the learner answers from
-  // those logs.
+  // Stop short of the events to predict: run only the lab's set-up, such as the first election, and any faults that
+  // directly follow it. A page that shows the machines' `logs` gets the finished run instead, because the learner
+  // answers from those logs.
   if (task.kind === 'predict' && !page.showList.includes('logs')) {
     const { run: declaredRun } = task.prediction
     const later = predictionCommandsAfterSetup(lab, task.prediction)
@@ -312,17 +324,19 @@ const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress
   inheritsRun(lesson, page) ? initialLessonStateAt(lesson, lab, page - 1, progress, null).run : null
 
 /**
- * Creates the state for the page with this index, which is clamped to the lesson. A page that does not start its own
- * run continues `previousRun` or, if that is null, the run with which the previous page opens.
+ * Creates the state for the page at `pageIndex`, which is clamped to the lesson.
+ *
+ * A page that does not start its own run continues `previousRun` or, if that is null, the run with which the previous
+ * page opens. The page after a puzzle always starts afresh, because the puzzle's run belongs to another lab.
  */
 export const initialLessonStateAt = (
   lesson: Lesson,
   lab: Lab,
-  page: number,
+  pageIndex: number,
   progress: Progress,
   previousRun: StageRun | null,
 ): LessonState => {
-  const index = Math.max(0, Math.min(page, lesson.pages.length - 1))
+  const index = Math.max(0, Math.min(pageIndex, lesson.pages.length - 1))
   const target = pageAt(lesson, index)
   const task = initialTaskState(target, lesson, lab, progress)
   const run = openingRunOf(
@@ -345,11 +359,12 @@ export const initialLessonStateAt = (
 }
 
 /**
- * The index of the page where the learner left off. A lesson that a route or a workshop has shortened has its own saved
- * position.
+ * The index of the page where the learner left off. The lesson starts again if that page no longer exists, or if a
+ * route or a workshop leaves it out (`skipped`).
  *
- * The lesson starts again if the saved page no longer exists or is skipped. A full lesson that is finished also starts
- * again, unless the learner is midway through an optional page.
+ * A finished lesson also starts again, unless the learner is midway through an optional page. This does not apply to an
+ * excerpt, which is a lesson that a route or a workshop has shortened. All excerpts of a lesson share one saved
+ * position, separate from that of the full lesson.
  */
 export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
   const { page, excerptPage, status, pagesRead } = lessonProgress(progress, lesson.id)
@@ -363,8 +378,11 @@ export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
 
 /**
  * Updates the state after the lesson's files have changed. The learner stays on the page with the same id or, if that
- * id is gone, at the same position. The run and the answers are kept, unless the change affects the lab, the puzzle,
- * the quiz, this page's task or how its run starts.
+ * id is gone, at the same position. What else is kept depends on the change:
+ * - After a change to the lab or the puzzle, the page opens afresh.
+ * - After a change to the quiz, or to this page's task or set-up, the task starts again. The current run goes on,
+ *   unless the page starts its own.
+ * - After any other change, the run and the answers are kept.
  */
 export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab, progress: Progress): LessonState => {
   const before = currentPageOf(state)

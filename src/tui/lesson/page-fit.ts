@@ -8,8 +8,8 @@ import { wrapText } from '../wrap-text.ts'
 import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 
 /**
- * An upper bound on the rows of a page's prose and task box, for `pageFitsInto`. Infinity means unknown: only the boxes
- * of goals and of a prediction's answer are measured here.
+ * An upper bound on the rows of a page's prose and task box. Only two kinds of page are measured: those with goals, and
+ * those that reveal a prediction's answer. All others get Infinity.
  */
 const maxPageProseRows = (state: LessonState, columns: number): number => {
   const { task } = state
@@ -34,16 +34,14 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
 }
 
 /**
- * Whether a page's prose and panels are sure to fit into `rows` rows. The screen asks this when its footer needs to
- * take a few rows from `layout.rows`.
- *
- * On a tall screen (28 rows or more) only the panels are measured. The prose has rows to spare there, because it is
- * written to fit a terminal of 24 rows.
+ * Whether a page still fits when a tall footer leaves it only `rows` of the usual `layout.rows`. The prose is only
+ * estimated, generously, so a page that would just fit may get false.
  */
 export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): boolean => {
+  // The prose is written for a terminal of 24 rows. A tall one has at least 4 more, so assume that it fits there.
   if (!layout.isTall && maxPageProseRows(state, layout.proseColumns) > rows) return false
   const options = { showList: entriesShownInStageMode(state.stageMode, currentPageOf(state).showList) }
-  const slots = layOutStage(state.run, { ...layout, rows }, options)
-  const allSlotsFit = slots.every(({ top, height }) => top + height <= rows)
-  return allSlotsFit && slots.length === layOutStage(state.run, layout, options).length
+  const panels = layOutStage(state.run, { ...layout, rows }, options)
+  const isAnyPanelDropped = panels.length !== layOutStage(state.run, layout, options).length
+  return !isAnyPanelDropped && panels.every(({ top, height }) => top + height <= rows)
 }

@@ -34,13 +34,16 @@ const layout = layoutOf({ columns: 80, rows: 24 })
 const theme = createTheme({ colour: false, unicode: true, screenReader: false })
 
 /**
- * Checks a lesson's pages at 80x24. It reports content that would be cut off, `[words](stage:NAME)` links with nothing
- * to highlight, and puzzle solutions that need faster reactions than a person has. Text that overflows a server's card
- * on the map is reported only once per lesson.
+ * Finds the problems that would show only when a lesson's pages are on the screen, in a terminal of 80x24:
+ * - content that is cut off
+ * - `[words](stage:NAME)` links with nothing to highlight
+ * - a puzzle's solution that plays too fast for a person to press its keys in time
  */
 export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem[] => {
   const progress = progressWithLongestAnswers(lesson, lab)
-  const reported = new Set<string>()
+  // Overlong text on the map tends to recur from page to page, so each card and each text is reported at most once.
+  const seenCardIds = new Set<string>()
+  const seenTexts = new Set<string>()
   let before: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {
     const state = initialLessonStateAt(lesson, lab, index, progress, before)
@@ -50,9 +53,10 @@ export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem
     const rows = Math.max(...statesToMeasure(state).map(countProseRows))
     const proseError = `this page needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words, or move some below "### More"`
     const cards = overfullCards(state, page).flatMap(({ id, text, room }) => {
-      const isReported = reported.has(id) || reported.has(text)
-      reported.add(id).add(text)
-      if (isReported) return []
+      const isRepeat = seenCardIds.has(id) || seenTexts.has(text)
+      seenCardIds.add(id)
+      seenTexts.add(text)
+      if (isRepeat) return []
       return `the card of ${id} has room for ${room} characters, and "${text}" has more; shorten it with "cards" or "words" in the lab`
     })
     return [...(rows > layout.rows ? [proseError] : []), ...cards, ...explanationFitErrors(state), ...paceErrors(state)]
@@ -81,7 +85,7 @@ const paceErrors = (state: LessonState): readonly string[] =>
       ]
     : []
 
-/** The servers' cards on the map whose text does not fit. A page of questions shows no map, so it is not checked. */
+/** The cards on the map that are too narrow for their text. A page of questions shows no map, so it has none. */
 const overfullCards = ({ run, task }: LessonState, { showList }: Page): ReturnType<typeof cardsWithOverlongText> =>
   task.kind === 'questions' ? [] : cardsWithOverlongText(run, layout, showList)
 
@@ -112,8 +116,8 @@ const afterSolving = (state: LessonState, task: PuzzleTaskState): LessonState =>
 }
 
 /**
- * The states in which a page must fit. A puzzle has two: unsolved and solved. A page of questions has one for each
- * question.
+ * The states in which a page's prose must fit the terminal. A puzzle has two: unsolved and solved. A page of questions
+ * has one for each question.
  */
 const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   const { task } = state

@@ -30,7 +30,7 @@ it('a long "More" scrolls beside the picture', () => {
   const stage = (): readonly string[] => trial.rows.slice(2, -3).map(row => row.slice(34).trimEnd())
   const words = (): string => trial.rows.map(row => row.slice(0, 32).trim()).join(' ')
   const picture = stage()
-  trial.press('?').choose('about')
+  trial.press('?').choose('further-reading')
   const top = words()
   expect(top).toContain('↓ more below')
   trial.press('down down down')
