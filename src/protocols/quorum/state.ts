@@ -11,15 +11,12 @@ import type { QuorumMessage } from './messages.ts'
 /** Versions of a key that this node holds for an unreachable replica, until hinted handoff delivers them. */
 export type HandoffHint = { readonly replica: NodeId; readonly key: string; readonly item: VersionedItem }
 
-/**
- * The state of a quorum node that survives a crash: its data, its hints, the counters that give each write a unique id,
- * and its decisions to accept or refuse recent writes.
- */
+/** The state of a quorum node that survives a crash. */
 export type QuorumDisk = {
   /**
-   * The writer's name in this node's dots: its incarnation id. A dot, the id of a write, is this name and a counter.
-   * The name changes after a disk loss and, unless `conflict` is `lww`, after every crash, because counters may be
-   * lost.
+   * The name under which this node issues the ids of writes. Such an id, called a dot, is this name plus a counter from
+   * `writeCounters`. The name starts as the node's id. `handleStart` changes it when a restart may have set the
+   * counters back, so that a new write is not mistaken for an earlier one.
    */
   actor: string
   /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
@@ -31,8 +28,9 @@ export type QuorumDisk = {
   /** While this node recovers from a lost disk, the nodes whose data it has copied so far. Otherwise absent. */
   recoveredFromNodes?: NodeId[]
   /**
-   * The writes recently accepted or refused, so that a duplicate gets the same decision. Kept only if the store is
-   * configured to refuse writes when too few replicas can be reached.
+   * The writes recently accepted or refused. A refusal promises the client that the write will never take effect, so a
+   * duplicate of the call must get the same decision, even after a crash. Kept only if the store is configured to
+   * refuse writes when too few replicas can be reached.
    */
   admissions: AdmissionRecord
 }
@@ -42,17 +40,21 @@ export type ReplicaProgress = {
   readonly intendedReplica: NodeId
   // The node that is asked: the intended replica or, in a sloppy quorum, a fallback node that takes its place.
   contactedNode: NodeId
-  // Whether `contactedNode` has answered the original request, by acknowledging the write or replying to the read. If a
-  // read then writes its result back, that second acknowledgement sets only `stored`.
+  /** Whether `contactedNode` has acknowledged the write, or replied to the read. */
   replied: boolean
-  /** Whether `contactedNode` is known to have stored the new write, or the result that a read writes back. */
+  /**
+   * Whether `contactedNode` is known to have stored the request's value. For a write this equals `replied`. For a read
+   * it is set later, if the read writes its result back to the replicas.
+   */
   stored: boolean
   /** The versions of the key that `contactedNode` returned to a read. */
   item: VersionedItem | null
 }
 
+/** A client's read or write that this node coordinates: it asks the key's replicas, and collects their replies. */
 export type CoordinatedRequest = {
   readonly kind: 'read' | 'write'
+  /** Matches the replicas' replies to this request. `call.op` would not do, because a client's retries share it. */
   readonly id: string
   /** The caller, which gets the reply. */
   readonly from: NodeId
@@ -84,10 +86,16 @@ export type QuorumMemory = {
   isHandoffTimerSet: boolean
 }
 
-/** Starts a round of pings, by which a node learns which peers are down. Traces call this timer `probe`. */
+/**
+ * Starts a round of pings, which probe whether peers are up. The value must stay, because users' scripts see it in
+ * traces.
+ */
 export const PING_TIMER = 'probe'
 
-/** Timers cannot be renamed, because their names appear in traces and seed their random delays. */
+/**
+ * The timers of a quorum node. They cannot be renamed, because users' scripts see the names in traces. A name also
+ * seeds any random delay of its timer, so a new one could change a saved run.
+ */
 export type QuorumTimer =
   /** Suspects the replicas that have not answered the request with this id within `replicaTimeoutMs`. */
   | `late:${string}`
@@ -103,6 +111,7 @@ export type QuorumTimer =
 export type QuorumState = ProtocolState<QuorumDisk, QuorumMemory>
 export type QuorumOutbox = Outbox<QuorumMessage, QuorumTimer>
 
+/** Creates the state of a starting node. `disk` is undefined at the first start and after a disk loss. */
 export const bootQuorum = (
   self: NodeId,
   peers: readonly NodeId[],
@@ -148,13 +157,14 @@ export const replicasOfKey = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, ke
 
 export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
 
-/** Advances the key's write counter, and returns a dot: the unique id of a new write to `key`. */
+/** Advances the key's write counter, and returns a dot: an id for a new write, unique among the writes to `key`. */
 export const allocateDot = (disk: QuorumDisk, key: string): Dot => {
   const n = (Object.hasOwn(disk.writeCounters, key) ? (disk.writeCounters[key] ?? 0) : 0) + 1
   disk.writeCounters[key] = n
+  // `actor` is the node's id, with a suffix if a restart may have set the counters back.
   return { node: disk.actor, n }
 }
 
-/** This node's own versions of a key, or null if it has none. Hints held for other nodes do not count. */
+/** This node's own copy of a key, or null if it has none. Hints held for other nodes do not count. */
 export const storedItem = (disk: QuorumDisk, key: string): VersionedItem | null =>
   Object.hasOwn(disk.items, key) ? (disk.items[key] ?? null) : null

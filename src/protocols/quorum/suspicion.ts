@@ -4,8 +4,8 @@ import { msToDelay } from '../shared/timer.ts'
 import { handOffHints } from './replica.ts'
 import { isSuspectedDown, PING_TIMER, type QuorumOutbox, type QuorumState } from './state.ts'
 
-// Failure detection. A timeout proves nothing, so a slow node is suspected too. Failure is a local notion here, as in
-// Dynamo (section 4.8.3): all that matters to a node is whether another node responds to it.
+// This file is a quorum node's failure detector. A node suspects any peer that does not respond in time, whether that
+// peer is down, cut off or merely slow. Each node judges for itself, as in Dynamo (section 4.8.3).
 
 const SUSPECT_PING_INTERVAL_MS = 200
 

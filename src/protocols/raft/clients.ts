@@ -61,8 +61,8 @@ const stateForLocalRead = (state: RaftState): KvMachineState | null => {
 }
 
 /**
- * The state machine with the whole log applied, including uncommitted entries. Raft never exposes this state, but
- * MongoDB and Redis do.
+ * A copy of the state machine with the whole log applied, including uncommitted entries. Raft proper never exposes this
+ * state. It serves the modes of `reads` and `writes` that imitate weaker stores, such as MongoDB.
  */
 const speculativeState = ({ disk, memory }: RaftState): KvMachineState => {
   const machine = copyJson(memory.machine)

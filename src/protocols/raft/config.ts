@@ -57,7 +57,7 @@ export const raftOptions = defineOptions({
     doc: 'A leader that hears from no majority for an election timeout steps down, and a server that has heard from a leader within the minimum election timeout refuses to vote (dissertation, sections 6.2 and 4.2.3).',
   }),
   reads: enumOption(['read-index', 'lease', 'local', 'connected', 'uncommitted', 'nearest', 'read-only'], {
-    doc: 'Who answers a read: the leader after a majority has confirmed that it leads, the leader alone while its lease lasts, or any server at once, which may be stale (dissertation, section 6.4). The others are not Raft. With connected, any server that knows a leader answers (ZooKeeper). With uncommitted, the leader answers from its whole log, committed or not, and with nearest any server does (MongoDB). With read-only, any server answers, and one without a leader uses its whole log (ZooKeeper in read-only mode).',
+    doc: 'Who answers a read. Raft has three modes (dissertation, section 6.4). With read-index, the leader answers once a majority has confirmed that it leads. With lease, the leader answers alone while its lease lasts. With local, any server answers at once, and may be stale. Four more modes imitate other systems. With connected, any server that is connected to a leader answers (ZooKeeper). With read-only, a server without a leader answers too, from its whole log, committed or not (ZooKeeper in read-only mode). With uncommitted, the leader answers from its whole log (MongoDB). With nearest, whichever server the client asks answers from its whole log (the MongoDB read preference of that name).',
   }),
   writes: enumOption(['committed', 'uncommitted'], {
     doc: 'When the leader confirms a write: once it is committed, or at once, so that a failover can lose it (not Raft, but MongoDB with w:1).',
@@ -74,7 +74,8 @@ export const raftOptions = defineOptions({
     default: 32,
     doc: 'Entries that stay in the log behind a snapshot, so that a server slightly behind needs no snapshot.',
   }),
-  // Reproducing Figure 8 of the Raft paper requires sending entries one at a time.
+  // Labs set this to 1 to reproduce Figure 8 of the Raft paper, in which a leader replicates an old entry without any
+  // entry of its own term. A larger batch would carry the leader's no-op along with the old entry.
   maxBatch: numberOption({
     integer: true,
     min: 1,
@@ -99,6 +100,7 @@ export const minElectionTimeoutUs = (config: RaftConfig): number => msToUs(confi
 
 /**
  * Whether vote requests are ignored by a leader, and by a server that has recently heard from one (dissertation,
- * section 4.2.3). Lease reads would be unsafe without this rule.
+ * section 4.2.3). Lease reads would be unsafe without this rule. `checkQuorum` includes it, as in etcd: a leader that
+ * loses its majority then steps down by itself, so its followers can afford to stay loyal.
  */
 export const hasLeaderStickiness = ({ checkQuorum, reads }: RaftConfig): boolean => checkQuorum || reads === 'lease'

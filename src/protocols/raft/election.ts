@@ -116,10 +116,11 @@ const createRequestVote = ({ disk, memory }: RaftState, term: number, pre: boole
 })
 
 /**
- * Moves `leaderHeardUs` back to the present if the clock has jumped backwards. Otherwise `hasRecentLeaderContact` would
- * stay true until the clock had caught up.
+ * Call this before `hasRecentLeaderContact`. If the clock has jumped backwards, `leaderHeardUs` may lie in the future,
+ * and would count as recent until the clock had caught up. This function then sets it to `now`.
  */
-export const clampLeaderHeardTime = ({ memory }: RaftState, now: number): void => {
+export const correctForBackwardClockJump = ({ memory }: RaftState, now: number): void => {
+  // A leader needs no correction, because `hasRecentLeaderContact` is always true for it.
   if (memory.role !== 'leader' && memory.leaderHeardUs !== null && memory.leaderHeardUs > now)
     memory.leaderHeardUs = now
 }
@@ -138,6 +139,27 @@ const grantVote = (state: RaftState, candidate: NodeId, out: RaftOutbox): void =
   if (memory.role !== 'leader') armElectionTimer(state, out)
 }
 
+const createVoteReply = ({ disk }: RaftState, request: RequestVote, voteGranted: boolean): RequestVoteReply => ({
+  t: 'request-vote-reply',
+  term: disk.currentTerm,
+  voteGranted,
+  pre: request.pre,
+  forTerm: request.term,
+})
+
+/**
+ * Tells the sender of a PreVote whether this server would vote for it in a real election. The server's term and vote
+ * stay as they are (Ongaro's dissertation, section 9.6).
+ */
+const answerPreVote = (state: RaftState, from: NodeId, m: RequestVote, now: number, out: RaftOutbox): void => {
+  if (m.term <= state.disk.currentTerm || !isCandidateLogUpToDate(m, state.disk)) {
+    out.send(from, createVoteReply(state, m, false))
+    return
+  }
+  correctForBackwardClockJump(state, now)
+  out.send(from, createVoteReply(state, m, !hasRecentLeaderContact(state, now)))
+}
+
 /** RequestVote RPC, receiver implementation (Figure 2), and PreVote. Call it after `adoptHigherTerm`. */
 export const receiveRequestVote = (
   state: RaftState,
@@ -146,23 +168,13 @@ export const receiveRequestVote = (
   now: number,
   out: RaftOutbox,
 ): void => {
-  const { disk, memory } = state
-  const { breakRule } = memory.config
-  const upToDate = isCandidateLogUpToDate(m, disk)
-  const reply = (voteGranted: boolean): RequestVoteReply => ({
-    t: 'request-vote-reply',
-    term: disk.currentTerm,
-    voteGranted,
-    pre: m.pre,
-    forTerm: m.term,
-  })
-  if (m.pre) {
-    // PreVote: say whether this server would grant the vote, but keep its term and vote (dissertation, section 9.6).
-    const isEligible = m.term > disk.currentTerm && upToDate
-    if (isEligible) clampLeaderHeardTime(state, now)
-    out.send(from, reply(isEligible && !hasRecentLeaderContact(state, now)))
+  const { pre: isPreVote } = m
+  if (isPreVote) {
+    answerPreVote(state, from, m, now, out)
     return
   }
+  const { disk, memory } = state
+  const { breakRule } = memory.config
   // Figure 2, step 1: reply false if term < currentTerm (5.1). Step 2: if votedFor is null or candidateId, and
   // candidate's log is at least as up-to-date as receiver's log, grant vote (5.2, 5.4).
   //
@@ -170,10 +182,10 @@ export const receiveRequestVote = (
   // this server has a live leader (`hasLeaderStickiness`), and the vote is then refused because the terms differ.
   const isVoteFree = disk.votedFor === null || disk.votedFor === m.candidateId || breakRule === 'vote-twice'
   const canVote = m.term === disk.currentTerm && isVoteFree
-  const voteGranted = canVote && (upToDate || breakRule === 'skip-log-check')
+  const voteGranted = canVote && (isCandidateLogUpToDate(m, disk) || breakRule === 'skip-log-check')
   if (voteGranted) grantVote(state, m.candidateId, out)
   else if (canVote) out.note(NOTE_TEXTS.refusesVote, { candidate: from })
-  sendRaftMessageWhenDurable(state, out, from, reply(voteGranted))
+  sendRaftMessageWhenDurable(state, out, from, createVoteReply(state, m, voteGranted))
 }
 
 /**

@@ -13,7 +13,13 @@ import {
   termAt,
   truncateFrom,
 } from './log.ts'
-import type { AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply } from './messages.ts'
+import {
+  type AppendEntries,
+  type AppendEntriesReply,
+  type InstallSnapshot,
+  type InstallSnapshotReply,
+  STALE_TERM_ROUND,
+} from './messages.ts'
 import type { RaftOutbox, RaftState } from './state.ts'
 
 // This file is a follower's side of replication: AppendEntries and InstallSnapshot (Raft paper, sections 5.3 and 7).
@@ -36,11 +42,11 @@ const followLeader = (state: RaftState, leaderId: NodeId, now: number, out: Raft
 }
 
 /**
- * Replaces the echo of `round` and `sentUs` when this server rejects a message from an earlier term. The old leader may
- * have been elected again in the current term. It would take a real echo for a fresh acknowledgement, and use it to
- * confirm reads and extend its lease.
+ * Marks a reply as acknowledging nothing. An ordinary reply copies the `round` and `sentUs` of the leader's message,
+ * and the leader takes that as proof that it still led when it sent the message. The rejection of a message from an
+ * earlier term must not give that proof, so it carries these values instead.
  */
-const zeroRoundAndSendTime = { round: 0, sentUs: 0 } as const
+const noAcknowledgement = { round: STALE_TERM_ROUND, sentUs: 0 } as const
 
 /** AppendEntries RPC, receiver implementation (Raft paper, Figure 2). */
 export const receiveAppendEntries = (
@@ -65,7 +71,7 @@ export const receiveAppendEntries = (
   }
   // Figure 2, step 1: reply false if term < currentTerm (5.1).
   if (m.term < disk.currentTerm) {
-    out.send(from, { ...baseReply, ...zeroRoundAndSendTime })
+    out.send(from, { ...baseReply, ...noAcknowledgement })
     return
   }
   followLeader(state, m.leaderId, now, out)
@@ -98,7 +104,7 @@ const storeEntries = (state: RaftState, { entries, prevLogIndex }: AppendEntries
   const { disk, memory } = state
   for (const [i, entry] of entries.entries()) {
     const index = prevLogIndex + 1 + i
-    // Discarded entries were committed, so they match the leader's.
+    // Entries that a snapshot has replaced were committed, so they match the leader's.
     if (index <= disk.lastDiscardedIndex) continue
     const localTerm = termAt(disk, index)
     // Raft paper, Figure 2, step 3: if an existing entry conflicts with a new one (same index but different terms),
@@ -134,7 +140,7 @@ export const receiveSnapshot = (
   }
   // Figure 13, step 1: reply immediately if term < currentTerm.
   if (m.term < disk.currentTerm) {
-    out.send(from, { ...reply, ...zeroRoundAndSendTime })
+    out.send(from, { ...reply, ...noAcknowledgement })
     return
   }
   followLeader(state, m.leaderId, now, out)
@@ -154,8 +160,9 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
   // entries following it and reply.
   if (termAt(disk, lastIncludedIndex) === lastIncludedTerm) discardThrough(disk, lastIncludedIndex)
   else {
-    // The snapshot may hold other entries in place of the uncommitted ones. `truncateFrom` stops counting those as
-    // durable, and forgets the clients' writes that wait for them.
+    // This server's uncommitted entries may differ from the leader's. Delete them with `truncateFrom` first, for its
+    // bookkeeping: it stops counting their indices as synced to disk, and drops any replies that this server still owes
+    // for them from its own time as leader.
     truncateFrom(state, memory.commitIndex + 1)
     // Figure 13, step 7: discard the entire log.
     disk.log = []

@@ -5,7 +5,7 @@ import { applyCommitted } from './apply.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { formatEntriesForCard } from './format-log.ts'
 import { appendEntry, durableIndex, entryAt, lastIndexWithTermAtMost, lastLogIndex, termAt } from './log.ts'
-import type { AppendEntriesReply, RaftEntry, ReplicationReply } from './messages.ts'
+import { type AppendEntriesReply, type RaftEntry, type ReplicationReply, STALE_TERM_ROUND } from './messages.ts'
 import {
   enterProbeState,
   enterReplicateState,
@@ -144,6 +144,8 @@ export const sendHeartbeats = (state: RaftState, now: number, out: RaftOutbox): 
  * Raft paper, Figure 2, leaders: "if there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and
  * log[N].term == currentTerm: set commitIndex = N". Entries of earlier terms are never committed by counting replicas,
  * but only along with an entry of the current term (section 5.4.2).
+ *
+ * The option `breakRule` can inject a bug into either rule: `commit-minority` or `commit-old-term`.
  */
 export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   const { disk, memory } = state
@@ -159,7 +161,8 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   if (commitsOwnTerm && commitsEarlierTerms) {
     const entries = formatEntriesForCard(disk, commitIndex + 1, noOpIndex - 1)
     const followersWithEntry = memory.peers.filter(id => (memory.progress[id] as FollowerProgress).matchIndex >= n)
-    out.note('commits earlier entries', { by: followersWithEntry, own: formatEntriesForCard(disk, n, n), entries })
+    const entryOfOwnTerm = formatEntriesForCard(disk, n, n)
+    out.note('commits earlier entries', { by: followersWithEntry, own: entryOfOwnTerm, entries })
   }
   memory.commitIndex = n
   applyCommitted(state, out)
@@ -169,8 +172,11 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
  * Whether the leader has not heard from a majority for the minimum election timeout, and should step down
  * (Ongaro's dissertation, section 6.2).
  */
-export const hasLostQuorum = ({ memory }: RaftState, now: number): boolean =>
-  now - highestReachedByMajority(memory, now, 'heardUs') >= minElectionTimeoutUs(memory.config)
+export const hasLostQuorum = ({ memory }: RaftState, now: number): boolean => {
+  // The leader is part of the majority, and counts as heard from just now.
+  const majorityHeardUs = highestReachedByMajority(memory, now, 'heardUs')
+  return now - majorityHeardUs >= minElectionTimeoutUs(memory.config)
+}
 
 /** Records in the trace that a follower has acknowledged an entry, and how many more must do so to commit it. */
 const traceAcknowledgement = (state: RaftState, peer: NodeId, index: number, out: RaftOutbox): void => {
@@ -246,9 +252,10 @@ export const receiveFollowerReply = (
   out: RaftOutbox,
 ): void => {
   const progress = state.memory.progress[from]
-  // Round 0 marks the rejection of a message that this server sent in an earlier term. Such a reply carries the current
-  // term, so the check of terms has let it through.
-  const answersEarlierTerm = reply.round === 0
+  // This server may have led an earlier term too. A follower rejects a delayed message from that term with the
+  // follower's own term, which is the current one. So only the follower's mark, `STALE_TERM_ROUND`, shows that such a
+  // reply is out of date.
+  const answersEarlierTerm = reply.round === STALE_TERM_ROUND
   if (progress === undefined || answersEarlierTerm) return
   recordFollowerContact(progress, reply, now)
   if (reply.t === 'install-snapshot-reply') {

@@ -9,13 +9,20 @@ import type { KvCommand, KvMachineState } from '../shared/kv-machine.ts'
 export type RaftEntry = { readonly term: number; readonly command: KvCommand | null }
 
 /**
- * The fields of a leader's message that the follower echoes in its reply.
+ * The fields that a follower copies from a leader's message into its reply. They tell the leader how recently the
+ * follower still accepted it as leader.
  *
  * `round` is the number of the current heartbeat round, counted from 1. The leader uses these rounds to confirm that it
  * still leads before it serves reads. `sentUs` is the send time on the leader's clock, and a lease counts from that
- * time. A follower answers a message of an earlier term with round 0, which confirms nothing.
+ * time.
  */
 type EchoedHeartbeatFields = { readonly round: number; readonly sentUs: number }
+
+/**
+ * The `round` with which a follower rejects a leader's message from an earlier term. Real heartbeat rounds start at 1,
+ * so the leader cannot mistake this reply for an acknowledgement.
+ */
+export const STALE_TERM_ROUND = 0
 
 export type RequestVote = {
   readonly t: 'request-vote'
@@ -33,7 +40,7 @@ export type RequestVoteReply = {
   readonly voteGranted: boolean
   /** Whether the request was a PreVote. */
   readonly pre: boolean
-  /** The term for which the vote was requested. `term` is the voter's current term, which may differ. */
+  /** The term for which the vote was requested. `term`, the voter's own, differs after a PreVote or a late request. */
   readonly forTerm: number
 }
 
@@ -71,7 +78,7 @@ export type AppendEntriesReply = EchoedHeartbeatFields & {
 
 /**
  * Carries the leader's whole snapshot in one message, so the chunking fields `offset` and `done` of the Raft paper's
- * Figure 13 are omitted.
+ * Figure 13 are omitted. Like AppendEntries, it also serves as a heartbeat.
  */
 export type InstallSnapshot = EchoedHeartbeatFields & {
   readonly t: 'install-snapshot'
@@ -119,20 +126,31 @@ const describeAppend = ({ term, entries }: AppendEntries): MessageInfo => {
   return messageInfo(`${label} +${entries.length}`, 'replicate', bytesOfEntries(entries), op)
 }
 
-/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
+const messageInfoWithoutPayload = (info: Pick<MessageInfo, 'label' | 'purpose' | 'word'>): MessageInfo =>
+  messageInfo(info.label, info.purpose, 0, null, info.word)
+
+/**
+ * Gives a message its `label` on the screen, a shorter `word` for the map, its category of traffic and its size in
+ * bytes.
+ */
 export const describeRaftMessage = (m: RaftMessage): MessageInfo => {
   switch (m.t) {
     case 'append-entries':
       return describeAppend(m)
-    case 'append-entries-reply': {
-      const [verdict, word] = m.success ? ['ok', 'yes'] : ['no', 'no']
-      return messageInfo(`${verdict} t${m.term} i${m.index}`, 'acknowledge', 0, null, word)
+    case 'append-entries-reply':
+      return messageInfoWithoutPayload({
+        label: `${m.success ? 'ok' : 'no'} t${m.term} i${m.index}`,
+        purpose: 'acknowledge',
+        word: m.success ? 'yes' : 'no',
+      })
+    case 'request-vote': {
+      const label = `${m.pre ? 'PreVote' : 'RequestVote'} t${m.term}`
+      return messageInfoWithoutPayload({ label, purpose: 'election', word: 'vote?' })
     }
-    case 'request-vote':
-      return messageInfo(`${m.pre ? 'PreVote' : 'RequestVote'} t${m.term}`, 'election', 0, null, 'vote?')
     case 'request-vote-reply': {
       const vote = `${m.pre ? 'pre-vote' : 'vote'} t${m.forTerm}`
-      return messageInfo(m.voteGranted ? vote : `no ${vote}`, 'election', 0, null, m.voteGranted ? 'yes' : 'no')
+      const label = m.voteGranted ? vote : `no ${vote}`
+      return messageInfoWithoutPayload({ label, purpose: 'election', word: m.voteGranted ? 'yes' : 'no' })
     }
     case 'install-snapshot':
       return messageInfo(`InstallSnapshot t${m.term} i${m.lastIncludedIndex}`, 'repair', simulatedJsonBytes(m.data))

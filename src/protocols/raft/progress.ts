@@ -1,11 +1,10 @@
 import type { ReplicationReply } from './messages.ts'
 
 /**
- * The leader's replication state for one follower: nextIndex and matchIndex (Figure 2), and one of etcd's three states
- * (`tracker/progress.go`). Only the functions in this file change it.
+ * The leader's replication state for one follower (Raft paper, Figure 2), modelled on etcd's `tracker/progress.go`.
  *
- * Invariant: matchIndex < nextIndex. The code does not enforce it against a lab's faults that corrupt the leader's
- * state, or that make a leader lose its disk and win the same term again.
+ * Only the functions in this file change it. They keep matchIndex < nextIndex, but do not assert it, because a lab may
+ * damage the leader's state on purpose and the run must go on.
  */
 export type FollowerProgress = {
   /** The next entry to send. */
@@ -22,10 +21,11 @@ export type FollowerProgress = {
   /** When the latest snapshot was sent, on the leader's clock. */
   snapshotSentUs: number
   /**
-   * `ackedRound` is the latest heartbeat round that the follower has acknowledged. `ackedSentUs` is the send time, on
-   * the leader's clock, of the latest message that the follower has replied to.
+   * The latest round of heartbeats that the follower has acknowledged. The leader starts a round to confirm that it
+   * still leads before it serves a read.
    */
   ackedRound: number
+  /** When the leader sent the latest message that the follower has replied to, on the leader's clock. */
   ackedSentUs: number
   /** When the follower last replied, on the leader's clock. It starts as the time of the leader's election. */
   heardUs: number

@@ -50,7 +50,7 @@ import { hasLeaderStickiness, type RaftConfig } from './config.ts'
 import {
   armElectionTimer,
   becomeFollower,
-  clampLeaderHeardTime,
+  correctForBackwardClockJump,
   handleElectionTimeout,
   hasRecentLeaderContact,
   receiveRequestVote,
@@ -80,7 +80,7 @@ const adoptHigherTerm = (state: RaftState, m: RaftMessage, now: number, out: Raf
   if (!('term' in m) || m.term <= state.disk.currentTerm) return
   if (m.t === 'request-vote' && m.pre) return
   if (m.t === 'request-vote' && hasLeaderStickiness(state.memory.config)) {
-    clampLeaderHeardTime(state, now)
+    correctForBackwardClockJump(state, now)
     if (hasRecentLeaderContact(state, now)) return
   }
   becomeFollower(state, m.term, out)
@@ -161,14 +161,14 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
 }
 
 /**
- * How many entries at the end of the log are searched for uncommitted writes to show. The limit keeps the view cheap,
- * at the price of missing older writes.
+ * How many entries at the end of the log are searched for uncommitted writes to show. The number is a rough choice. It
+ * keeps the view cheap, at the price of missing older writes.
  */
 const MAX_ENTRIES_SCANNED = 8
 
 /**
- * Lists the latest uncommitted write to each key as a line for the server's card, such as `x? 2`. Such a write may be
- * committed later, or overwritten by another leader.
+ * Lists the latest uncommitted write to each key, among the last `MAX_ENTRIES_SCANNED` entries, as a line for the
+ * server's card, such as `x? 2`. Such a write may be committed later, or overwritten by another leader.
  */
 const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] => {
   const last = lastLogIndex(disk)
@@ -191,7 +191,7 @@ const lastCommandIndex = ({ log, lastDiscardedIndex }: RaftDisk): number => {
 }
 
 /** Reports that a leader believes itself in charge of all keys (`*`), so that a checker can detect a split brain. */
-const authority = ({ disk, memory }: RaftState): NodeView['authority'] =>
+const leadershipClaim = ({ disk, memory }: RaftState): NodeView['authority'] =>
   memory.role === 'leader' ? { over: '*', term: disk.currentTerm } : undefined
 
 /** What the stage shows of a server. The fact `log 12/14` means 14 entries, of which 12 are committed. */
@@ -215,18 +215,22 @@ const view = ({ disk, memory }: RaftState): NodeView => {
     facts.push({ label: peer, value: `match ${matchIndex} next ${nextIndex}` })
   facts.push(...uncommittedFacts({ disk, memory }), numberFact('lastCommand', lastCommandIndex(disk)))
   const common = { role: memory.role, term: currentTerm, values, facts }
-  const leaderAuthority = authority({ disk, memory })
-  return leaderAuthority === undefined ? common : { authority: leaderAuthority, ...common }
+  const authority = leadershipClaim({ disk, memory })
+  return authority === undefined ? common : { authority, ...common }
 }
 
-/**
- * The model checker's runs (`lab/explore`) are assumed too short for a server to apply this many entries. With
- * `compactAfter` at or above this number, they therefore contain no snapshot.
- */
-const ENTRIES_BEYOND_SEARCH = 1000
+/** The model checker explores only short runs. No log is assumed to reach this length in one of them. */
+const UNREACHABLE_LOG_LENGTH = 1000
 
-const mayTakeSnapshotInSearch = ({ compactAfter }: RaftConfig): boolean =>
-  (compactAfter ?? ENTRIES_BEYOND_SEARCH) < ENTRIES_BEYOND_SEARCH
+/**
+ * Tells the model checker (`lab/explore`) whether a server with this config never acts on its clock's reading. The
+ * checker can then merge states that differ only in their times.
+ */
+const ignoresClock = ({ preVote, checkQuorum, reads, compactAfter }: RaftConfig): boolean => {
+  // Snapshots count because a leader reads its clock to decide when to resend one.
+  const mayTakeSnapshot = (compactAfter ?? Number.POSITIVE_INFINITY) < UNREACHABLE_LOG_LENGTH
+  return !preVote && !checkQuorum && reads !== 'lease' && !mayTakeSnapshot
+}
 
 /** A server of a key-value store whose log is replicated by Raft. The top of this file has the rules. */
 export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, RaftConfig> = {
@@ -247,11 +251,9 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, RaftCo
       entries: disk.log.slice(),
     },
   }),
-  authority,
+  authority: leadershipClaim,
   describe: describeRaftMessage,
-  // PreVote, CheckQuorum and leases read the clock, and so does a leader that decides when to resend a snapshot.
-  ignoresClock: config =>
-    !config.preVote && !config.checkQuorum && config.reads !== 'lease' && !mayTakeSnapshotInSearch(config),
+  ignoresClock,
   noteSentences: {
     'starts an election': '{node} {asks|ask} for votes',
     [NOTE_TEXTS.becomesLeader]: '{node} {leads|lead}',

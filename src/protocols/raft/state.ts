@@ -60,12 +60,16 @@ export type RaftMemory = {
   /** The leader of `currentTerm`, or null if it is unknown. */
   leaderId: NodeId | null
   /**
-   * When this server last heard from a leader or restarted, on its own clock; null if it has done neither. With
-   * `hasLeaderStickiness`, it refuses to vote for the minimum election timeout after this time. Leases rely on that.
+   * When this server last heard from a leader, on its own clock, or null if it never has. With `hasLeaderStickiness`,
+   * the server grants no vote until the minimum election timeout has passed since then. That is what keeps a rival from
+   * being elected during the leader's lease.
+   *
+   * A crash erases the time, so a restarted server cautiously assumes that it has just heard from a leader.
    */
   leaderHeardUs: number | null
   commitIndex: number
   lastApplied: number
+  /** The state machine: the key-value store with all entries up to `lastApplied` applied. */
   machine: KvMachineState
   /** The servers that voted (or pre-voted) for this candidate, including itself. */
   votes: NodeId[]
@@ -114,8 +118,8 @@ export const bootRaft = (
   savedDisk: RaftDisk | undefined,
   config: RaftConfig,
 ): RaftState => {
-  const storedDisk = savedDisk ?? emptyDisk()
-  const disk = config.breakRule === 'forget-vote' ? { ...storedDisk, votedFor: null } : storedDisk
+  let disk = savedDisk ?? emptyDisk()
+  if (config.breakRule === 'forget-vote') disk = { ...disk, votedFor: null }
   const { lastIncludedIndex, data } = disk.snapshot
   const memory: RaftMemory = {
     self,
@@ -144,7 +148,7 @@ export const majoritySize = (memory: RaftMemory): number => Math.floor((memory.p
 
 /**
  * The largest value of a field of `FollowerProgress` that a majority has reached, counting `leaderValue` for the leader
- * itself. For example, match indices of 7, 5 and 2 give 5. Only a leader may call this.
+ * itself. For example, a leader at index 7 with followers at 5 and 2 gives 5. Only a leader may call this.
  */
 export const highestReachedByMajority = (
   memory: RaftMemory,

@@ -9,8 +9,9 @@
  * replies to a hello in the service's name but with its own key, and opens its own connection to the service. A client
  * that does not verify the certificate then encrypts for the attacker.
  *
- * The learner controls the attacker with ordinary operations of any kind. The operation's key names the attack, and its
- * input is a number N:
+ * The learner controls the attacker with the same operations as any client, such as `add`, which have a data key and an
+ * input. The attacker ignores the operation's kind, reads its key as the name of an attack, and its input as a number
+ * N:
  * - `change` sets the input of the next request, such as a sum of money, to N. If the attacker cannot decrypt that
  *   request, it corrupts the request instead.
  * - `replay` resends the latest request N times.
@@ -27,15 +28,15 @@ import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, textOption } from '../options.ts'
 import {
   type CertificateMessage,
-  describeSecureMessage,
+  describeSecurityMessage,
   encryptionModes,
   type HelloMessage,
   isEncrypted,
   isSigned,
   type PlainRequest,
-  type SecureReplyMessage,
-  type SecureRequestBody,
-  type SecureRequestMessage,
+  type ReplyMessage,
+  type RequestBody,
+  type RequestMessage,
   type SecurityMessage,
   withoutSignature,
 } from './messages.ts'
@@ -47,11 +48,14 @@ export const interceptorOptions = defineOptions({
     doc: 'The attacker impersonates the service when a client opens a connection.',
   }),
   encryption: enumOption(encryptionModes, {
-    doc: 'What the service accepts: unencrypted requests, individually encrypted requests (box), or encrypted connections.',
+    doc: 'How the attacker encrypts the requests that it sends itself, which must match what the service requires. With none, it does not. With box, it encrypts each request with the public key of the service. With connection, it opens a TLS-like connection.',
   }),
   signs: booleanOption({ default: false, doc: 'The attacker signs the requests that it forges, with its own key.' }),
   victim: nodeOption({ default: '', doc: 'The user in whose name the attacker forges requests.' }),
-  account: textOption({ default: 'x', doc: 'The key for which the attacker forges requests.' }),
+  account: textOption({
+    default: 'x',
+    doc: 'The account that a forged request adds to, as a key in the data of the service.',
+  }),
 })
 
 type Config = ConfigOf<typeof interceptorOptions>
@@ -59,8 +63,8 @@ type Config = ConfigOf<typeof interceptorOptions>
 type Interception = {
   readonly client: NodeId
   /**
-   * The node that expects an encrypted reply, for which the attacker must re-encrypt the service's reply. Null unless
-   * the attacker has decrypted the request.
+   * If the attacker has decrypted the request, it must also re-encrypt the service's reply, with the public key of the
+   * node named here. Otherwise null.
    */
   encryptReplyFor: NodeId | null
 }
@@ -79,7 +83,7 @@ type Memory = {
   interceptions: { [conn: string]: Interception }
   pendingRequests: PendingRequest[]
   /** The latest request as it arrived, and its plaintext, which is null if the attacker could not decrypt it. */
-  lastRequest: { readonly message: SecureRequestMessage; readonly contents: SecureRequestBody | null } | null
+  lastRequest: { readonly message: RequestMessage; readonly contents: RequestBody | null } | null
   /**
    * The number that replaces the input of the next intercepted request, such as the sum of money in a payment. Null if
    * that request is to be forwarded unchanged.
@@ -124,7 +128,7 @@ const sendAsClient = (
     sendToService(memory, { t: 'hello', conn, name: passTo, nonce }, out)
     return
   }
-  const contents: SecureRequestBody = { request, replyTo: memory.self, session: null, record: 1 }
+  const contents: RequestBody = { request, replyTo: memory.self, session: null, record: 1 }
   const body = encryption === 'box' ? out.seal([passTo as NodeId], contents) : contents
   sendToService(memory, { t: 'ask', conn, body }, out)
 }
@@ -143,25 +147,26 @@ const receiveHello = (memory: Memory, client: NodeId, hello: HelloMessage, out: 
 const withInput = (request: PlainRequest | Signed<PlainRequest>, input: number): PlainRequest | Signed<PlainRequest> =>
   isSigned(request) ? { ...request, payload: { ...request.payload, input } } : { ...request, input }
 
-const receiveRequest = (memory: Memory, client: NodeId, message: SecureRequestMessage, out: Out): void => {
+const receiveRequest = (memory: Memory, client: NodeId, message: RequestMessage, out: Out): void => {
   const { conn, body } = message
   const interception = getOrCreateInterception(memory, conn, client)
   const contents = isEncrypted(body) ? (out.open(body) ?? null) : body
   const { nextAmount, counts } = memory
   memory.lastRequest = { message, contents }
   memory.nextAmount = null
-  if (nextAmount !== null) counts[contents === null ? 'garbled' : 'changed'] += 1
+  const wantsChange = nextAmount !== null
+  if (wantsChange) counts[contents === null ? 'garbled' : 'changed'] += 1
   if (contents === null) {
     out.note('cannot read', null)
     // The attacker cannot change a request that it cannot decrypt. If the learner has asked for a change, append a byte
     // to the ciphertext instead, so that the service fails to decrypt the request.
-    const forwardedBody = isEncrypted(body) && nextAmount !== null ? { ...body, box: `${body.box}00` } : body
+    const forwardedBody = isEncrypted(body) && wantsChange ? { ...body, box: `${body.box}00` } : body
     sendToService(memory, { ...message, body: forwardedBody }, out)
     return
   }
-  const request = nextAmount === null ? contents.request : withInput(contents.request, nextAmount)
+  const request = wantsChange ? withInput(contents.request, nextAmount) : contents.request
   const { as, input } = withoutSignature(contents.request)
-  out.note(nextAmount === null ? 'reads' : 'changes', { from: as, input, to: nextAmount })
+  out.note(wantsChange ? 'changes' : 'reads', { from: as, input, to: nextAmount })
   if (isEncrypted(body)) {
     interception.encryptReplyFor = contents.replyTo
     sendAsClient(memory, conn, request, out)
@@ -182,11 +187,11 @@ const receiveCertificate = (memory: Memory, certificate: CertificateMessage, out
     return
   }
   memory.pendingRequests = memory.pendingRequests.filter(candidate => candidate !== pending)
-  const contents: SecureRequestBody = { request: pending.request, replyTo: memory.self, session, record: 1 }
+  const contents: RequestBody = { request: pending.request, replyTo: memory.self, session, record: 1 }
   sendToService(memory, { t: 'ask', conn, body: out.seal([proof.signer], contents) }, out)
 }
 
-const receiveReply = ({ interceptions }: Memory, reply: SecureReplyMessage, out: Out): void => {
+const receiveReply = ({ interceptions }: Memory, reply: ReplyMessage, out: Out): void => {
   const interception = interceptions[reply.conn]
   if (interception === undefined) return
   const { client, encryptReplyFor } = interception
@@ -195,17 +200,15 @@ const receiveReply = ({ interceptions }: Memory, reply: SecureReplyMessage, out:
   else out.send(client, { ...reply, body: out.seal([encryptReplyFor], out.sign(opened.payload)) })
 }
 
-/**
- * Resends the last intercepted request, as part of the learner's operation `op`. With `encryption: connection`, the
- * service accepts each `record` number only once per connection. So an attacker that has the plaintext opens a new
- * connection for each copy.
- */
+/** Resends the last intercepted request `times` times, as part of the learner's operation `op`. */
 const replay = (memory: Memory, op: RequestId, times: number, out: Out): void => {
   const { lastRequest, config, counts } = memory
   if (lastRequest === null) return
   const { message, contents } = lastRequest
   for (let k = 0; k < times; k += 1) {
     counts['sent again'] += 1
+    // On a connection, the service refuses an exact copy, because it has seen the copy's sequence number. But an
+    // attacker that has read the request, by impersonating the service, can send it again on a new connection.
     if (contents !== null && config.encryption === 'connection') sendAsClient(memory, op, contents.request, out)
     else sendToService(memory, { ...message, conn: op }, out)
   }
@@ -220,7 +223,10 @@ const forge = (memory: Memory, op: RequestId, amount: number, now: number, out: 
   sendAsClient(memory, op, signs ? out.sign(request) : request, out)
 }
 
-/** Starts the attack that the learner has requested. The request's `key` names it: `change`, `forge` or `replay`. */
+/**
+ * Starts the attack that the learner has requested: `change`, `forge` or `replay`. The learner's command is an ordinary
+ * client request, which has no field for an attack, so the name comes in `key`.
+ */
 const startAttack = (memory: Memory, { id, key: attack, input }: ClientRequest, now: number, out: Out): void => {
   // The input of the changed or forged request, or the number of replays. The learner may give it as text. A missing,
   // zero or invalid number counts as 1.
@@ -281,8 +287,9 @@ const on = (
 }
 
 /**
- * Summarises the latest request for the attacker's card: `x=100 signed` for a signed request with the input 100 for the
- * data key `x`, or `a box` for ciphertext that the attacker could not decrypt.
+ * Summarises the latest request for the attacker's card, such as `x=100 signed` for a signed request with the input 100
+ * for the data key `x`. A request that the attacker could not decrypt shows as `a box`, because the lessons picture
+ * ciphertext as a locked box.
  */
 const describeLastRequest = ({ lastRequest }: Memory): string => {
   if (lastRequest === null) return 'nothing yet'
@@ -304,8 +311,8 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => ({
 })
 
 /**
- * A simulated attacker between a client and a service, which reads, changes, replays and forges requests.
- * `interceptorOptions` has the details.
+ * A simulated attacker between a client and a service. It reads and replays requests, changes their amounts (such as
+ * the sum in a payment), and forges new ones. `interceptorOptions` has the details.
  */
 export const interceptor: Protocol<null, Memory, SecurityMessage, never, Config> = {
   name: 'interceptor',
@@ -330,5 +337,5 @@ export const interceptor: Protocol<null, Memory, SecurityMessage, never, Config>
   }),
   on,
   view,
-  describe: describeSecureMessage,
+  describe: describeSecurityMessage,
 }

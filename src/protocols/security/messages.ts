@@ -7,36 +7,44 @@ import { formatCall, formatOk, messageInfo, simulatedJsonBytes } from '../shared
 import type { IdentityProofPayload } from '../shared/service-identity.ts'
 
 /**
- * The messages between a secure client, a secure server and an attacker in between. `ask` carries a request, and
- * `token` passes a user's access token to a node that is to act for that user.
+ * The messages between a secure client, a secure server and an attacker in between.
  *
  * Every node has one key pair, identified by the node's name. No node can sign as another, or decrypt a `Sealed` body
- * that is meant for another. A request is either encrypted on its own (as in JWE, RFC 7516), or sent over a connection
- * as in TLS 1.3 (RFC 8446, sections 2 and 5.3): a hello, a certificate with a proof, then encrypted and numbered
- * records. The numbering stops replays, but encryption alone does not, as with TLS early data (section 8). Without a
- * connection, the server has to check the request's `nonce`.
+ * that is meant for another.
  *
- * Despite its name, `conn` is the operation's id, which ties a request to its handshake and reply, and is not secret.
- * The name stays because traces and scripts see it. A connection's id is `SecureRequestBody.session`.
+ * A client can encrypt a request in two ways:
+ * - As a single message (as in JWE, RFC 7516). An attacker can replay such a message, unless the server checks the
+ *   request's `nonce`.
+ * - Over a connection, as in TLS 1.3 (RFC 8446, sections 2 and 5.3). A hello and a certificate come first. The messages
+ *   that follow are numbered, which stops replays.
  */
-export type SecurityMessage =
-  | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }
-  | { readonly t: 'certificate'; readonly conn: RequestId; readonly proof: Signed<IdentityProofPayload> }
-  | { readonly t: 'ask'; readonly conn: RequestId; readonly body: SecureRequestBody | Sealed<SecureRequestBody> }
-  | { readonly t: 'reply'; readonly conn: RequestId; readonly body: ReplyBody | Sealed<Signed<ReplyBody>> }
-  | { readonly t: 'token'; readonly conn: RequestId; readonly token: Signed<AccessToken> }
+export type SecurityMessage = HelloMessage | CertificateMessage | RequestMessage | ReplyMessage | TokenMessage
+
+type ForOperation = {
+  /** The id of the client's operation, which ties a request to its handshake and its reply. It is not secret. */
+  readonly conn: RequestId
+}
 
 /** A client's first message on a connection: the service that it expects, and a nonce for the server to sign. */
-export type HelloMessage = Extract<SecurityMessage, { t: 'hello' }>
+export type HelloMessage = ForOperation & { readonly t: 'hello'; readonly name: string; readonly nonce: number }
+
 /** The reply to a hello, with the server's signed proof of its identity. */
-export type CertificateMessage = Extract<SecurityMessage, { t: 'certificate' }>
-/** The `ask` message. It holds a `SecureRequestBody`, plain or encrypted, which holds a `PlainRequest`. */
-export type SecureRequestMessage = Extract<SecurityMessage, { t: 'ask' }>
+export type CertificateMessage = ForOperation & {
+  readonly t: 'certificate'
+  readonly proof: Signed<IdentityProofPayload>
+}
+
+/** Asks the service to perform an operation. The body is in plaintext or encrypted (`Sealed`). */
+export type RequestMessage = ForOperation & { readonly t: 'ask'; readonly body: RequestBody | Sealed<RequestBody> }
+
 /**
- * The service's reply to a request. If the request was encrypted, the reply is signed and encrypted. A refusal is sent
- * in plaintext, however, if the request could not be decrypted or had the wrong sequence number.
+ * The service's reply to a request. It is signed and encrypted if the request was encrypted. The exception is an error
+ * of the encryption layer itself (bad ciphertext or a wrong sequence number), which is reported in plaintext.
  */
-export type SecureReplyMessage = Extract<SecurityMessage, { t: 'reply' }>
+export type ReplyMessage = ForOperation & { readonly t: 'reply'; readonly body: ReplyBody | Sealed<Signed<ReplyBody>> }
+
+/** Passes a user's access token to a node that is to act for that user. */
+type TokenMessage = ForOperation & { readonly t: 'token'; readonly token: Signed<AccessToken> }
 
 /**
  * An access token (RFC 9068). Its signer allows the bearer to access the data of `user` at the service named in `to`.
@@ -61,43 +69,46 @@ export type PlainRequest = {
   readonly stampUs: number
   /** Unique to this request, such as `alice:3`, so that a server can recognise a replay. */
   readonly nonce: string
-  /** Authorises access to one user's data. The request's key is that user's name. */
+  /** Authorises access to one user's data. That data is stored under the user's name, so `key` must be that name. */
   readonly token?: Signed<AccessToken>
 }
 
-/** The body of a `SecureRequestMessage`, before any encryption. */
-export type SecureRequestBody = {
+/**
+ * The body of a `RequestMessage`, before any encryption: the request, and the fields that the encryption layer adds.
+ * `session` and `record` are named after TLS's sessions and records.
+ */
+export type RequestBody = {
   readonly request: PlainRequest | Signed<PlainRequest>
   /**
-   * If the request is encrypted, the server encrypts its reply for this node. It is the client, or an attacker that has
-   * encrypted the request itself.
+   * The node that built this body: the client, or an attacker that has forged or re-encrypted the request. The server
+   * encrypts its reply with that node's public key. Ignored if the request is in plaintext.
    */
   readonly replyTo: NodeId
-  /** The connection's id, which the server assigned in the handshake. Null if the request uses no connection. */
+  /** The id of the TLS session (the connection), assigned by the server in the handshake. Null without a connection. */
   readonly session: string | null
   /**
-   * The TLS record sequence number. The server accepts each number only once per connection, which stops replays.
-   * Senders always use 1, because each request gets a connection of its own.
+   * The number of this record (message) within the session. It is always 1, because each request opens a new session.
+   * It still stops a replay, because the server accepts each number only once per session.
    */
   readonly record: number
 }
 
-/** The server's answer to a `PlainRequest`, before any signing or encryption. A `SecureReplyMessage` carries it. */
+/** The server's answer to a `PlainRequest`, before any signing or encryption. A `ReplyMessage` carries it. */
 export type PlainResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail'; readonly reason: string }
 type ReplyBody = { readonly op: RequestId; readonly result: PlainResult }
 
 /**
- * How a request travels. `none`: in plaintext. `box` (NaCl's word): encrypted on its own, with the recipient's public
- * key. `connection`: encrypted over a TLS-like connection.
+ * How a request travels. `none`: in plaintext. `box` (NaCl's word): as a single message encrypted with the recipient's
+ * public key, without a handshake. `connection`: encrypted over a TLS-like connection.
  */
 export const encryptionModes = ['none', 'box', 'connection'] as const
 
 /** Whether a message's body is encrypted, that is, a `Sealed` value with its ciphertext in `box`. */
 export const isEncrypted = <B extends object>(body: B): body is Extract<B, { readonly box: string }> => 'box' in body
 
-/** Whether a request carries a signature. The signature is not verified. */
+/** Whether a request carries a signature, which a `Signed` value keeps in `tag`. The signature is not verified. */
 export const isSigned = (request: PlainRequest | Signed<PlainRequest>): request is Signed<PlainRequest> =>
   'tag' in request
 
@@ -105,7 +116,7 @@ export const isSigned = (request: PlainRequest | Signed<PlainRequest>): request 
 export const withoutSignature = (request: PlainRequest | Signed<PlainRequest>): PlainRequest =>
   isSigned(request) ? request.payload : request
 
-const describeRequest = ({ conn, body }: SecureRequestMessage): MessageInfo => {
+const describeRequest = ({ conn, body }: RequestMessage): MessageInfo => {
   if (isEncrypted(body)) {
     const readers = `for ${body.readers.join(', ')}`
     return messageInfo(`box ${readers}`, 'request', body.box.length / 2, conn, readers)
@@ -117,24 +128,29 @@ const describeRequest = ({ conn, body }: SecureRequestMessage): MessageInfo => {
   return messageInfo(`${request.as}: ${formatCall(request)}${signedSuffix}`, 'request', bytes, conn, word)
 }
 
-const describeReply = ({ conn, body }: SecureReplyMessage): MessageInfo => {
+const describeReply = ({ conn, body }: ReplyMessage): MessageInfo => {
   if (isEncrypted(body))
     return messageInfo(`answer in a box for ${body.readers.join(', ')}`, 'reply', body.box.length / 2, conn)
   const { result } = body
   return messageInfo(result.outcome === 'ok' ? formatOk(result.output) : `no: ${result.reason}`, 'reply', 16, conn)
 }
 
+// Rough sizes of the real messages.
+const HELLO_BYTES = 200
+const CERTIFICATE_BYTES = 2000
+const TOKEN_BYTES = 800
+
 /** Gives a message its label, category of traffic and size. An encrypted body shows only who can decrypt it. */
-export const describeSecureMessage = (m: SecurityMessage): MessageInfo => {
+export const describeSecurityMessage = (m: SecurityMessage): MessageInfo => {
   switch (m.t) {
     case 'hello':
-      return messageInfo(`hello, ${m.name}?`, 'control', 200, m.conn, `${m.name}?`)
+      return messageInfo(`hello, ${m.name}?`, 'control', HELLO_BYTES, m.conn, `${m.name}?`)
     case 'certificate': {
       const { signer, payload } = m.proof
       return messageInfo(
         `certificate ${payload.name}, key of ${signer}`,
         'control',
-        2000,
+        CERTIFICATE_BYTES,
         m.conn,
         `I am ${payload.name}`,
       )
@@ -144,6 +160,6 @@ export const describeSecureMessage = (m: SecurityMessage): MessageInfo => {
     case 'reply':
       return describeReply(m)
     case 'token':
-      return messageInfo(`access token of ${m.token.payload.user}`, 'control', 800, m.conn, 'token')
+      return messageInfo(`access token of ${m.token.payload.user}`, 'control', TOKEN_BYTES, m.conn, 'token')
   }
 }

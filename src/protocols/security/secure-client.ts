@@ -40,12 +40,12 @@ import { msToDelay, timerSubject } from '../shared/timer.ts'
 import {
   type AccessToken,
   type CertificateMessage,
-  describeSecureMessage,
+  describeSecurityMessage,
   encryptionModes,
   isEncrypted,
   type PlainRequest,
-  type SecureReplyMessage,
-  type SecureRequestBody,
+  type ReplyMessage,
+  type RequestBody,
   type SecurityMessage,
 } from './messages.ts'
 
@@ -58,16 +58,16 @@ export const secureClientOptions = defineOptions({
   }),
   routes: nodeMappingOption({ doc: 'Keys whose requests go to an address other than `server`, as key=address.' }),
   encryption: enumOption(encryptionModes, {
-    doc: 'How the client protects its requests: not at all, by encrypting each one (box), or by encrypting the connection.',
+    doc: 'How the client encrypts its requests. With none, it does not. With box, it encrypts each request with the public key of the service. With connection, it opens a TLS-like connection.',
   }),
   verify: booleanOption({
     default: true,
-    doc: 'The client accepts only the certificate of the service that it expects.',
+    doc: 'The client verifies the certificate of the server, and accepts only that of the service that it expects.',
   }),
   signs: booleanOption({ default: false, doc: 'The client signs its requests.' }),
   trusts: nodeOption({
     default: '',
-    doc: 'The node to which the client forwards its access token after logging in; empty for none.',
+    doc: 'A node that the client trusts to act on its behalf, such as an app. After logging in, the client gives that node its access token; empty for none.',
   }),
   timeoutMs: numberOption({ min: 0.001, default: 1000, doc: 'How long the client waits for an answer.' }),
 })
@@ -115,7 +115,7 @@ const sendRequest = (
   memory: Memory,
   pending: Pending,
   encryptedFor: NodeId | null,
-  session: SecureRequestBody['session'],
+  session: RequestBody['session'],
   out: Out,
 ): void => {
   const { self, config } = memory
@@ -124,7 +124,7 @@ const sendRequest = (
   const token = lookup(memory.tokens, key)
   const common = { op, kind, key, input, as: self, to: service, stampUs, nonce: `${self}:${nonce}` }
   const unsigned: PlainRequest = token === undefined ? common : { ...common, token }
-  const contents: SecureRequestBody = {
+  const contents: RequestBody = {
     request: config.signs ? out.sign(unsigned) : unsigned,
     replyTo: self,
     session,
@@ -171,7 +171,7 @@ const receiveCertificate = (memory: Memory, { conn, proof }: CertificateMessage,
 const isToken = (output: Json): output is Signed<AccessToken> =>
   output !== null && typeof output === 'object' && 'tag' in output
 
-const receiveReply = (memory: Memory, from: NodeId, { conn, body }: SecureReplyMessage, out: Out): void => {
+const receiveReply = (memory: Memory, from: NodeId, { conn, body }: ReplyMessage, out: Out): void => {
   const pending = memory.pending[conn]
   if (pending === undefined || !pending.isSent) return
   const { encryptedFor } = pending
@@ -251,5 +251,5 @@ export const secureClient: Protocol<Disk, Memory, SecurityMessage, Timer, Config
   }),
   on,
   view,
-  describe: describeSecureMessage,
+  describe: describeSecurityMessage,
 }

@@ -42,15 +42,15 @@ import { parseNameValuePairs } from '../shared/name-value.ts'
 import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
   type AccessToken,
-  describeSecureMessage,
+  describeSecurityMessage,
   encryptionModes,
   type HelloMessage,
   isEncrypted,
   isSigned,
   type PlainRequest,
   type PlainResult,
-  type SecureRequestBody,
-  type SecureRequestMessage,
+  type RequestBody,
+  type RequestMessage,
   type SecurityMessage,
   withoutSignature,
 } from './messages.ts'
@@ -58,7 +58,7 @@ import {
 export const secureServerOptions = defineOptions({
   name: textOption({ default: '', doc: "The name of the service; empty for the node's own name." }),
   encryption: enumOption(encryptionModes, {
-    doc: 'The minimum protection that a request needs: none, encryption of the request itself (box), or an encrypted connection.',
+    doc: 'The minimum encryption that the server requires. With none, plaintext will do. With box, a request must be encrypted with the public key of the server. With connection, it must arrive over a TLS-like connection.',
   }),
   signatures: booleanOption({
     default: false,
@@ -76,13 +76,13 @@ export const secureServerOptions = defineOptions({
   }),
   issuesFor: textOption({
     default: '',
-    doc: 'The service for which this server issues access tokens, to whoever asks; empty if this server is not a login service.',
+    doc: 'Makes this server a login service, which issues access tokens for the service named here to whoever asks; empty for an ordinary server.',
   }),
   tokensFrom: nodeOption({
     default: '',
     doc: 'The login service whose access tokens the server requires. A request for the data under the key K needs a token for the user K; empty to require no tokens.',
   }),
-  holds: textListOption({ doc: "The server's initial data, as key=text." }),
+  holds: textListOption({ doc: 'The data that the server holds at the start, as key=text.' }),
 })
 
 type Config = ConfigOf<typeof secureServerOptions>
@@ -96,19 +96,27 @@ type Memory = {
   readonly self: NodeId
   config: Config
   /**
-   * The TLS record number expected next on each open connection, by the connection's id (`session` in messages). A
-   * crash closes all connections.
+   * For each open TLS session (connection), the number of the record (message) that the server expects next. A crash
+   * closes all sessions.
    */
   nextRecordBySession: { [session: string]: number }
   refusals: { [kind in Refusal['kind']]?: number }
 }
-/**
- * Why a request is refused. `reason` is sent to the caller. `kind` is the label under which the server's card counts
- * the refusal. `out of place` means a wrong sequence number or an unknown connection, `old` means a timestamp too far
- * in the past or the future, and `repeated` means a nonce that has been seen before.
- */
+/** Why a request is refused. */
 type Refusal = {
-  readonly kind: 'unreadable' | 'out of place' | 'forged' | 'old' | 'repeated' | 'not allowed' | 'no token'
+  /** The label under which the server's card counts the refusal. */
+  readonly kind:
+    | 'unreadable'
+    /** The sequence number is wrong, or the connection is unknown. */
+    | 'out of place'
+    | 'forged'
+    /** The timestamp is outside `windowMs`. A timestamp from the future gets this label too. */
+    | 'old'
+    /** The nonce has been seen before. */
+    | 'repeated'
+    | 'not allowed'
+    | 'no token'
+  /** The text that is sent to the caller. */
   readonly reason: string
 }
 type Server = ProtocolState<Disk, Memory>
@@ -136,10 +144,10 @@ const openConnection = ({ disk, memory }: Server, from: NodeId, { conn, nonce }:
 }
 
 /**
- * Accepts a request's sequence number (`record`) only if it is the next on an open connection (`session`), which
- * defeats a replay attack. The connection then expects the following number.
+ * Defeats a replay as TLS does, by numbering the records (messages) of each session (connection). Accepts a request
+ * only if it has the next number of an open session, which then expects the following number.
  */
-const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record }: SecureRequestBody): boolean => {
+const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record }: RequestBody): boolean => {
   if (session === null || !Object.hasOwn(nextRecordBySession, session) || nextRecordBySession[session] !== record)
     return false
   nextRecordBySession[session] = record + 1
@@ -150,7 +158,7 @@ const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record
  * Returns the plaintext of a request message. Returns a refusal instead if the message cannot be decrypted, is not
  * encrypted as required, or has the wrong sequence number.
  */
-const openRequest = (memory: Memory, { body }: SecureRequestMessage, out: Out): SecureRequestBody | Refusal => {
+const openRequest = (memory: Memory, { body }: RequestMessage, out: Out): RequestBody | Refusal => {
   const { encryption } = memory.config
   const contents = isEncrypted(body) ? out.open(body) : body
   if (contents === undefined) return { kind: 'unreadable', reason: 'cannot be opened' }
@@ -193,7 +201,7 @@ const hasValidToken = (memory: Memory, { key, token }: PlainRequest, now: number
   now < token.payload.untilUs
 
 /** Checks a request's signature, freshness and authorisation. Returns why it is refused, or null if it passes. */
-const refusalOf = ({ disk, memory }: Server, { request }: SecureRequestBody, now: number, out: Out): Refusal | null => {
+const refusalOf = ({ disk, memory }: Server, { request }: RequestBody, now: number, out: Out): Refusal | null => {
   const { signatures, freshness, windowMs, policy, tokensFrom } = memory.config
   const payload = withoutSignature(request)
   const { as, kind, stampUs, nonce } = payload
@@ -234,7 +242,7 @@ const executeRequest = ({ disk, memory }: Server, request: PlainRequest, now: nu
   return out.sign({ user: request.as, to: issuesFor, untilUs: now + TOKEN_LIFETIME_US } satisfies AccessToken)
 }
 
-const receiveRequest = (state: Server, from: NodeId, message: SecureRequestMessage, now: number, out: Out): void => {
+const receiveRequest = (state: Server, from: NodeId, message: RequestMessage, now: number, out: Out): void => {
   const { disk, memory } = state
   const { conn } = message
   const contents = openRequest(memory, message, out)
@@ -308,5 +316,5 @@ export const secureServer: Protocol<Disk, Memory, SecurityMessage, never, Config
   }),
   on,
   view,
-  describe: describeSecureMessage,
+  describe: describeSecurityMessage,
 }

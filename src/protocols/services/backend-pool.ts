@@ -161,8 +161,8 @@ export const receiveHealthCheckReply = (pool: BackendPool, backend: NodeId, roun
 }
 
 /**
- * Records that a request to a backend has ended. After `ejectAfter` consecutive failures, the backend is ejected, and a
- * `back:` timer is set to readmit it after `ejectMs`.
+ * Records that a request to a backend has ended. After `ejectAfter` consecutive failures, the backend is ejected for
+ * `ejectMs`.
  */
 export const recordRequestOutcome = (
   pool: BackendPool,
@@ -175,9 +175,11 @@ export const recordRequestOutcome = (
   if (status === undefined) return
   status.outstanding = Math.max(0, status.outstanding - 1)
   status.failures = succeeded ? 0 : status.failures + 1
-  if (ejectAfter === 0 || status.ejected || status.failures < ejectAfter) return
+  const isEjectionOff = ejectAfter === 0
+  if (isEjectionOff || status.ejected || status.failures < ejectAfter) return
   status.ejected = true
   out.note(NOTE_TEXTS.suspect, { node: backend })
+  // When this timer fires, the balancer brings the backend back with `readmitBackend`.
   out.setTimer(`back:${backend}`, msToDelay(ejectMs))
 }
 
@@ -192,5 +194,6 @@ export const readmitBackend = (
   if (status?.ejected !== true) return
   status.ejected = false
   status.failures = Math.max(0, ejectAfter - 1)
+  // Ejection is traced in a failure detector's terms: `suspect` when it begins, and `trust` when it ends.
   out.note(NOTE_TEXTS.trust, { node: backend })
 }

@@ -200,8 +200,8 @@ const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCal
 const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): void => {
   const { disk, memory } = state
   const { config, pool, pendingCalls } = memory
-  // Ignore a duplicate made by the network. Refusing it would be wrong if the original succeeds, and forwarding it
-  // would be wrong if the original was refused.
+  // Ignore a duplicate made by the network, so that a refusal always means that the call has no effect. Refusing the
+  // duplicate of an accepted call would break that promise, and so would forwarding the duplicate of a refused one.
   if (wasAttemptAccepted(disk.admissions, call) || wasAttemptRefused(disk.admissions, call)) {
     out.note('copy ignored', { op: call.op })
     return

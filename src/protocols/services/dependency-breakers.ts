@@ -1,7 +1,7 @@
 /**
- * The circuit breakers of a service, one for each dependency. A dependency is a node in the `extras` option, such as a
- * recommendation service, which is called beside the backend on every read. The breakers are separate so that one
- * dependency's replies do not mask another's timeouts.
+ * The circuit breakers of a service, one for each dependency. A dependency, such as a recommendation service, supplies
+ * an extra part of the answer to every read, so labs list the dependencies under `extras`. The breakers are separate so
+ * that one dependency's replies do not mask another's timeouts.
  */
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -16,15 +16,25 @@ import {
 } from '../shared/retry-policy.ts'
 
 /**
- * Each dependency's circuit breaker is the `circuit` of a `RetryState`, whose other fields are unused. Users' labs and
- * run codes may have faults with a path through `circuit`, and `former-state-names.ts` can rename a field but not
- * remove a level.
+ * One dependency's circuit breaker. It is a `RetryState` because the breaker's functions, which clients use too, take
+ * that type. Only the field `circuit` is used.
+ *
+ * Keep the wrapper around `circuit`: a user's lab can corrupt a field of a node's state by naming its path, and a path
+ * such as `dependencyBreakers/ads/circuit` must stay valid.
  */
-export type BreakersByDependency = { [dependency: string]: RetryState }
+type Breaker = RetryState
+
+/** A service's circuit breakers. A dependency has no entry until a call to it has ended, and counts as closed. */
+export type BreakersByDependency = { [dependency: string]: Breaker }
+
 type Service = {
   readonly config: RetryPolicy & { readonly extras: readonly NodeId[] }
   readonly dependencyBreakers: BreakersByDependency
 }
+
+const createBreaker = (config: RetryPolicy): Breaker => createRetryState(config)
+
+const hasBreakers = ({ breakerFailures }: RetryPolicy): boolean => breakerFailures !== 0
 
 /**
  * Asks a dependency's circuit breaker to let a call through. If this returns true, the call must be sent, because the
@@ -35,8 +45,9 @@ export const tryAcquireDependencyPermit = (
   dependency: NodeId,
   now: number,
 ): boolean => {
-  const retry = lookup(dependencyBreakers, dependency)
-  return retry === undefined || tryAcquireBreakerPermit({ config, retry }, now)
+  const breaker = lookup(dependencyBreakers, dependency)
+  // A breaker is created when the first call ends. Until then the circuit counts as closed.
+  return breaker === undefined || tryAcquireBreakerPermit({ config, retry: breaker }, now)
 }
 
 /**
@@ -51,30 +62,34 @@ export const recordDependencyOutcome = (
   now: number,
   out: Pick<Outbox<never, never>, 'note'>,
 ): void => {
-  if (config.breakerFailures === 0) return
-  const retry = lookup(dependencyBreakers, dependency) ?? createRetryState(config)
-  dependencyBreakers[dependency] = retry
-  const previousState = retry.circuit.is
+  if (!hasBreakers(config)) return
+  const breaker = lookup(dependencyBreakers, dependency) ?? createBreaker(config)
+  dependencyBreakers[dependency] = breaker
+  const previousState = breaker.circuit.is
   // An open circuit lets no calls through, so this call was sent before it opened. Ignore the outcome.
   if (previousState === 'open') return
-  if (outcome === 'replied') retry.circuit = { is: 'closed', failures: 0 }
-  else if (outcome === 'timed-out' || previousState === 'half-open') recordFailureInBreaker({ config, retry }, now)
-  if (retry.circuit.is !== previousState) out.note(`circuit ${retry.circuit.is}`, { extra: dependency })
+  if (outcome === 'replied') breaker.circuit = { is: 'closed', failures: 0 }
+  else if (outcome === 'timed-out' || previousState === 'half-open')
+    recordFailureInBreaker({ config, retry: breaker }, now)
+  // Labs call a dependency an extra, because it supplies an extra part of the answer.
+  if (breaker.circuit.is !== previousState) out.note(`circuit ${breaker.circuit.is}`, { extra: dependency })
 }
 
-/** The facts on a service's card that show the state of each dependency's circuit breaker, if it has breakers. */
+/**
+ * The facts on a service's card that show the state of each dependency's circuit breaker, if it has breakers. The
+ * option `extras` lists the dependencies: the services that supply extra parts of an answer.
+ */
 export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service): readonly Fact[] => {
-  const { extras: dependencies, breakerFailures } = config
-  if (breakerFailures === 0) return []
-  return dependencies.map(dependency => ({
+  if (!hasBreakers(config)) return []
+  return config.extras.map(dependency => ({
     label: `circuit ${dependency}`,
     value: lookup(dependencyBreakers, dependency)?.circuit.is ?? 'closed',
   }))
 }
 
 /**
- * Templates that tell the learner when a dependency's circuit opens or closes, for a service's `noteSentences`. They
- * are keyed by the note in the trace, whose field `extra` names the dependency, after the `extras` option.
+ * The sentences that tell the learner when a dependency's circuit opens or closes, keyed by the note in the trace.
+ * `{node}` stands for the service, and `{extra}` for the dependency.
  */
 export const breakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',
