@@ -34,7 +34,10 @@ const taskLines = (exercise: Exercise): readonly string[] => [
 /** The exercises of a project share one solution file (`exercise.file`), whose header cannot hold all their tasks. */
 const hasSeparateTaskFile = (exercise: Exercise): boolean => exercise.file !== undefined
 
-/** The name and text of a Markdown file with the instructions. Null if they go in the solution's header comment. */
+/**
+ * The name and text of a Markdown file with the exercise's instructions: its task and rules. Null if they go in the
+ * solution's header comment. The text starts with a blank line, because a notice is written above it.
+ */
 export const instructionsFileOf = (exercise: Exercise): TextFile | null =>
   hasSeparateTaskFile(exercise)
     ? { file: `${exercise.id}.md`, text: `\n# ${exercise.title}\n\n${taskLines(exercise).join('\n')}\n` }
@@ -49,8 +52,11 @@ const commentLines = (exercise: Exercise): readonly string[] =>
     : taskLines(exercise)
 
 /**
- * Reduces a text to its words in lower case, and its `<` and `>` signs. The output must never change, because the
- * version marks in learners' files hold hashes of it.
+ * Reduces an exercise's instructions to their words in lower case and any `<` or `>`, so that rewrapping or
+ * repunctuating them does not count as a change.
+ *
+ * The output must never change. The first line of each learner's file holds a hash of it, which later releases compare
+ * with their own.
  */
 const normalizeText = (text: string): string => (text.toLowerCase().match(/[\p{L}\p{N}]+|[<>]/gu) ?? []).join(' ')
 
@@ -58,6 +64,7 @@ const digestOf = (text: string): string => createHash('sha256').update(text).dig
 
 const taskDigest = (task: string): string => digestOf(normalizeText(task))
 
+/** A hash of the task and a hash of the code, joined by a dot, such as `ad6544.b3ca13`. */
 const versionOf = (task: string, code: string): string => `${taskDigest(task)}.${digestOf(code.trimStart())}`
 
 /** Splits a file into its header comment, without the title line, and the code. */
@@ -67,8 +74,8 @@ const splitTaskAndCode = (text: string): readonly [task: string, code: string] =
 }
 
 /**
- * The version of the starter from which the learner's file was created, such as `ad6544.b3ca13`. It is in the first
- * line of `text`. For a legacy file without that line, it is looked up by the exercise's id.
+ * The hashes of the task and the code that the learner's file had when netsplit wrote it, such as `ad6544.b3ca13`. They
+ * are in the first line of `text`. Early releases did not write them, so the fallback is a table by exercise id.
  */
 const starterVersionOf = ({ id }: Exercise, text: string): string | undefined =>
   VERSION_MARK.exec(text)?.[1] ?? LEGACY_STARTER_VERSIONS.get(id)
@@ -84,24 +91,28 @@ export const withTaskComment = (exercise: Exercise, code: string): string => {
 }
 
 /**
- * Whether the learner's file still has the header comment and code that this or an earlier release wrote. The header is
- * compared by its words only, so rewrapping it is not an edit.
+ * Whether the learner's file still has the header comment and code that this or an earlier release wrote. It compares
+ * their hashes with the original ones, which the file's first line records. Rewrapping the header is not an edit.
  */
 export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
   versionOf(...splitTaskAndCode(text)) === starterVersionOf(exercise, text)
 
 /**
- * Whether the header comment of the learner's file differs from the exercise's current instructions. False if they have
- * deleted the comment, or are known to have edited it.
+ * Whether the instructions in the header comment of the learner's file have since been changed in the exercise. False
+ * if the learner has deleted that comment or is known to have edited it, because a difference may then be their own.
  */
 export const hasOutdatedInstructions = (exercise: Exercise, solutionText: string): boolean => {
-  const [headerTask] = splitTaskAndCode(solutionText)
-  const [headerWords, currentTaskLines] = [normalizeText(headerTask), taskLines(exercise)]
-  if (hasSeparateTaskFile(exercise) || !headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
-  const starterVersion = starterVersionOf(exercise, solutionText)
-  // An old file for a user's own exercise has no known version, so edits to its header cannot be detected. The header
-  // then counts as outdated if it lacks a line of the current instructions.
-  if (starterVersion === undefined) return currentTaskLines.some(line => !headerWords.includes(normalizeText(line)))
-  // The header is outdated if it still matches its original hash, but differs from the current instructions.
-  return starterVersion.startsWith(taskDigest(headerTask)) && headerWords !== normalizeText(currentTaskLines.join('\n'))
+  // Instructions in a file of their own are rewritten whenever the exercise is opened.
+  if (hasSeparateTaskFile(exercise)) return false
+  const [header] = splitTaskAndCode(solutionText)
+  const headerWords = normalizeText(header)
+  const isWrittenByNetsplit = headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))
+  if (!isWrittenByNetsplit) return false
+  const currentLines = taskLines(exercise)
+  const [originalHeaderHash] = starterVersionOf(exercise, solutionText)?.split('.') ?? []
+  // Early releases put no hash in the file, and netsplit remembers theirs only for its built-in exercises. Without a
+  // hash the learner's edits cannot be detected, so the header counts as outdated if it lacks a current line.
+  if (originalHeaderHash === undefined) return currentLines.some(line => !headerWords.includes(normalizeText(line)))
+  const isUnedited = taskDigest(header) === originalHeaderHash
+  return isUnedited && headerWords !== normalizeText(currentLines.join('\n'))
 }

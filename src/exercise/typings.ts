@@ -8,7 +8,7 @@ import { decodeTextOrThrow, readUserFile } from '../files/read-file.ts'
 /**
  * The file in the learner's folder that declares a simulated machine's globals. Its name starts with a dot, because
  * tsconfig wildcards skip such files. A TypeScript project around that folder therefore never sees these globals, which
- * would conflict with its own. `TSCONFIG` below lists the file explicitly.
+ * would conflict with the project's own. `TSCONFIG` below lists the file explicitly.
  */
 const GLOBALS_FILE = '.netsplit-globals.d.ts'
 
@@ -27,7 +27,10 @@ const COMMON_OPTIONS = {
 
 const TSCONFIG = { compilerOptions: { ...COMMON_OPTIONS, lib: ['es2023'] }, include: ['**/*', GLOBALS_FILE] }
 
-/** The tsconfig.json that earlier releases wrote. Its `lib` declares many APIs that the judge does not provide. */
+/**
+ * The tsconfig.json that earlier releases wrote, kept so that it can be recognised and replaced. Its `lib` declares
+ * many APIs that the judge does not provide.
+ */
 const LEGACY_TSCONFIG = { compilerOptions: { ...COMMON_OPTIONS, lib: ['esnext', 'webworker'] } }
 
 const isLegacyTsconfig = (file: string): boolean => {
@@ -50,12 +53,14 @@ export const writeTsconfig = (folder: string): void => {
   else if (isLegacyTsconfig(file)) writeFileSync(file, text)
 }
 
-/** The declaration files that all exercises in a folder share, each with its name in that folder. */
-export const sharedTypings = (): TextFile[] =>
-  ['netsplit.d.ts', GLOBALS_FILE].map(file => ({
-    file,
-    text: readFileSync(new URL(`../lessons/exercises/${file.replace(/^\./, '')}`, import.meta.url), 'utf8'),
-  }))
+const readShippedTypings = (file: string): string =>
+  readFileSync(new URL(`../lessons/exercises/${file}`, import.meta.url), 'utf8')
+
+/** The declaration files that all exercises share, each with the name that it gets in the learner's folder. */
+export const sharedTypings = (): TextFile[] => [
+  { file: 'netsplit.d.ts', text: readShippedTypings('netsplit.d.ts') },
+  { file: GLOBALS_FILE, text: readShippedTypings('netsplit-globals.d.ts') },
+]
 
 /**
  * Rewrites one of an exercise's source files so that it compiles in the learner's folder. All exercises share that
@@ -71,8 +76,8 @@ export const adaptSourceForLearnerFolder = (exerciseStem: string, { text }: Text
     .replace(/(?<=\} catch \(\w+)(?=\) \{)/g, ': any')
 
 /**
- * The text of NAME.machines.ts, in which the learner can read the code of the machines that do not run the solution.
- * Type checking is off, in case the folder lies inside a TypeScript project with stricter settings.
+ * The text of a file such as pay-once.machines.ts, where the learner can read the code of the exercise's other
+ * machines. Type checking is off, in case the learner's folder lies inside a TypeScript project with stricter settings.
  */
-export const worldMachinesFileText = (exercise: Exercise): string =>
+export const machinesFileText = (exercise: Exercise): string =>
   `// @ts-nocheck\n${adaptSourceForLearnerFolder(exerciseFileStem(exercise), exercise.files.machines)}`

@@ -8,7 +8,7 @@ import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError }
 import { UnusableCodeError } from './code/code-error.ts'
 import { detectNonPlainTextFormat } from './code/non-plain-text.ts'
 import { instructionsFileOf, withTaskComment } from './task-comment.ts'
-import { adaptSourceForLearnerFolder, sharedTypings, worldMachinesFileText, writeTsconfig } from './typings.ts'
+import { adaptSourceForLearnerFolder, machinesFileText, sharedTypings, writeTsconfig } from './typings.ts'
 
 const MAX_FILE_BYTES = 2 ** 20
 
@@ -47,7 +47,10 @@ const whyMissing = (file: string): string => {
     : `does not exist, but ${sibling} does; name that file, or open the exercise again`
 }
 
-/** Throws UnusableCodeError if the file is missing, too large or not plain text. */
+/**
+ * Reads the learner's file. Any reason why it is unreadable (missing, too large, not plain text) is rethrown as an
+ * UnusableCodeError.
+ */
 export const readLearnerSolution = (file: string): TextFile => {
   try {
     const bytes = readUserFile(file, MAX_FILE_BYTES)
@@ -75,12 +78,17 @@ const createIfMissing = (file: string, text: string): void => {
   if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' })
 }
 
-/** Writes a file that begins with `GENERATED_NOTICE`. An existing file without that line is left alone. */
+/**
+ * Creates or updates a file with `text`, below a line with `GENERATED_NOTICE`. An existing file without that line is
+ * left alone, because netsplit has not written it.
+ */
 const updateGeneratedFile = (file: string, text: string): void => {
   const bytes = readUserFile(file, MAX_FILE_BYTES)
   const mark = file.endsWith('.md') ? `<!-- ${GENERATED_NOTICE} -->\n` : `// ${GENERATED_NOTICE}\n`
-  const old = bytes === null ? mark : decodeText(bytes).text
-  if (old.startsWith(mark) && old !== mark + text) writeFileSync(file, mark + text)
+  const oldText = bytes === null ? null : decodeText(bytes).text
+  const newText = mark + text
+  const mayWrite = oldText === null || oldText.startsWith(mark)
+  if (mayWrite && oldText !== newText) writeFileSync(file, newText)
 }
 
 /** Runs `write`, and turns any error into a ContentError that suggests another folder for the exercises. */
@@ -111,7 +119,7 @@ export const prepareWorkspace = (exercise: Exercise, folder: string): string => 
     for (const { file, text } of [...sharedTypings(), instructionsFileOf(exercise) ?? []].flat())
       updateGeneratedFile(join(folder, file), text)
     updateGeneratedFile(join(folder, `${name}.messages.d.ts`), adaptSourceForLearnerFolder(name, files.messages))
-    updateGeneratedFile(join(folder, `${name}.machines.ts`), worldMachinesFileText(exercise))
+    updateGeneratedFile(join(folder, `${name}.machines.ts`), machinesFileText(exercise))
     return file
   })
 }

@@ -11,14 +11,15 @@ import type { ExerciseSimulation } from './simulation.ts'
 export interface InvariantBreach extends Breach {
   readonly rule: string
   /**
-   * The line of the solution that last changed the offending variable, which the exercise identifies by passing `field`
-   * to `breach`. Null if no `field` was passed. Lines are tracked only in the rerun that `SolutionRunner.inspect`
-   * makes, so this is null in other runs too.
+   * The line of the solution that last changed the variable at fault. Null if the exercise's check does not name a
+   * variable.
+   *
+   * Only the rerun in `SolutionRunner.inspect` tracks such lines. In every other run this is null.
    */
   readonly line: number | null
   /**
-   * The 1-based position of the list item that breaks the rule, such as an entry of a Raft log. The replay highlights
-   * this position.
+   * If the variable at fault is a list, such as a Raft log: the 1-based position of the item that breaks the rule. The
+   * replay highlights that item.
    */
   readonly offendingListPosition: number | undefined
 }
@@ -27,9 +28,9 @@ export interface InvariantBreach extends Breach {
 const STARTUP_GRACE_MS = 1000
 
 /**
- * Checks an exercise's invariants during a run, and holds the first breach. The checks themselves are a `Watcher`,
- * which the exercise's author writes. After each event, the watcher is given the state that the solution exposes
- * through `machine.inspect`.
+ * Checks an exercise's invariants during a run, and holds the first breach. The exercise's author writes the checks, as
+ * a `Watcher`. After each event, this class calls the watcher with the state that the solution exposes through
+ * `machine.inspect`.
  */
 export class InvariantMonitor {
   breach: InvariantBreach | null = null

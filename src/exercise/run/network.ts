@@ -35,8 +35,8 @@ export class ExerciseNetwork {
 
   transmit(packet: ExercisePacket, outbox: Outbox<number, string>): void {
     const index = this.packets.push(packet) - 1
-    // A duplicated call can get several replies. Keep the first successful reply (`answer`), or else the latest error
-    // reply (`refusal`).
+    // Attach a reply to its call as it is sent, so that the rules can see it even if it is lost. A duplicated call can
+    // get several replies. Keep the first successful one (`answer`), or else the latest error (`refusal`).
     if (packet.call !== null && packet.call.reply?.kind !== 'answer') packet.call.reply = packet
     const to = nodeId(packet.to)
     const link = getOrCreateLinkState(this.#simulation.world, nodeId(packet.from), to)
@@ -57,6 +57,7 @@ export class ExerciseNetwork {
 
   /** Called when a packet reaches its machine. `line` is the solution's source line that handles it, if known. */
   onArrival(packet: ExercisePacket, line: number | null): void {
+    // Whatever the receiver does next stems from the same client request, say, as the packet.
     this.#simulation.originId = packet.originId
     this.#recorder?.recordReceive(packet, line)
     this.#injector.afterAction(packet.to, 'receive', packet.type)

@@ -12,28 +12,28 @@ export class NoteLog {
   readonly all: Note[] = []
   readonly #simulation: ExerciseSimulation
   readonly #injector: FaultInjector
-  readonly #triggered: NoteTriggeredFaultScheduler
+  readonly #faultScheduler: NoteTriggeredFaultScheduler
   readonly #recorder: ExerciseRecorder | null
 
   constructor(
     simulation: ExerciseSimulation,
     injector: FaultInjector,
-    triggered: NoteTriggeredFaultScheduler,
+    faultScheduler: NoteTriggeredFaultScheduler,
     recorder: ExerciseRecorder | null,
   ) {
     this.#simulation = simulation
     this.#injector = injector
-    this.#triggered = triggered
+    this.#faultScheduler = faultScheduler
     this.#recorder = recorder
   }
 
-  /**
-   * Records a note under the name of the machine `by`, and triggers any fault that is waiting for a note of this type.
-   */
+  /** Records a note under the name of the machine `by`, and triggers the faults that wait for it. */
   add(by: string, type: string, data: unknown, line: number | null = null): void {
     this.all.push({ by, type, data, atMs: this.#simulation.nowMs })
     this.#recorder?.recordNote(by, type, data, line)
+    // A fault with `after: 'note'` crashes or pauses the machine that has made the note.
     this.#injector.afterAction(by, 'note', type)
-    this.#triggered.onNote(by, type)
+    // A fault with `when` may be of any kind, and may strike other machines.
+    this.#faultScheduler.onNote(by, type)
   }
 }

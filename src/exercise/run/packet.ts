@@ -7,13 +7,18 @@ type PacketFields = Pick<
 
 /** A message between the machines of an exercise. Its body travels as text, so that machines share nothing. */
 export class ExercisePacket implements Message {
+  /** A call, a one-way send, or one of the two replies to a call: an answer or a refusal. */
   declare readonly kind: Message['kind']
   declare readonly from: string
   declare readonly to: string
+  /** The name that selects the receiver's handler, such as 'charge'. A reply has the type of its call. */
   declare readonly type: string
   declare readonly json: string
   declare readonly atMs: number
-  /** The request, custom fault or machine start that led to this packet; see `ExerciseSimulation.originId`. */
+  /**
+   * Names what set off the chain of events that led to this packet. Usually that is a client's request, such as 'r3'.
+   * The receiver passes the id on to the packets that it sends in turn.
+   */
   declare readonly originId: string
   /** The line of the solution that sent the message. Null unless the run is recorded. */
   declare readonly line: number | null
@@ -50,7 +55,10 @@ export interface PacketFate {
   duplicateDelaysMs: number[]
 }
 
-/** A call, which begins with a request packet and ends with a reply or a timeout. The rules see it as a `Call`. */
+/**
+ * One `machine.call`, which begins with a request packet and ends with a reply or a timeout. It implements the `Call`
+ * of netsplit-judge.d.ts, so that the rules in an exercise's judge.ts can read it.
+ */
 export class ExerciseCall implements Call {
   readonly from: string
   readonly to: string
@@ -77,7 +85,10 @@ export class ExerciseCall implements Call {
     this.outcome = reply === null ? 'timeout' : reply.kind === 'answer' ? 'ok' : 'refused'
   }
 
-  /** The call, including a reply that was sent but has not reached the caller. */
+  /**
+   * This call as its receiver saw it. If a reply was sent but the caller never got it, because it was lost or late, the
+   * result is a copy that ends with that reply. Safety rules need this view, because such a call may have taken effect.
+   */
   asSeenByServer(): ExerciseCall {
     const { reply } = this.request
     if (this.receivedReply !== null || reply === null) return this

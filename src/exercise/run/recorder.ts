@@ -19,14 +19,26 @@ import type { MachineProcess } from './machine/machine-process.ts'
 import type { ExercisePacket, PacketFate } from './packet.ts'
 import { EMPTY_RECORDED_MACHINE_STATE, type ExerciseRecording, type RecordedMachineState } from './recording.ts'
 
+/** The packet that a machine's code is reacting to. After a timeout, it is the request that went unanswered. */
+interface Cause {
+  readonly packet: ExercisePacket
+  /** The solution's line that handles the packet, or that made the call. */
+  readonly line: number | null
+  /**
+   * Whether the next change of a variable must name the packet, as in "n1 gets n2's gossip: term = 2". Packets between
+   * the solution's machines need this once, because the summary usually hides their sending.
+   */
+  needsMention: boolean
+}
+
 /**
  * Logs everything that happens in a run of an exercise. `finish` condenses the log into an `ExerciseRecording`. This
  * has to wait until the end, because only then is it known which entries matter.
  */
 export class ExerciseRecorder {
   /**
-   * Reads the solution's variables for display. While it is null, the recorder does not call the `machine.inspect`
-   * callbacks.
+   * Reads the solution's variables for display. Only `SolutionRunner.inspect` sets it, for its rerun. In other runs it
+   * is null, and the recorder does not call the `machine.inspect` callbacks.
    */
   inspector: VariableInspector | null = null
   readonly #exercise: Exercise
@@ -37,13 +49,8 @@ export class ExerciseRecorder {
   readonly #snapshots = new Snapshotter()
   readonly #disks = new Map<string, DiskTracker>()
   #clusterState: RunLogEntry['clusterState'] = { cards: {}, statuses: {}, cuts: [], machineStates: {} }
-  /**
-   * The packet that the running code is reacting to, or the call that has timed out.
-   *
-   * The summary usually hides packets between the solution's machines. So if one changes a variable, the first change
-   * names it: "n1 gets n2's gossip: term = 2". `needsMention` is true for such a packet until then.
-   */
-  #cause: { readonly packet: ExercisePacket; readonly line: number | null; needsMention: boolean } | null = null
+  /** What the running code is reacting to. Null if that is neither a packet nor a call's timeout. */
+  #cause: Cause | null = null
   #usesInspect = false
 
   constructor(exercise: Exercise, world: World) {
@@ -127,8 +134,8 @@ export class ExerciseRecorder {
   }
 
   /**
-   * Logs a note about the machine `subject`, which the exercise's code has made with `world.note`. The story shows the
-   * note only if exercise.yaml has a sentence template for `type`.
+   * Logs a note that the exercise's code has made about the machine `subject`. The story shows the note only if
+   * exercise.yaml has a sentence template for `type`.
    */
   recordNote(subject: string, type: string, data: unknown, line: number | null): void {
     const packet = this.#cause?.packet
@@ -141,14 +148,19 @@ export class ExerciseRecorder {
     this.#log(text || null, { repeatKey: `note ${subject} ${type}`, requestOrNoteType: type, machine: subject, line })
   }
 
+  /** Logs that a client starts a request. The story shows it only if exercise.yaml has a sentence for `type`. */
+  recordRequest(client: string, type: string, body: unknown): void {
+    const sentence = this.#narrator.fillTemplate(`request ${type}`, { by: client }, body)
+    this.#logScenarioEntry(sentence || null, { machine: client, requestOrNoteType: type })
+  }
+
   /**
-   * Logs the delivery of a client request, or of a custom fault that the exercise defines itself. The exercise API
-   * calls a custom fault an `event`.
+   * Logs a fault of the kind `event`, which the exercise's author defines: an 'outage' of a service, for example.
+   * Without a sentence template in exercise.yaml, the story gives just the machine and the type.
    */
-  recordRequestOrCustomFault(kind: 'request' | 'event', machine: string, type: string, body: unknown): void {
-    const custom = this.#narrator.fillTemplate(`${kind} ${type}`, { by: machine }, body)
-    if (kind === 'event') this.#logScenarioFault(custom ?? `${this.#narrator.nameOf(machine)}: ${type}`, machine)
-    else this.#logScenarioEntry(custom || null, { machine, requestOrNoteType: type })
+  recordEventFault(machine: string, type: string, body: unknown): void {
+    const sentence = this.#narrator.fillTemplate(`event ${type}`, { by: machine }, body)
+    this.#logScenarioFault(sentence ?? `${this.#narrator.nameOf(machine)}: ${type}`, machine)
   }
 
   /**
@@ -246,8 +258,8 @@ export class ExerciseRecorder {
   }
 
   /**
-   * Logs that links are cut or healed. `verbPhrase` goes between the two lists of machines: "can no longer reach" or
-   * "can again reach", for example.
+   * Records that links have been cut or healed: the cuts that are now in force, and a sentence for the story.
+   * `verbPhrase` goes between the two lists of machines: "can no longer reach" or "can again reach", for example.
    */
   recordLinkChange(machines: readonly string[], others: readonly string[], verbPhrase: string): void {
     const list = (ids: readonly string[]): string => ids.map(id => this.#narrator.nameOf(id)).join(' and ')
@@ -274,16 +286,21 @@ export class ExerciseRecorder {
   }
 
   /**
-   * Reads a solution's variables through `machine.inspect`, and logs any change. If the callback fails, the recorded
-   * variables are cleared. With `isMidEvent` they are kept, because the failure may be due to half-updated variables.
+   * Reads a solution's variables through `machine.inspect`, and logs any change. `isMidEvent` means that the machine is
+   * still handling an event.
    */
   #inspect(machineProcess: MachineProcess, isMidEvent: boolean): void {
     if (this.inspector === null || !machineProcess.isSolution) return
     const { id } = machineProcess
     const { variables: before, hasLostVariables } = this.#clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
     const isFirst = Object.keys(before).length === 0
-    const after = this.inspector.read(machineProcess, before, isMidEvent) ?? (isMidEvent || isFirst ? null : {})
-    if (after === null || (after === before && !hasLostVariables)) return
+    const reading = this.inspector.read(machineProcess, before, isMidEvent)
+    // A failed reading clears the recorded variables, if there are any. In mid-event they are kept, because the failure
+    // may be due to half-updated variables.
+    if (reading === null && (isMidEvent || isFirst)) return
+    const after = reading ?? {}
+    // The first reading after a crash is recorded even if it is unchanged, because the values are no longer stale.
+    if (after === before && !hasLostVariables) return
     this.#setState(id, { variables: after, hasLostVariables: false })
     const names = Object.keys(after).filter(name => !Object.is(after[name], before[name]))
     const name = this.#narrator.nameOf(id)

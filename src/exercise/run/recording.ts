@@ -8,13 +8,13 @@ export interface RecordedPacketFlight {
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /** Whether the run's summary leaves this message out. If so, the map hides it too while the summary is shown. */
+  /** Whether the run's summary leaves this packet out. If so, the map hides it too while the summary is shown. */
   readonly isHiddenInSummary: boolean
 }
 
-/** The contents of a message, for the screen to show with a step. */
+/** The body of a packet, which the replay shows when the learner stops at a `ReplayStep` about that packet. */
 export interface RecordedPacketBody {
-  /** A heading for the body, as in `shop's charge to bank`. */
+  /** A heading for the body: "shop's charge to bank" for a packet of the type 'charge'. */
   readonly title: string
   /** The body, which is truncated if the recording had no room for all of it. */
   readonly json: string
@@ -42,11 +42,14 @@ export interface ReplayStep {
   readonly summaryText: string | null
   /** The line of the solution that sent, handled, wrote or threw in this step. */
   readonly line: number | null
-  /** The first of these that runs the solution, if any: the acting machine, the message's sender, its receiver. */
+  /**
+   * The machine that the replay's state panel treats as active at this step. It is the acting machine if that runs the
+   * solution, or else an end of the packet that does (the sender first). Null if none of them does.
+   */
   readonly machine: string | null
-  /** The message that the replay's sequence diagram draws as an arrow for this step, if any. */
+  /** The packet that the replay's sequence diagram draws as an arrow for this step, if any. */
   readonly arrow: RecordedPacketFlight | null
-  /** The body of the message that the step is about, or that caused it. A step without an arrow may have one too. */
+  /** The body of the packet that the step is about, or that caused the step. It does not depend on `arrow`. */
   readonly messageBody: RecordedPacketBody | null
 }
 
@@ -65,7 +68,10 @@ export interface DiskEntry {
 export interface RecordedMachineState {
   /** What the solution's `machine.inspect` callback returned. */
   readonly variables: InspectedVariables
-  /** Whether the machine has crashed, so that `variables` are stale values from before the crash. */
+  /**
+   * Whether `variables` are stale values from before a crash. True from the crash until they are read again, after the
+   * restart.
+   */
   readonly hasLostVariables: boolean
   readonly disk: readonly DiskEntry[]
   /** How many keys the recording leaves out of `disk`, whose length is capped. */
@@ -96,11 +102,12 @@ export interface RecordedClusterState {
 /** A run as plain data. The screen plays it forwards and backwards without running any of the learner's code. */
 export interface ExerciseRecording {
   readonly steps: readonly ReplayStep[]
+  /** The packets that the map draws as moving messages. */
   readonly messages: readonly RecordedPacketFlight[]
   readonly clusterStates: readonly RecordedClusterState[]
   /**
    * A hash of everything that the machines did, used to check that a rerun went the same way. It leaves out changes of
-   * variables, because only a rerun with `machine.inspect` records them.
+   * the solution's variables, because the first run does not record them.
    */
   readonly fingerprint: string
   /**

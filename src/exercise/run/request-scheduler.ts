@@ -23,10 +23,7 @@ export class RequestScheduler {
     this.#recorder = recorder
   }
 
-  /**
-   * Whether all the requests that have fallen due are finished or abandoned. Requests that are scheduled for later do
-   * not count.
-   */
+  /** Whether no request is running or queued. Requests that are scheduled for later do not count. */
   get areFinished(): boolean {
     return this.#open.length === 0
   }
@@ -65,7 +62,7 @@ export class RequestScheduler {
       result: undefined,
     }
     this.started.push(observed)
-    this.#recorder?.recordRequestOrCustomFault('request', by, type, body)
+    this.#recorder?.recordRequest(by, type, body)
     const done = (result: unknown): void => {
       observed.endMs = simulation.nowMs
       observed.result = result

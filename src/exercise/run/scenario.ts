@@ -8,11 +8,15 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
  */
 export type ScenarioRequest = Request & { readonly id: string }
 
-/**
- * The judge API's `Fault`, plus an internal field. `injectionPointId` pins the fault to one message, or to one action
- * of a machine such as a disk sync, and so makes it deterministic. See `FaultSampler`.
- */
-export type PinnableFault = Fault & { readonly injectionPointId?: string }
+/** A fault in a scenario: the judge API's `Fault`, plus a field that only netsplit sets. */
+export type PinnableFault = Fault & {
+  /**
+   * Restricts the fault to one message, or to one action of a machine such as a disk sync. Before shrinking, a fault
+   * such as "lose 10% of the messages" is replaced by one such fault for each message that it struck. Shrinking can
+   * then remove the losses one at a time.
+   */
+  readonly injectionPointId?: string
+}
 
 export const isMessageFault = (fault: PinnableFault): fault is PinnableFault & MessageFault =>
   fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate'
@@ -21,7 +25,12 @@ export const isMessageFault = (fault: PinnableFault): fault is PinnableFault & M
 export const strikesAfterMachineAction = (fault: PinnableFault): fault is PinnableFault & MachineFault =>
   'after' in fault
 
-/** A trigger is a message, a machine's action (`after`) or a `world.note` (`when`). Other faults have a fixed time. */
+/**
+ * Whether the fault waits for something to happen, rather than striking at a fixed time. It may wait for:
+ * - a message to lose, delay or duplicate
+ * - an action of its machine, such as a sync (`after`)
+ * - a note from the exercise's code, such as "a leader is elected" (`when`)
+ */
 export const waitsForTrigger = (fault: PinnableFault): boolean =>
   isMessageFault(fault) || strikesAfterMachineAction(fault) || 'when' in fault
 
@@ -29,22 +38,23 @@ export const waitsForTrigger = (fault: PinnableFault): boolean =>
 export interface ExerciseScenario {
   readonly seed: number
   /**
-   * Data that the exercise generates for this run. The rules and the machines that do not run the solution can read it.
+   * Data that the exercise generates for this run, such as how long a server takes for each call. The rules and the
+   * machines that do not run the solution can read it.
    */
   readonly setup: unknown
   readonly requests: readonly ScenarioRequest[]
-  /**
-   * The requests that end the run. They are made `settleMs` after the last of the other requests and faults. Shrinking
-   * a failing scenario never removes them.
-   */
+  /** The requests that end the run, and check the system at rest. Shrinking a failing scenario never removes them. */
   readonly finalRequests: readonly ScenarioRequest[]
   readonly faults: readonly PinnableFault[]
   /**
-   * How long the run waits for `requests` to finish before it leaves them open (default: the exercise's `limitMs`).
+   * How long the run waits for `requests` to finish before it goes on without them (default: the exercise's `limitMs`).
    * `finalRequests` then get the same time again.
    */
   readonly limitMs?: number
-  /** How long the run goes on after its last request and fault (default: the exercise's `settleMs`). */
+  /**
+   * The quiet time after the last of `requests` and `faults`, in which the system can recover (default: the exercise's
+   * `settleMs`). After it, the run makes its `finalRequests`, or ends if there are none.
+   */
   readonly settleMs?: number
 }
 
@@ -62,13 +72,16 @@ export const toExerciseScenario = (
   ...(timing.settleMs !== undefined && { settleMs: timing.settleMs }),
 })
 
+/** An entry under `keys:` in exercise.yaml: a key, and the fault that pressing it injects. */
+type FaultKeyBinding = Exercise['keys'][number]
+
 /**
- * Adds the fault that the learner has injected with a key press. It strikes at `atMs`, and by default only once. A
- * fault that waits for something, such as a send, strikes when that next happens.
+ * Adds the fault that the learner has injected with a key press. Most faults strike at `atMs`. One that waits for
+ * something, such as a send, is armed at `atMs` and has no deadline. By default it strikes only once.
  */
 export const withLearnerInjectedFault = (
   scenario: ExerciseScenario,
-  { fault }: Exercise['keys'][number],
+  { fault }: FaultKeyBinding,
   atMs: number,
 ): ExerciseScenario => ({
   ...scenario,
@@ -87,6 +100,9 @@ const REQUIRED_FIELDS: Readonly<Record<Fault['kind'], readonly string[]>> = {
   event: ['machines', 'type'],
 }
 
+/** A stand-in for a machine, such as `$0` for the one that a note is about. Only a fault with `when` may use one. */
+const MACHINE_PLACEHOLDER = /^\$\d$/
+
 /** Describes the first mistake that the exercise's author has made in a scenario, or returns null. */
 export const findScenarioProblem = (
   { requests, finalRequests, faults }: ExerciseScenario,
@@ -98,11 +114,13 @@ export const findScenarioProblem = (
       return `There is no fault "${fault.kind}"; ${formatSuggestion(`${fault.kind}`, Object.keys(REQUIRED_FIELDS))}`
     const missing = REQUIRED_FIELDS[fault.kind].find(field => !(field in fault))
     if (missing !== undefined) return `A fault of the kind "${fault.kind}" needs "${missing}"; add it.`
+    // A fault with `when` waits for a note of the type `when.note`. `when.turn` is its place in the order of such
+    // faults.
     const { when } = fault
     if (when !== undefined && (typeof when?.note !== 'string' || typeof when.turn !== 'number'))
       return 'The "when" of a fault needs a "note" and a "turn"; add them.'
     const targets = ['machine', 'machines', 'between', 'from', 'to'].flatMap(field => Reflect.get(fault, field) ?? [])
-    names.push(...targets.filter(name => when === undefined || !/^\$\d$/.test(name)))
+    names.push(...targets.filter(name => when === undefined || !MACHINE_PLACEHOLDER.test(name)))
   }
   const unknown = names.map(String).find(name => !Object.hasOwn(machines, name))
   return unknown === undefined

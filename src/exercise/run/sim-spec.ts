@@ -21,7 +21,10 @@ const PERFECT_NETWORK: LinkSpec = {
 
 /** The code of one machine, as the simulator sees it. */
 export interface MachineEventHandler {
-  /** Handles one event. Its `message` or `config` is an index; see `createProtocolAdapter`. */
+  /**
+   * Handles one event. The simulator holds only JSON, so events refer to objects by their position in a list:
+   * `event.message` in `ExerciseNetwork.packets`, and `event.config` in `ExerciseSimulation.commands`.
+   */
   handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void
 }
 
@@ -41,10 +44,10 @@ export type MachineBootFunction = (
  * the simulator gets indexes instead:
  * - a node's memory is an index into `instances`
  * - a message is an index into `ExerciseNetwork.packets`
- * - the `config` of a `configured` event is an index into `ExerciseSimulation.requestsAndCustomFaults`. Client requests
- *   and custom faults arrive this way, because the simulator's `request` event carries only operations on a key.
+ * - the `config` of a `configured` event is an index into `ExerciseSimulation.commands`, such as clients' requests
  *
- * As a result, the simulator's state cannot be copied, and the screen uses a recording to step backwards.
+ * A copy of the simulator's state would therefore miss the closures, and could not rewind the code. The screen uses a
+ * recording to step backwards.
  */
 const createProtocolAdapter = (boot: MachineBootFunction): Protocol<DiskContents, number, number, string, number> => {
   const instances: { readonly id: string; readonly handler: MachineEventHandler }[] = []

@@ -8,17 +8,19 @@ import type { World } from '../../sim/world.ts'
 import { exerciseSimSpecOf, type MachineBootFunction } from './sim-spec.ts'
 
 /**
- * What a scenario delivers to a machine that does not run the solution. The machine registers a handler for the `type`
- * with `world.on`.
- *
- * A custom fault is a disturbance that the exercise's author defines, and its handler carries it out.
+ * Something that the scenario tells one of the exercise's own machines to do. It is a client's request, or a fault of
+ * the kind `event`, such as "have an outage for 5 s". The machine treats both alike: it runs the handler that it has
+ * registered for `type` with `world.on`.
  */
 export interface RequestOrCustomFault {
-  /** The request's id or the custom fault's type, which becomes `ExerciseSimulation.originId`. */
+  /**
+   * A label for all the messages that this command leads to, so that they can be numbered apart from the others. A
+   * request uses its id. A fault has no id, and uses its type.
+   */
   readonly originId: string
   readonly type: string
   readonly body: unknown
-  /** Called with the result of the machine's handler, once the handler has finished. */
+  /** Called with the result of the `world.on` handler, once that has finished. */
   done(result: unknown): void
 }
 
@@ -33,13 +35,18 @@ interface SimulationListener {
 /** Drives the simulator for one run of an exercise, and starts the scenario's requests and faults between events. */
 export class ExerciseSimulation {
   readonly world: World
-  /** The requests and custom faults delivered so far. A simulator event carries only an index into this list. */
+  /**
+   * What the scenario has told the machines to do so far. A simulator event holds only JSON, and a command has a
+   * callback, so the event carries an index into this list.
+   */
   readonly requestsAndCustomFaults: RequestOrCustomFault[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
-   * What the current event stems from: a client request (its id), a custom fault (its type) or a machine's start (the
-   * machine's id). Messages, timers and syncs carry this id along. `FaultSampler` numbers the messages of each origin
-   * separately, so that shrinking can remove one request without renumbering the messages of the others.
+   * Names what set off the chain of events that is running: a command of the scenario, such as the request 'r3', or the
+   * start of a machine, such as 'n1'. Messages, timers and syncs carry the id along.
+   *
+   * `FaultSampler` picks the messages to lose or delay by their numbers, which it counts separately for each origin. If
+   * shrinking removes one request, the messages of the others therefore keep their numbers and their faults.
    */
   originId = ''
   /** Whether only the scenario's `finalRequests` remain. From then on, nothing that a machine does triggers a fault. */
@@ -47,9 +54,15 @@ export class ExerciseSimulation {
   readonly #spec: SimSpec
   readonly #syncMs: number
   readonly #listener: SimulationListener
-  /** The scheduled callbacks in reverse order of time, so that the next one is last. */
+  /**
+   * The callbacks given to `at`, which start and end the scenario's requests and faults. The latest is first, so that
+   * the next one can be popped.
+   */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
-  /** The scenario lasts at least until this time. `extendScenarioUntil` raises it, as does each callback that runs. */
+  /**
+   * The scenario lasts at least until this time: the latest that was given to `extendScenarioUntil`, or at which a
+   * callback from `#scheduled` has run.
+   */
   #minScenarioEndUs = 0
 
   constructor(exercise: Exercise, seed: number, listener: SimulationListener) {
@@ -68,21 +81,22 @@ export class ExerciseSimulation {
    * machine to do something can postpone this time when it strikes. The run goes on for `settleMs` after it.
    */
   get scenarioEndUs(): number {
-    return Math.max(this.#minScenarioEndUs, this.#scheduled[0]?.us ?? 0)
+    const [latestCallback] = this.#scheduled
+    return Math.max(this.#minScenarioEndUs, latestCallback?.us ?? 0)
   }
 
   /**
    * How many periods of ten simulated seconds have begun. The solution's limits, such as those on loop iterations and
-   * messages, are multiplied by this. Only time up to the scenario's last request or fault counts, so code that never
-   * finishes a request does not get a larger budget.
+   * messages, are stated per ten seconds and multiplied by this. Only time up to the scenario's last request or fault
+   * counts, so code that never finishes a request does not get a larger budget.
    */
   get tenSecondPeriods(): number {
     return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.scenarioEndUs) / TEN_SECONDS_US))
   }
 
   /**
-   * Makes the scenario last at least until `ms`, unless that is Infinity. Use it for a fault that ends by itself, such
-   * as a delay. A crash needs no such call: its restart is scheduled with `this.at`, which extends the scenario too.
+   * Makes the scenario last at least until `ms`. Infinity is ignored. Use this for a fault that ends by itself, such as
+   * a delay. A crash needs no such call: its restart is scheduled with `this.at`, which extends the scenario too.
    */
   extendScenarioUntil(ms: number): void {
     if (ms < Infinity) this.#minScenarioEndUs = Math.max(this.#minScenarioEndUs, msToUs(ms))
@@ -112,9 +126,11 @@ export class ExerciseSimulation {
     return !('refusalReason' in applyAction(this.#spec, this.world, action))
   }
 
-  /** Delivers a client request or a custom fault to a machine; see `createProtocolAdapter`. */
-  deliverRequestOrCustomFault(machine: string, input: RequestOrCustomFault): void {
-    this.apply({ act: 'configure', node: nodeId(machine), config: this.requestsAndCustomFaults.push(input) - 1 })
+  /** Tells a machine to run its `world.on` handler for the command, such as a client's request. */
+  deliverRequestOrCustomFault(machine: string, command: RequestOrCustomFault): void {
+    const index = this.requestsAndCustomFaults.push(command) - 1
+    // The simulator's own requests can only be operations on a key, whereas `configure` hands a node any JSON value.
+    this.apply({ act: 'configure', node: nodeId(machine), config: index })
   }
 
   /**

@@ -82,7 +82,7 @@ export class FaultInjector {
     } else if (fault.kind === 'event') {
       const { machines, type, body, forMs = 0 } = fault
       this.#log.addFaultAndExtendRun(fault, forMs)
-      this.#recorder?.recordRequestOrCustomFault('event', machines[0] ?? '', type, body)
+      this.#recorder?.recordEventFault(machines[0] ?? '', type, body)
       for (const machine of machines)
         simulation.deliverRequestOrCustomFault(machine, { originId: type, type, body, done: () => {} })
     }

@@ -14,16 +14,22 @@ const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]):
   )
 
 /**
- * Injects the faults that wait for a call of `world.note`, such as "crash `$0` once it is elected". They strike at the
- * right moment however fast or slow the solution is. A fault's `when.note` names its note. `$0` is the machine that the
- * note is about, and `$1` the next machine in exercise.yaml that runs the same code.
+ * Injects the faults that wait for a note (see `NoteLog`), such as "crash the leader once it is elected". They strike
+ * at the right moment however fast or slow the solution is.
  *
- * `when.turn` groups the faults into numbered turns, and each note starts one turn: crash the first leader, say, and
- * then cut off the second. Turn numbers may have gaps, because shrinking a failing scenario removes faults.
+ * The faults strike in numbered groups, called turns. For example, turn 1 crashes the first leader, and turn 2 cuts off
+ * the second. Only the lowest remaining `when.turn` is armed, and the next note of its type (`when.note`) sets it off.
+ *
+ * A fault names its victims by placeholders. If n1, n2 and n3 run the same code and the note is about n2, then `$0` is
+ * n2, `$1` is n3 and `$2` is n1.
  */
 export class NoteTriggeredFaultScheduler {
+  /** The faults still to come, sorted by `when.turn`. The numbers may have gaps, because shrinking removes faults. */
   #waiting: readonly NoteTriggeredFault[]
-  /** Functions that end the active faults marked `when.untilNextTurn`. */
+  /**
+   * Functions that each end one fault, for example by healing a cut. A fault with `when.untilNextTurn` adds its
+   * function here, to be called when the next group of faults (the next `when.turn`) strikes.
+   */
   #endOnNextTurn: (() => void)[] = []
   readonly #exercise: Exercise
   readonly #simulation: ExerciseSimulation
@@ -46,7 +52,10 @@ export class NoteTriggeredFaultScheduler {
       .sort((a, b) => a.when.turn - b.when.turn)
   }
 
-  /** Starts the faults of the next turn if they wait for this type of note. */
+  /**
+   * Schedules the waiting faults with the lowest `when.turn`, if this is the type of note that they wait for. Faults
+   * with a higher number need a later note. A note that comes too early or too late is ignored.
+   */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation
     const [next] = this.#waiting

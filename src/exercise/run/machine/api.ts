@@ -34,12 +34,12 @@ export const createMachineRuntime = (
   uptimeMs: () => machineProcess.uptimeMs(),
   random: () => random.next(),
   // `startTimer` and `halt` can end the run with an error that cites the learner's line, which is read from a stack
-  // trace. V8 keeps only ten frames, so use `bind`, which adds none, rather than an arrow function.
+  // trace. V8 keeps only ten frames, and an arrow function would use up one of them. `bind` uses none.
   startTimer: timers.start.bind(timers),
   halt: machineProcess.halt.bind(machineProcess),
   stopTimer: id => timers.stop(id),
   log: values => {
-    machineProcess.spend('logs')
+    machineProcess.spendQuota('logs')
     recorder?.beforeAction(machineProcess)
     recorder?.recordSentence(
       machineProcess.id,
@@ -52,6 +52,9 @@ export const createMachineRuntime = (
 /**
  * Creates the `machine` object that an exercise's code receives. Its methods validate their arguments, because that
  * code is not type-checked.
+ *
+ * The code runs in a realm of its own, with its own `Array`, `Promise` and microtask queue. `parse` and `wrapInRealm`
+ * make data and functions that belong to that realm.
  */
 export const createMachineApi = (
   machineProcess: MachineProcess,
@@ -104,8 +107,10 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * Advice for a packet that has failed `world.expect`, or ''. If the packet is a reply, and its sender made a call at
- * the same instant, the sender cannot have awaited that call.
+ * A hint to add to the error about a packet that lacks a field or has one of the wrong type, or ''.
+ *
+ * The hint is for a machine that made a call and sent this reply at the same instant. It has not waited for the call's
+ * result, which is probably what the reply lacks.
  */
 const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: ExerciseNetwork): string => {
   if (!malformed?.call) return ''
@@ -113,12 +118,16 @@ const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: Exercis
   return line ? ` Is an "await" missing on line ${line}?` : ''
 }
 
-/** The handlers, by type, that a machine written by the exercise's author registers with `world.on`. */
-export type RequestAndCustomFaultHandlers = Map<string, (body: unknown) => unknown>
+/**
+ * The handlers that a machine has registered with `world.on`, by the `type` of the scenario's command that each carries
+ * out, such as 'outage'. The solution has none, because only the exercise's own machines get `world`.
+ */
+export type ScenarioCommandHandlers = Map<string, (body: unknown) => unknown>
 
 /** The parts of a run that the solution cannot reach, but the machines written by the exercise's author can. */
-interface WorldAccess {
+interface WorldApiDependencies {
   readonly solutionFile: string
+  /** The data that the exercise has generated for this run, which `world.setup` returns. */
   readonly setup: unknown
   readonly simulation: ExerciseSimulation
   readonly network: ExerciseNetwork
@@ -126,19 +135,20 @@ interface WorldAccess {
 }
 
 /**
- * Creates `world`, the privileged API for machines that do not run the solution. Through it, a machine receives the
- * scenario's requests, records what happened for the correctness checks (`note`), and rejects malformed messages from
- * the solution (`complain`, `expect`).
+ * Creates `world`, the extra API for the machines that the exercise's author writes. With it, a machine can:
+ * - handle the scenario's commands, such as a client's request (`on`)
+ * - record what has happened, for the exercise's rules to check (`note`)
+ * - end the run with an error that blames the solution for a malformed message (`complain`, `expect`)
  */
 export const createExerciseWorldApi = (
   machineProcess: MachineProcess,
   messaging: MachineMessaging,
-  handlers: RequestAndCustomFaultHandlers,
-  access: WorldAccess,
+  handlers: ScenarioCommandHandlers,
+  dependencies: WorldApiDependencies,
 ): World => {
   const { id, realm } = machineProcess
-  const { solutionFile, simulation, network, notes } = access
-  const complain = (message: string): never =>
+  const { solutionFile, simulation, network, notes } = dependencies
+  const blameSolution = (message: string): never =>
     realm.monitor.halt(
       { file: solutionFile, line: messaging.lastReceivedPacket?.line ?? null },
       sanitizeAndTruncate(message),
@@ -146,20 +156,20 @@ export const createExerciseWorldApi = (
   let setup: unknown
   return {
     get setup() {
-      setup ??= realm.intrinsics.parse(JSON.stringify(access.setup))
+      setup ??= realm.intrinsics.parse(JSON.stringify(dependencies.setup))
       return setup
     },
     now: () => simulation.nowMs,
     on: (type, handler) => void handlers.set(type, handler),
     note: (type, data = {}) => notes.add(id, type, JSON.parse(machineProcess.serialize(data, 'The note', type))),
-    complain,
+    complain: blameSolution,
     expect: (value: Data, fields) => {
       for (const [name, types] of Object.entries(fields)) {
         const found = value?.[name]
         if (types.split('|').includes(typeOf(found))) continue
         const what = `${messaging.lastReceivedPacket?.call ? 'answer to' : 'message'} "${messaging.lastReceivedPacket?.type}"`
         const wanted = types.replace('|undefined', '').replaceAll('|', ' or ')
-        complain(
+        blameSolution(
           `In the ${what}, "${name}" must be of type ${wanted}, but it is ${JSON.stringify(found) ?? 'missing'}.${missingAwaitRemedy(messaging.lastReceivedPacket, network)}`,
         )
       }

@@ -3,10 +3,7 @@ import type { CallError } from '../../../../lessons/exercises/netsplit.d.ts'
 import { type CodeErrorInfo, sanitizeAndTruncate } from '../../code/code-error.ts'
 import { describeThrown, type Realm } from '../../code/realm.ts'
 
-/**
- * The error text, source line and time of a call's timeout or refusal. The error's stack trace would be useless,
- * because the error is created inside netsplit, away from the code that made the call.
- */
+/** The text, source line and time of a call error: what `machine.call` rejects with after a timeout or a refusal. */
 interface CallErrorReport extends CodeErrorInfo {
   readonly atMs: number
 }
@@ -14,9 +11,11 @@ interface CallErrorReport extends CodeErrorInfo {
 const reports = new WeakMap<object, CallErrorReport>()
 
 /**
- * Creates the error for a call's timeout or refusal. `code` is 'timeout', or the code that was given to
- * `machine.refuse` along with `details`. The error has no stack trace. Its location is in `report`, which
- * `callErrorReportOf` retrieves.
+ * Creates the error for a `machine.call` that has timed out or been refused. `code` is 'timeout', or the code that was
+ * given to `machine.refuse` along with `details`.
+ *
+ * The error gets no stack trace, because the trace would point into netsplit, away from the code that made the call.
+ * `report` has the useful location, and `callErrorReportOf` retrieves it.
  */
 export const createCallError = (realm: Realm, code: string, details: unknown, report: CallErrorReport): CallError => {
   const { Error: RealmError } = realm.intrinsics
@@ -28,17 +27,19 @@ export const createCallError = (realm: Realm, code: string, details: unknown, re
   return error
 }
 
-const causesOf = (error: unknown): unknown[] =>
+/** The errors inside an AggregateError, which `Promise.any` throws. Empty for any other error. */
+const wrappedErrorsOf = (error: unknown): unknown[] =>
   types.isNativeError(error) && 'errors' in error && Array.isArray(error.errors) ? error.errors : []
 
 /**
- * The text, source line and time of an error from `createCallError`. If `Promise.any` has wrapped several errors and
- * all are call errors, the result describes the first of them. Undefined for any other error.
+ * The text, source line and time of the error from a `machine.call` that timed out or was refused. If
+ * `Promise.any` has wrapped only such errors, the result describes the first. Undefined for any other error.
  */
 export const callErrorReportOf = (error: unknown): CallErrorReport | undefined => {
   if (!types.isNativeError(error)) return undefined
-  const causes = causesOf(error)
-  return reports.get(error) ?? (causes.every(callErrorReportOf) ? callErrorReportOf(causes[0]) : undefined)
+  const wrapped = wrappedErrorsOf(error)
+  const wrapsOnlyCallErrors = wrapped.length > 0 && wrapped.every(callErrorReportOf)
+  return reports.get(error) ?? (wrapsOnlyCallErrors ? callErrorReportOf(wrapped[0]) : undefined)
 }
 
 /**
@@ -48,10 +49,10 @@ export const callErrorReportOf = (error: unknown): CallErrorReport | undefined =
  */
 const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeErrorInfo => {
   const location = realm.locationOf(error, file)
-  const causes = causesOf(error).filter(cause => callErrorReportOf(cause) === undefined)
-  if (location.line !== null || causes.length === 0) return { ...location, text: describeThrown(error) }
-  const text = `${describeThrown(causes[0])} Every promise in "Promise.any" has failed, and nothing catches that.`
-  return { ...realm.locationOf(causes[0], file), text }
+  const possibleBugs = wrappedErrorsOf(error).filter(wrapped => callErrorReportOf(wrapped) === undefined)
+  if (location.line !== null || possibleBugs.length === 0) return { ...location, text: describeThrown(error) }
+  const text = `${describeThrown(possibleBugs[0])} Every promise in "Promise.any" has failed, and nothing catches that.`
+  return { ...realm.locationOf(possibleBugs[0], file), text }
 }
 
 /** Describes an uncaught exception or unhandled rejection. `file` holds the code that was running. */

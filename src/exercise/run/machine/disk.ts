@@ -5,13 +5,19 @@ import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'
 
+/** The calls of `disk.sync` that a machine has made while handling one event. The simulator completes them together. */
+interface SyncBatch {
+  /** Identifies that event, because the simulator creates a new outbox object for each event. */
+  readonly outbox: MachineProcess['outbox']
+  /** The `ExerciseSimulation.originId` to restore when the sync completes, such as the id of the client's request. */
+  readonly originId: string
+  readonly waiting: (() => void)[]
+}
+
 /** The disk of one machine. The simulator decides which of its contents survive a crash. */
 export class MachineDisk {
-  /**
-   * The pending syncs, oldest first, with one entry for each `synced` event to come. Syncs requested during the same
-   * event (recognised by its `outbox`) share an entry, because the simulator answers them together.
-   */
-  readonly #syncs: { readonly outbox: unknown; readonly originId: string; readonly waiting: (() => void)[] }[] = []
+  /** Oldest first. The simulator will send one `synced` event for each batch. */
+  readonly #pendingSyncs: SyncBatch[] = []
   readonly #contents: DiskContents
   readonly #process: MachineProcess
   readonly #simulation: ExerciseSimulation
@@ -51,13 +57,13 @@ export class MachineDisk {
   /** Resolves when the writes so far would survive a crash. */
   sync(): Promise<void> {
     const machineProcess = this.#process
-    machineProcess.spend('syncs')
+    machineProcess.spendQuota('syncs')
     const line = machineProcess.line()
     return new machineProcess.realm.intrinsics.Promise<void>(resolve => {
       const { outbox } = machineProcess
-      if (this.#syncs.at(-1)?.outbox !== outbox)
-        this.#syncs.push({ outbox, originId: this.#simulation.originId, waiting: [] })
-      this.#syncs.at(-1)?.waiting.push(() => {
+      if (this.#pendingSyncs.at(-1)?.outbox !== outbox)
+        this.#pendingSyncs.push({ outbox, originId: this.#simulation.originId, waiting: [] })
+      this.#pendingSyncs.at(-1)?.waiting.push(() => {
         if (machineProcess.isSolution) this.#recorder?.recordSync(machineProcess.id, line)
         resolve()
       })
@@ -67,7 +73,7 @@ export class MachineDisk {
 
   /** Completes the oldest pending sync, on the simulator's `synced` event. */
   finishSync(): void {
-    const { originId, waiting } = this.#syncs.shift()!
+    const { originId, waiting } = this.#pendingSyncs.shift()!
     this.#simulation.originId = originId
     this.#injector.afterAction(this.#process.id, 'sync', '')
     for (const done of waiting) done()

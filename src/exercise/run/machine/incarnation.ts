@@ -12,12 +12,7 @@ import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseScenario } from '../scenario.ts'
 import type { MachineEventHandler } from '../sim-spec.ts'
 import type { ExerciseSimulation, RequestOrCustomFault } from '../simulation.ts'
-import {
-  createExerciseWorldApi,
-  createMachineApi,
-  createMachineRuntime,
-  type RequestAndCustomFaultHandlers,
-} from './api.ts'
+import { createExerciseWorldApi, createMachineApi, createMachineRuntime, type ScenarioCommandHandlers } from './api.ts'
 import { MachineDisk } from './disk.ts'
 import { MachineProcess } from './machine-process.ts'
 import { MachineMessaging } from './messaging.ts'
@@ -49,8 +44,10 @@ export class MachineIncarnation implements MachineEventHandler {
   readonly #timers: MachineTimers
   readonly #disk: MachineDisk
   readonly #messaging: MachineMessaging
+  /** What globals such as `setTimeout` and `Date.now` delegate to while this machine's code runs. */
   readonly #runtime: MachineRuntime
-  readonly #worldHandlers: RequestAndCustomFaultHandlers = new Map()
+  /** The handlers from `world.on`, for what the scenario tells this machine to do. Empty if it runs the solution. */
+  readonly #commandHandlers: ScenarioCommandHandlers = new Map()
 
   constructor(environment: RunEnvironment, id: string, peers: readonly string[], disk: DiskContents, restarts: number) {
     const { compiled, scenario, simulation, injector, network, quota, recorder, lineFinder } = environment
@@ -83,8 +80,7 @@ export class MachineIncarnation implements MachineEventHandler {
       if (event.type === 'started') this.#start()
       else if (event.type === 'message') this.#messaging.receive(network.packets[event.message]!)
       else if (event.type === 'timer') this.#timers.fire(Number(event.timer))
-      else if (event.type === 'configured')
-        this.#handleRequestOrCustomFault(simulation.requestsAndCustomFaults[event.config]!)
+      else if (event.type === 'configured') this.#handleCommand(simulation.requestsAndCustomFaults[event.config]!)
       else if (event.type === 'synced') this.#disk.finishSync()
     } catch (error) {
       machineProcess.fail(error)
@@ -106,21 +102,21 @@ export class MachineIncarnation implements MachineEventHandler {
     if (typeof main !== 'function')
       machineProcess.halt(`There is no function to run; write "export ${form}(machine) { ... }".`)
     const machine = createMachineApi(machineProcess, this.#peers, this.#messaging, this.#timers, this.#disk, recorder)
-    const access = { solutionFile: compiled.solution.file, setup: scenario.setup, simulation, network, notes }
+    const dependencies = { solutionFile: compiled.solution.file, setup: scenario.setup, simulation, network, notes }
     const world = machineProcess.isSolution
       ? undefined
-      : createExerciseWorldApi(machineProcess, this.#messaging, this.#worldHandlers, access)
+      : createExerciseWorldApi(machineProcess, this.#messaging, this.#commandHandlers, dependencies)
     const onStarted = (): void => {
       machineProcess.isStarting = false
     }
     machineProcess.realm.intrinsics.runAsync(() => main(machine, world), onStarted, machineProcess.fail)
   }
 
-  #handleRequestOrCustomFault({ originId, type, body = {}, done }: RequestOrCustomFault): void {
+  #handleCommand({ originId, type, body = {}, done }: RequestOrCustomFault): void {
     const machineProcess = this.#process
     const { runAsync, parse } = machineProcess.realm.intrinsics
     const handler =
-      this.#worldHandlers.get(type) ??
+      this.#commandHandlers.get(type) ??
       machineProcess.halt(`${machineProcess.id} has no world.on('${type}', ...); add it.`)
     this.#environment.simulation.originId = originId
     runAsync(() => handler(parse(JSON.stringify(body))), done, machineProcess.fail)

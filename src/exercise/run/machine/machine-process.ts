@@ -10,15 +10,16 @@ import { uncaughtErrorOf } from './call-error.ts'
 import type { QuotaResource, SolutionResourceQuota } from './quota.ts'
 
 /**
- * The program that runs on one simulated machine, from a start to the next crash. This class finds the source line that
- * is running, reports errors, and charges resources such as messages and timers to the solution's quota.
+ * The execution context of one machine's code, from a start to the next crash. The machine's timers, disk and messaging
+ * share it. They use it to find the source line that is running, to report errors, and to charge the solution's quota.
  */
 export class MachineProcess {
   readonly id: string
   readonly realm: Realm
-  /** Whether this is the learner's code, rather than code that the exercise provides. */
+  /** Whether the machine runs the code that is being judged, rather than code that the exercise provides. */
   readonly isSolution: boolean
   readonly module: CompiledModule
+  /** The simulator's outbox for the event that is being handled. */
   outbox!: Outbox<number, string>
   /** The machine's wall clock at the start of the current event, including any jumps that faults have caused. */
   wallClockUs = 0
@@ -73,8 +74,8 @@ export class MachineProcess {
    * The line of the solution that is running. Null if this machine does not run the solution. Also null unless the run
    * is recorded for replay, because stack traces are slow.
    *
-   * `typeOrKey` is a message type or a disk key. A line that mentions it, such as `retry('charge')`, is preferred to a
-   * line inside the helper `retry`.
+   * `typeOrKey` is a message type or a disk key. Of the lines on the stack, one that mentions it is preferred: the
+   * caller's `retry('charge')`, say, rather than a line inside `retry`.
    */
   line(typeOrKey?: string): number | null {
     return this.#lineFinder === null
@@ -87,7 +88,7 @@ export class MachineProcess {
    * is exceeded. Code that the exercise provides is not charged. The error points at `fallbackLine` if the running line
    * is unknown.
    */
-  spend(resource: QuotaResource, amount = 1, fallbackLine: number | null = null): void {
+  spendQuota(resource: QuotaResource, amount = 1, fallbackLine: number | null = null): void {
     const error = this.isSolution ? this.#quota.spend(resource, amount) : null
     if (error !== null) this.halt(error, fallbackLine)
   }
@@ -107,7 +108,7 @@ export class MachineProcess {
         fallbackLine,
       )
     const json = JSON.stringify(value)
-    this.spend('characters', json.length, fallbackLine)
+    this.spendQuota('characters', json.length, fallbackLine)
     return json
   }
 

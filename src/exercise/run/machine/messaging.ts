@@ -23,7 +23,10 @@ interface Handler {
 export class MachineMessaging {
   /** The handlers that `machine.on` has registered, by message type. */
   readonly handlers = new Map<string, Handler>()
-  /** `world.expect` and `world.complain` blame the line of the solution's code that sent this packet. */
+  /**
+   * The message or reply that reached this machine most recently. If one of the exercise's own machines finds its input
+   * malformed (`world.expect`, `world.complain`), the error cites the solution's line that sent this packet.
+   */
   lastReceivedPacket: ExercisePacket | null = null
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()
   /** Messages that arrived before the starting machine had a handler for them. */
@@ -51,7 +54,7 @@ export class MachineMessaging {
     this.#recorder = recorder
   }
 
-  /** Transmits a one-way message or a call's request. Halts the calling code if the arguments are invalid. */
+  /** Transmits a one-way message or a call's request. Invalid arguments end the run with an error, and throw. */
   send(kind: 'call' | 'send', to: unknown, type: unknown, body: unknown = {}): ExercisePacket {
     const machineProcess: MachineProcess = this.#process
     const { machines } = this.#compiled.exercise
@@ -115,8 +118,9 @@ export class MachineMessaging {
   receive(packet: ExercisePacket): void {
     this.#network.onArrival(packet, packet.call?.line ?? this.handlers.get(packet.type)?.line ?? null)
     this.lastReceivedPacket = packet
-    if (packet.call === null) this.#handle(packet)
-    else this.#pendingCalls.get(packet.call)?.(packet)
+    const isReply = packet.call !== null
+    if (isReply) this.#pendingCalls.get(packet.call)?.(packet)
+    else this.#handle(packet)
   }
 
   /** Redelivers the messages that arrived before their handler was registered. Returns whether there were any. */
@@ -206,7 +210,7 @@ export class MachineMessaging {
     call: ExercisePacket | null,
   ): ExercisePacket {
     const { id: from, outbox } = this.#process
-    if (call === null) this.#process.spend('messages')
+    if (call === null) this.#process.spendQuota('messages')
     const packet = new ExercisePacket({
       kind,
       from,

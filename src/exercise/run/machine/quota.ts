@@ -12,10 +12,10 @@ import type { ExerciseSimulation } from '../simulation.ts'
 export type QuotaResource = 'messages' | 'logs' | 'timers' | 'syncs' | 'characters'
 
 /**
- * Each resource's limit per ten simulated seconds (`ExerciseSimulation.tenSecondPeriods`), and the error message for
- * exceeding it. In the message, `#` stands for the limit of the whole run.
+ * How much of each resource the solution may use per ten simulated seconds, and the error message for using more. A run
+ * of 30 s may use three times as much in all. In the message, `#` stands for that total.
  */
-const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
+const LIMITS_PER_TEN_SECONDS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
   messages: [30_000, 'The code floods the network with over # messages in one run; wait between attempts.'],
   logs: [10_000, 'The code floods the log with over # lines in one run; print less.'],
   timers: [200_000, 'The code sets over # timers in one run; wait longer each time.'],
@@ -26,7 +26,10 @@ const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
   ],
 }
 
-/** Limits the combined resource usage of all machines that run the solution. */
+/**
+ * Limits what all machines that run the solution use between them: messages, log lines, timers, disk syncs and
+ * characters of JSON. The limits grow with every ten simulated seconds, because a longer run needs more.
+ */
 export class SolutionResourceQuota {
   readonly used: Record<QuotaResource, number> = { messages: 0, logs: 0, timers: 0, syncs: 0, characters: 0 }
   readonly #monitor: ExecutionMonitor
@@ -42,9 +45,10 @@ export class SolutionResourceQuota {
     this.used[resource] += amount
     // Recording thousands of messages or log lines is slow. After every 1,000 uses of a resource, tell the watchdog
     // that the code is not stuck. A flood then ends in a quota error, instead of being killed as a hang.
-    if (resource !== 'characters' && this.used[resource] % 1000 === 0) this.#monitor.heartbeat()
-    const [limit, message] = LIMITS[resource]
-    const max = limit * this.#simulation.tenSecondPeriods
+    const isCountedOneByOne = resource !== 'characters'
+    if (isCountedOneByOne && this.used[resource] % 1000 === 0) this.#monitor.heartbeat()
+    const [limitPerTenSeconds, message] = LIMITS_PER_TEN_SECONDS[resource]
+    const max = limitPerTenSeconds * this.#simulation.tenSecondPeriods
     return this.used[resource] > max ? message.replace('#', formatWithCommas(max)) : null
   }
 }

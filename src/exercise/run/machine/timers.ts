@@ -1,18 +1,19 @@
+import { formatWithCommas } from '../../../kernel/format-number.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'
 
 /**
- * The most timers and calls that a machine may have pending. Code that starts more is halted, as it probably lacks an
- * `await`.
+ * The most timers that a machine may have pending. Each unanswered call has one, for its timeout. Code that starts more
+ * is halted, as it probably lacks an `await`.
  */
 const MAX_PENDING_TIMERS = 5000
 
 interface Timer {
   readonly action: () => unknown
   /**
-   * The request, custom fault or machine start that led to this timer. Messages that the action sends are attributed to
-   * it too, which keeps their ids stable during shrinking; see `ExerciseSimulation.originId`.
+   * The `ExerciseSimulation.originId` at the time when the timer was set, such as the id of a client's request. `fire`
+   * restores it, so that the messages which `action` sends count as part of the same request.
    */
   readonly originId: string
   readonly everyMs: number | null
@@ -30,14 +31,18 @@ export class MachineTimers {
     this.#simulation = simulation
   }
 
-  /** Sets a timer and returns its id. Halts the calling code if `ms` is not a number. */
+  /**
+   * Sets a timer and returns its id. Ends the run with an error if `ms` is not a number or there are too many timers.
+   */
   start(ms: unknown, action: () => unknown, repeats: boolean): number {
     if (typeof ms !== 'number' || Number.isNaN(ms))
       return this.#process.halt(
         `A time must be a number of milliseconds, but this one is ${sanitizeAndTruncate(String(ms), 40)}.`,
       )
     if (this.#pending.size >= MAX_PENDING_TIMERS)
-      this.#process.halt('The code floods the machine with over 5,000 calls and timers at once; is an "await" missing?')
+      this.#process.halt(
+        `The code floods the machine with over ${formatWithCommas(MAX_PENDING_TIMERS)} calls and timers at once; is an "await" missing?`,
+      )
     const id = ++this.#lastId
     this.#pending.set(id, { action, originId: this.#simulation.originId, everyMs: repeats ? ms : null })
     this.#arm(id, ms)
@@ -57,7 +62,7 @@ export class MachineTimers {
   }
 
   #arm(id: number, ms: number): void {
-    this.#process.spend('timers')
+    this.#process.spendQuota('timers')
     // Clamp the delay to roughly the range of Node's timers, 1 ms to 2^31 ms. The minimum ensures that a loop of
     // zero-length sleeps still advances the simulated clock.
     const us = Math.min(Math.max(1, ms), 2 ** 31) * 1000
