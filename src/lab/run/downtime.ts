@@ -33,9 +33,12 @@ const unavailability = (spec: SimSpec, from: NodeId, to: NodeId): number => {
 }
 
 /**
- * A client's expected downtime per year, in ms. This is the time during which the first of the client's `servers` does
- * not reply, or the whole year if it has no server. It is calculated from the spec, not measured in a run. Each link's
- * loss rate is taken as the fraction of the time for which the link is down.
+ * A client's expected downtime per year, in ms: the time during which its server does not reply, or the whole year if
+ * it has none. It is calculated from the configured network, not measured in a run. Each link's loss rate is taken as
+ * the fraction of the time for which the link is down.
+ *
+ * Failover by the client is not modelled. Only the server that it tries first counts: its home server if it has one,
+ * or else the first of its `servers`.
  *
  * If that server is a load balancer, both the link to it and enough of its backends must be up. Needing k of n backends
  * gives a binomial tail (Trivedi, "Probability and Statistics with Reliability, Queuing, and Computer Science
@@ -44,7 +47,8 @@ const unavailability = (spec: SimSpec, from: NodeId, to: NodeId): number => {
  * The calculation uses unavailability rather than availability, because 1 minus a tiny number loses precision.
  */
 export const expectedYearlyDowntimeMs = (spec: SimSpec, client: NodeId): number => {
-  const config = (spec.nodes.find(({ id }) => id === client)?.config ?? {}) as { readonly servers?: readonly NodeId[] }
-  const server = config.servers?.[0]
+  const config = spec.nodes.find(({ id }) => id === client)?.config ?? {}
+  const { at: homeServer, servers } = config as { readonly at?: NodeId | ''; readonly servers?: readonly NodeId[] }
+  const server = homeServer || servers?.[0]
   return server === undefined ? YEAR_MS : YEAR_MS * unavailability(spec, client, server)
 }

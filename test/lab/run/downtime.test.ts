@@ -59,3 +59,18 @@ test('each part more makes a row worse and spares better, and a majority lies be
     }),
   )
 })
+
+test('a client with a home server depends on that server, not on the first of the lab', () => {
+  const lab = resolveLab(
+    {
+      id: 'test/downtime',
+      title: 'Downtime',
+      nodes: { alice: { role: 'client', at: 'n2' }, 'n1..n2': { role: 'server' } },
+      roles: { client: { protocol: 'client', kind: 'client' }, server: { protocol: 'server' } },
+      network: { links: { 'alice>n2': { loss: 0.5 } } },
+      untilMs: 1000,
+    },
+    protocolsByName,
+  )
+  expect(expectedYearlyDowntimeMs(buildSimSpec(lab, {}, 1), nodeId('alice'))).toBe((365.25 * 24 * 3600 * 1000) / 2)
+})
