@@ -9,7 +9,10 @@ export interface DiagramStateChange {
   readonly to: string | undefined
 }
 
-/** The most recent change of state, given that the diagram is now in `state`. */
+/**
+ * The most recent change of a state machine that is now in `state`, or in no state if that is undefined. Returns
+ * `latest` itself if the machine has stayed where it was.
+ */
 export const updateLatestStateChange = (
   latest: DiagramStateChange | undefined,
   state: string | undefined,

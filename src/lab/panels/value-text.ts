@@ -1,7 +1,10 @@
 import type { Json } from '../../kernel/json.ts'
 import type { ReplicaValue } from '../../kernel/view.ts'
 
-/** Formats a stored value for the stage. The caller applies any display aliases from the lab's `words`. */
+/**
+ * Formats a stored value for the stage. If the lab has its own word for the result, such as `ALARM` for `ringing`, the
+ * caller must substitute it (`Lab.valueLabels`).
+ */
 export const formatStoredValue = (value: Json): string => {
   if (value === null || (Array.isArray(value) && value.length === 0)) return 'nothing'
   if (Array.isArray(value)) return value.map(formatStoredValue).join(' ')

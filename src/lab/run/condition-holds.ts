@@ -214,7 +214,10 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
   }
 }
 
-/** Whether the goal's condition and required settings hold now. Unlike `isGoalReached`, it ignores the past. */
+/**
+ * Whether the goal's condition and required settings hold at this moment. Unlike `isGoalReached`, it is false if they
+ * held earlier in the run but no longer do.
+ */
 export const goalHoldsNow = (goal: Goal, context: ConditionContext): boolean =>
   Object.entries(goal.requiredSettings).every(([knob, value]) => context.settings[knob] === value) &&
   conditionHolds(goal.when, context)

@@ -3,19 +3,18 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 
 export type CountsByNode = { [node: string]: number }
 
-/**
- * Running totals of what has happened at each node, so that a run need not keep its trace. A message that is lost at
- * the moment of sending, as on a cut link, counts only in `lostMessages`.
- */
+/** Running totals of what has happened at each node, so that a run need not keep its trace. */
 export interface RunCounters {
+  /** A message that is lost at the moment of sending, as on a cut link, does not count as sent. */
   readonly sentMessages: CountsByNode
   readonly sentBytes: CountsByNode
   /** Messages such as requests for votes, by sender. */
   readonly electionMessages: CountsByNode
-  /** By sender. */
+  /** Messages lost when they were sent or later, by sender. */
   readonly lostMessages: CountsByNode
+  /** The request messages that each node has handled. */
   readonly receivedRequests: CountsByNode
-  /** By replica, counted from its `applied` notes. */
+  /** How many writes each replica has applied. A replica reports each with an `applied` note. */
   readonly appliedWrites: CountsByNode
   /** How many request messages the client has sent for each pending operation. */
   readonly attemptsByPendingOp: { [op: string]: number }
@@ -58,14 +57,16 @@ const countMessage = (counters: RunCounters, { from, to, info: { bytes, purpose,
 /** Adds an event's messages, writes and attempts to the counters, in place. */
 export const updateRunCounters = (counters: RunCounters, { cause, effects }: TraceEvent): void => {
   if (cause.type === 'deliver' && cause.message.info.purpose === 'request') add(counters.receivedRequests, cause.node)
-  // Adding 0 registers the operation as pending, so that `countMessage` counts its attempts.
-  if (cause.type === 'invoke' && cause.waited !== true) add(counters.attemptsByPendingOp, cause.request.id, 0)
+  // A request that had to wait at a paused or busy client has a second `invoke` event, with `waited` set.
+  const isNewOperation = cause.type === 'invoke' && cause.waited !== true
+  if (isNewOperation) counters.attemptsByPendingOp[cause.request.id] ??= 0
   for (const effect of effects) {
     if (effect.type === 'sent') countMessage(counters, effect.message)
     else if (effect.type === 'lost') add(counters.lostMessages, effect.message.from)
     else if (effect.type === 'note' && effect.text === NOTE_TEXTS.applied) add(counters.appliedWrites, effect.node)
     else if (effect.type === 'completed' && effect.op in counters.attemptsByPendingOp) {
-      add(counters.attemptHistogram, `${effect.node} ${counters.attemptsByPendingOp[effect.op]}`)
+      const clientAndAttempts = `${effect.node} ${counters.attemptsByPendingOp[effect.op]}`
+      add(counters.attemptHistogram, clientAndAttempts)
       delete counters.attemptsByPendingOp[effect.op]
     }
   }

@@ -11,8 +11,8 @@ import type { CountsByNode, RunCounters } from './counters.ts'
 /** What is needed to compute a measure (a metric from `MEASURES`), besides the history and the `RunCounters`. */
 export interface MeasureContext extends NodeSetContext {
   /**
-   * How long the client can expect to get no replies in a year. It is calculated from the links' configured loss rates,
-   * not measured in the run. For example, a link that loses 1 % of its messages counts as down for 1 % of the year.
+   * The client's expected downtime per year. It is calculated from the links' configured loss rates, not measured in
+   * the run. For example, a link that loses 1 % of its messages counts as down for 1 % of the year.
    */
   downtimeMs(client: NodeId): number
   readonly nowUs: number
@@ -65,9 +65,9 @@ const stalenessUs = (read: Operation, writes: History): number => {
 }
 
 /**
- * The staleness of each successful read that `includes` accepts: the time from when its value was overwritten until the
- * read was invoked, or 0 if the value was fresh. The values written to a key must be unique, because the value
- * identifies the write that a read saw.
+ * The staleness of each successful read that `includes` accepts. It is the time from the response to the first write
+ * that overwrote the read's value until the read was invoked, or 0 if the value was fresh. The values written to a key
+ * must be unique, because the value identifies the write that a read saw.
  */
 export const stalenessOfReadsMs = (
   history: History,

@@ -23,17 +23,18 @@ const completedWith =
     effects.flatMap(effect => (effect.type === 'completed' && outcomes.includes(effect.outcome) ? effect.node : []))
 
 /**
- * Those of `MEASURES` that can be charted as a rate. Each function returns the nodes at which an event counts, with one
- * entry per occurrence.
+ * For each measure that can be charted as a rate, a function that finds the measure's occurrences in an event. It
+ * returns the node to which each occurrence is attributed. For example, if n1 sends two messages in an event,
+ * `messages` returns `['n1', 'n1']`.
  */
 export const COUNTED_NODES_BY_RATE_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
-  // Clients' requests count at the client. One that is made at a paused or busy client appears in the trace again,
-  // with `waited`, when the client resumes.
+  // An operation counts at its client. If the client is paused or busy, the operation gets a second `invoke` event,
+  // with `waited` set. That event is skipped, so that the operation counts only once.
   operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),
   ok: completedWith('ok'),
   fail: completedWith('fail'),
   unserved: completedWith('fail', 'unknown'),
-  // A request message counts at its receiver.
+  // A call is a message that asks a node to do something. It counts at its receiver.
   calls: ({ cause }) => (cause.type === 'deliver' && cause.message.info.purpose === 'request' ? [cause.node] : []),
   // Sent and lost messages count at their sender.
   messages: ({ effects }) => effects.flatMap(effect => (effect.type === 'sent' ? effect.message.from : [])),

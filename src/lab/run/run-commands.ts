@@ -9,7 +9,7 @@ import { resolveCommand } from './resolve-command.ts'
 import type { CommandLogEntry, CommandStep, RunState, WaitingCommand } from './run-state.ts'
 import { RunView } from './run-view.ts'
 
-const createLogEntry = (id: string, command: ScheduledCommand, parentId: string | null): CommandLogEntry => ({
+const createLogEntry = (id: string, command: ScheduledCommand, parentId: string | null = null): CommandLogEntry => ({
   id,
   parentId,
   isScheduledByKeyPress: parentId !== null,
@@ -30,17 +30,20 @@ const createWaitingCommand = ({ id, command }: CommandLogEntry): WaitingCommand 
 
 /** Schedules a command. It runs after the commands already scheduled for the same moment. */
 export const scheduleCommand = (run: RunState, command: ScheduledCommand): void => {
-  const commandsBefore = run.commandLog.filter(entry => !entry.isScheduledByKeyPress).length
-  const entry = createLogEntry(String(commandsBefore), command, null)
+  // Top-level commands have the ids 0, 1, 2 and so on. If key press 2 schedules two more, those are 2.0 and 2.1.
+  const topLevelCount = run.commandLog.filter(entry => entry.parentId === null).length
+  const entry = createLogEntry(String(topLevelCount), command)
   run.commandLog = [...run.commandLog, entry]
   run.waitingCommands = [...run.waitingCommands, createWaitingCommand(entry)]
 }
 
 /**
- * The command that the story tells of when `entry` takes effect, if any. A key press gets one line, when the first of
- * its commands takes effect. Its later commands are told only in the lab's own words (see `narrateDelayedFault`),
- * because the key's line usually announces them, as in "The bank is down for 1 s". A repair of the whole network is the
- * exception, and gets a default line if the lab has no words for it.
+ * The command that gets a line in the story when `entry` takes effect, if any.
+ *
+ * A lab can bind a key to several commands, some of them delayed, such as a crash now and a restart after 1 s. The key
+ * press gets one line, when the first of them takes effect. The delayed ones get none here, because that line usually
+ * announces them, as in "The bank is down for 1 s". The exception is a delayed repair of the whole network, unless the
+ * lab has its own sentence for that (`after heal`).
  */
 const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | undefined => {
   if (entry.state === 'done') return undefined
@@ -86,11 +89,22 @@ const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming =
 }
 
 /**
- * Handles a waiting command whose time has come. The command is only queued in `run.commandSteps`, because `stepRun`
- * applies commands one action at a time.
+ * Makes a command due if its condition already holds when the run starts to check it. The latest event happened before
+ * that, so it is hidden: a condition such as "a message is sent" must wait for a new message.
+ */
+const assignDueTimesIgnoringLatestEvent = (run: RunState): void => {
+  const { event } = run
+  run.event = null
+  assignDueTimes(run)
+  run.event = event
+}
+
+/**
+ * Handles a waiting command whose time has come. This does not execute the command yet. It moves it to the queue
+ * `run.commandSteps`, from which `stepRun` applies one action at a time.
  *
- * A command such as `@500&when(…)` becomes due twice. The first time, at 500 ms, the run only starts to check its
- * condition. The second time, once the condition has held, the command is queued.
+ * A command with both a time and a condition, such as `@500&when(…)`, becomes due twice. The first time, at 500 ms, the
+ * run starts to check the condition. The second time, once the condition has held, the command is queued.
  *
  * A key press is expanded into the commands that are bound to the key. Those with a delay or a condition start to wait,
  * and the rest are queued.
@@ -102,12 +116,8 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   }
   if (command.when.type === 'when' && !waiting.isConditionArmed) {
     replace([{ ...waiting, isConditionArmed: true }])
-    // The condition may already hold, so check it now. Clear `run.event` meanwhile, so that `sent` and `delivered`
-    // cannot match an event from before the command began to wait.
-    const { event } = run
-    run.event = null
-    assignDueTimes(run)
-    run.event = event
+    // The condition may hold already.
+    assignDueTimesIgnoringLatestEvent(run)
     return
   }
   const parts = expandKeyPress(run.constants.lab, command.do)
@@ -124,11 +134,11 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
 }
 
 /**
- * False while a command must wait for its target to appear, as `crash(leader)` does during an election. True for an
- * invalid command, because waiting cannot help.
+ * False while a command must wait for what it acts on to appear, as `crash(leader)` does during an election. True for
+ * an invalid command, because waiting cannot help.
  *
- * For a key press, only the commands that the key runs immediately are considered. The press can start as soon as one
- * of them can, or if there are none.
+ * A key press is judged by the commands that the key runs immediately. It waits only if all of them would have to.
+ * Otherwise it starts, and any that have nothing to act on are skipped.
  */
 const canStartNow = (command: Command, view: RunView): boolean => {
   const parts = expandKeyPress(view.lab, command).filter(isImmediate)
@@ -136,8 +146,11 @@ const canStartNow = (command: Command, view: RunView): boolean => {
 }
 
 /**
- * Sets `dueUs` for the waiting commands that have no fixed time. A `@when(…)` command is due once its condition holds,
- * plus any delay. A command without a timing (`soon`) is due once all nodes have started and its target exists.
+ * Sets `dueUs` for the waiting commands that have no fixed time:
+ * - A `@when(…)` command is due once its condition holds, plus any delay. If it also names a time, as in
+ *   `@500&when(…)`, the condition is not checked before then (`isCheckingCondition`).
+ * - A command that is written without any `@` has the timing `soon`. It is due once all nodes have started and what it
+ *   acts on exists, such as the leader for `crash(leader)`.
  */
 export const assignDueTimes = (run: RunState): void => {
   if (!run.waitingCommands.some(({ dueUs, command }) => dueUs === null && command.when.type !== 'at')) return
@@ -177,10 +190,11 @@ const queueActions = (run: RunState, id: string, command: Command): void => {
 }
 
 /**
- * Performs `step`, which must be the first of `run.commandSteps`. A step either resolves a command to actions, or
- * applies one action. Returns the resulting event, or null if there is none.
+ * Takes the first step off `run.commandSteps`, which must not be empty, and performs it. A step either resolves a
+ * command to actions, or applies one action. Returns the resulting event, or null if there is none.
  */
-export const performCommandStep = (run: RunState, step: CommandStep): TraceEvent | null => {
+export const performCommandStep = (run: RunState): TraceEvent | null => {
+  const step = run.commandSteps[0]!
   run.commandSteps = run.commandSteps.slice(1)
   if ('command' in step) {
     queueActions(run, step.id, step.command)
@@ -193,6 +207,7 @@ export const performCommandStep = (run: RunState, step: CommandStep): TraceEvent
   }
   logDone(run, step.id, event)
   run.lastExecutedUs = { ...run.lastExecutedUs, [step.verb]: event.atUs }
+  // Cached counts may change, because a condition can count only the operations since a command, such as a crash.
   run.measureCache = new WeakMap()
   return event
 }
@@ -202,12 +217,11 @@ export const performCommandStep = (run: RunState, step: CommandStep): TraceEvent
  * then stop advancing the run, because that condition may hold much later or never.
  */
 export const isCommandDoneOrAwaitingCondition = (run: RunState, command: ScheduledCommand): boolean => {
-  const isMidCommand = run.commandSteps.length > 0
-  const isScheduled = run.commandLog.some(entry => entry.command === command)
-  const awaitsTimeOrTarget = run.waitingCommands.some(
-    waiting => waiting.command === command && !waiting.isConditionArmed,
-  )
-  return isScheduled && !isMidCommand && !awaitsTimeOrTarget
+  const isUnknownToRun = !run.commandLog.some(entry => entry.command === command)
+  // The queued steps may be this command's. If they are another's, the run should not stop halfway through them either.
+  if (isUnknownToRun || run.commandSteps.length > 0) return false
+  const waiting = run.waitingCommands.filter(candidate => candidate.command === command)
+  return waiting.every(candidate => candidate.isConditionArmed)
 }
 
 const whyNeverStarted = (run: RunState, { command, isConditionArmed, dueUs }: WaitingCommand): string => {

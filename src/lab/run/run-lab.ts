@@ -36,9 +36,11 @@ export const runLab = (
 }
 
 /**
- * Runs a lab until the goal is reached or the run ends. Unlike `attemptGoal`, it runs on after the goal has become
- * unreachable. The goal was reached if the result has `goals[goal.id]`. To save time, no other goal is checked, and
- * only the findings in this goal's condition are detected.
+ * Runs a lab until the goal is reached or the run ends. The goal was reached if the result has `goals[goal.id]`. If it
+ * was not, the result is the complete run, from which the caller can explain what was missing. `attemptGoal` instead
+ * gives up as soon as the goal is unreachable.
+ *
+ * To save time, no other goal is checked, and only the findings in this goal's condition are detected.
  */
 export const runUntilGoalOrEnd = (lab: Lab, goal: Goal, inputs: RunInputs): RunView => {
   const untilUs = inputs.untilUs ?? lab.untilUs

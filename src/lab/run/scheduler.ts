@@ -118,9 +118,8 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
  */
 export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-without-event' | 'nothing-due' => {
   // A command that has begun takes no simulated time to finish, so `limitUs` does not apply to its steps.
-  const commandStep = run.commandSteps[0]
-  if (commandStep !== undefined) {
-    const event = performCommandStep(run, commandStep)
+  if (run.commandSteps.length > 0) {
+    const event = performCommandStep(run)
     return event ? updateRunAfterEvent(run, event) : 'stepped-without-event'
   }
   const next = nextDue(run)

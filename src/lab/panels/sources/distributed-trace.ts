@@ -33,6 +33,18 @@ export interface DistributedTrace {
   readonly isDone: boolean
 }
 
+/** The trace of a request that `client` has just invoked, and that has caused no calls yet. */
+export const createDistributedTrace = (op: RequestId, client: NodeId, invokedUs: number): DistributedTrace => ({
+  op,
+  client,
+  calls: [],
+  omittedCallCount: 0,
+  inFlight: [],
+  networkUs: 0,
+  updatedUs: invokedUs,
+  isDone: false,
+})
+
 /** Maps the purpose of a message that starts a call to the purpose of its reply. */
 const REPLY_PURPOSES: { readonly [purpose in MessagePurpose]?: MessagePurpose } = {
   request: 'reply',
@@ -48,8 +60,10 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
   REPLY_PURPOSES[message.info.purpose] === info.purpose
 
 /**
- * Whether a message is part of this request's trace. A message without `info.op`, such as an acknowledgement of several
- * requests, belongs if it answers one of the trace's calls. After it is sent, `inFlight` identifies it.
+ * Whether a message that is being sent or lost is part of this request's trace. Most messages name their request in
+ * `info.op`. One that does not, such as an acknowledgement of several requests, belongs if it answers one of the
+ * trace's calls. Such a reply may be lost later, when its call already counts as answered, so it is then recognised by
+ * its id.
  */
 const belongsTo = ({ op, inFlight, calls }: DistributedTrace, message: MessageRecord): boolean =>
   message.info.op === undefined
@@ -84,12 +98,13 @@ const withArrivalOrLoss = (
   trace: DistributedTrace,
   { id }: MessageRecord,
   atUs: number,
-  isLost: boolean,
+  fate: 'arrived' | 'lost',
 ): DistributedTrace => ({
   ...trace,
   inFlight: trace.inFlight.filter(messageId => messageId !== id),
   calls: trace.calls.map(call => {
     if (call.message.id !== id && call.reply?.id !== id) return call
+    const isLost = fate === 'lost'
     return isLost || call.reply?.id === id ? { endedUs: atUs, ...call, isLost } : { requestArrivedUs: atUs, ...call }
   }),
 })
@@ -103,30 +118,32 @@ export const networkWaitSoFarUs = (
 /** Returns a request's distributed trace after an event of the run, or `before` itself if the event is unrelated. */
 export const distributedTraceAfterEvent = (
   before: DistributedTrace,
-  { cause, effects, atUs, index }: TraceEvent,
+  { cause, effects, atUs, index: eventIndex }: TraceEvent,
   maxCalls: number,
 ): DistributedTrace => {
   let trace = before
-  const sent = new Set<MessageId>()
+  const newlyInFlight = new Set<MessageId>()
   if ('message' in cause && trace.inFlight.includes(cause.message.id))
-    trace = withArrivalOrLoss(trace, cause.message, atUs, false)
+    trace = withArrivalOrLoss(trace, cause.message, atUs, 'arrived')
   for (const effect of effects) {
     if (effect.type === 'completed' && effect.op === trace.op) trace = { ...trace, isDone: true }
     if (!('message' in effect) || !belongsTo(trace, effect.message)) continue
     if (effect.type === 'sent') {
-      sent.add(effect.message.id)
+      newlyInFlight.add(effect.message.id)
       trace = withSentMessage(trace, effect.message, maxCalls)
     } else {
-      // A message can be lost at the moment of sending. It then has no `sent` effect, so its sending is added here.
-      if (!sent.delete(effect.message.id) && effect.message.sentAt === index)
-        trace = withSentMessage(trace, effect.message, maxCalls)
-      trace = withArrivalOrLoss(trace, effect.message, atUs, true)
+      const { id, sentAt: sendingEventIndex } = effect.message
+      // A message that is lost at the moment of sending has no `sent` effect, so its sending is added here.
+      const lacksSentEffect = sendingEventIndex === eventIndex && !newlyInFlight.has(id)
+      if (lacksSentEffect) trace = withSentMessage(trace, effect.message, maxCalls)
+      newlyInFlight.delete(id)
+      trace = withArrivalOrLoss(trace, effect.message, atUs, 'lost')
     }
   }
-  if (trace === before && sent.size === 0) return before
+  if (trace === before && newlyInFlight.size === 0) return before
   return {
     ...trace,
-    inFlight: trace.inFlight.concat([...sent]),
+    inFlight: trace.inFlight.concat([...newlyInFlight]),
     networkUs: networkWaitSoFarUs(before, atUs),
     updatedUs: atUs,
   }

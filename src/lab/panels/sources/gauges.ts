@@ -14,7 +14,10 @@ import type { Gauge, GaugePart } from '../shapes/gauges.ts'
 
 type Definition = PanelDefinitionOf<'gauges'>
 type GaugeDefinition = Definition['gauges'][number]
-/** The totals that the gauges need, such as the bytes delivered so far. `addRunningTotal` assigns the indexes. */
+/**
+ * The sums over all events so far that a panel's gauges need, such as the bytes delivered. A gauge asks for a sum with
+ * `addRunningTotal`, which returns the sum's position in this array.
+ */
 type RunningTotals = readonly number[]
 /** Computes a value from the run each time that the panel is drawn. */
 type Evaluator<Value> = (run: RunView, pageContext: PanelPageContext, totals: RunningTotals) => Value
@@ -59,18 +62,17 @@ const compileParts = (
 }
 
 /**
- * Splits a one-part bar at the limit, and makes the excess red. Named parts are left unchanged, because their colours
- * must match the legend.
+ * Takes the parts of a bar that is longer than `limit`, and makes the excess red. Only a plain bar, which has a single
+ * unnamed part, is changed. Named parts keep their colours, which must match the legend.
  */
-const markExcess = (parts: readonly GaugePart[], limit: number): readonly GaugePart[] =>
-  parts.flatMap(part =>
-    part.name === undefined
-      ? [
-          { ...part, amount: limit },
-          { amount: part.amount - limit, tint: 'bad' },
-        ]
-      : [part],
-  )
+const markExcess = (parts: readonly GaugePart[], limit: number): readonly GaugePart[] => {
+  const [first] = parts
+  if (first === undefined || first.name !== undefined) return parts
+  return [
+    { ...first, amount: limit },
+    { amount: first.amount - limit, tint: 'bad' },
+  ]
+}
 
 const compileGauge = (
   definition: GaugeDefinition,
@@ -112,12 +114,19 @@ const toSharedScales = (readings: readonly GaugeWithScaleKey[]): readonly Gauge[
 }
 
 /**
- * Creates the data source of a panel of gauges: bars whose lengths are computed from the run. A gauge with `each` in
- * the lab file is repeated for each of the nodes listed there.
+ * Creates the data source of a panel of gauges: bars whose lengths are computed from the run. Some gauges show a sum
+ * over all events, such as the bytes delivered so far, and these running totals are the panel's state.
+ *
+ * A gauge with `each` in the lab file is repeated for each of the nodes listed there, with the node in place of `*`.
  */
 export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningTotals> = (definition, lab, path) => {
-  const increments: EventAmountEvaluator[] = []
-  const addRunningTotal = (increment: EventAmountEvaluator): number => increments.push(increment) - 1
+  // For each running total, the function that says how much an event adds to it.
+  const amountEvaluators: EventAmountEvaluator[] = []
+  const addRunningTotal = (amountOf: EventAmountEvaluator): number => {
+    const totalIndex = amountEvaluators.length
+    amountEvaluators.push(amountOf)
+    return totalIndex
+  }
   const rows = definition.gauges.flatMap((gauge, index) => {
     const gaugePath = [...path, 'gauges', index]
     const nodes =
@@ -131,7 +140,7 @@ export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningT
   const caption = compileCaption(definition.caption, lab, path)
   return {
     observe: (totals, event, run) => {
-      const added = increments.map(increment => increment(event, run))
+      const added = amountEvaluators.map(amountOf => amountOf(event, run))
       return added.some(amount => amount > 0) ? added.map((amount, index) => (totals?.[index] ?? 0) + amount) : totals
     },
     picture: (run, pageContext, totals = []) => {

@@ -8,6 +8,7 @@ import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { TintedText } from '../label.ts'
+import { replaceWildcardWithNode } from '../wildcard.ts'
 
 /**
  * A message whose sender has the update being gossiped. The panel's `knows` condition decides whether a node has the
@@ -19,11 +20,11 @@ interface GossipMessage {
   readonly round: number
   /** Whether the receiver lacked the update until this message arrived. */
   readonly informsReceiver: boolean
-  /** The nodes that have the update once this message has arrived. */
+  /** All the nodes that have the update once this message has arrived, including those that had it before. */
   readonly informed: readonly NodeId[]
 }
 
-interface Spread {
+interface GossipProgress {
   readonly informed: readonly NodeId[]
   /** The nodes at which the update entered the system, for example from a client. All others learnt it by gossip. */
   readonly origins: readonly NodeId[]
@@ -36,7 +37,7 @@ interface Lane {
   readonly column: number
 }
 
-const INITIAL_SPREAD: Spread = { informed: [], origins: [], messages: [] }
+const INITIAL_PROGRESS: GossipProgress = { informed: [], origins: [], messages: [] }
 /**
  * Once the diagram has this many messages in total, it records only those that bring the update to a new node. This
  * keeps the diagram short.
@@ -92,16 +93,19 @@ const arrowLine = (lanes: readonly Lane[], message: GossipMessage, isFirstOfRoun
   ]
 }
 
-/** Creates the data source of a panel that shows an update spreading by gossip, as arrows between nodes' lanes. */
-export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'gossip'>, Spread> = (
+/**
+ * Creates the data source of a panel that shows an update spreading by gossip, as arrows between the nodes. The lab
+ * file's `knows` is the condition under which a node has the update, with `*` standing for the node.
+ */
+export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'gossip'>, GossipProgress> = (
   { title, nodes, knows },
   lab,
   path,
 ) => {
-  const conditions = new Map(
+  const knowsByNode = new Map(
     parseStaticNodeIds(nodes, lab.names, [...path, 'nodes']).map(node => [
       node,
-      withLabErrorPath([...path, 'knows'], () => parseCondition(knows.replaceAll('*', node), lab.names)),
+      withLabErrorPath([...path, 'knows'], () => parseCondition(replaceWildcardWithNode(knows, node), lab.names)),
     ]),
   )
   const displayName = (node: NodeId): string => lookup(lab.displayNames, node) ?? node
@@ -109,23 +113,24 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
     `Round ${round}: ${displayName(from)} tells ${displayName(to)}, ${informsReceiver ? `so ${informed.length} know` : 'who knew already'}.`
   return {
     observe: (before, { cause }, run) => {
-      if (cause.type === 'act') return before
+      const isOutsideIntervention = cause.type === 'act'
+      if (isOutsideIntervention) return before
       const { node } = cause
-      const spread = before ?? INITIAL_SPREAD
-      const condition = conditions.get(node)
+      const progress = before ?? INITIAL_PROGRESS
+      const condition = knowsByNode.get(node)
       if (condition === undefined || !conditionHolds(condition, run)) return before
-      const informsReceiver = !spread.informed.includes(node)
-      if (!informsReceiver && spread.messages.length >= MESSAGE_SOFT_LIMIT) return before
-      const informed = informsReceiver ? [...spread.informed, node] : spread.informed
-      if (cause.type !== 'deliver' || !spread.informed.includes(cause.message.from))
-        return informsReceiver ? { ...spread, informed, origins: [...spread.origins, node] } : before
+      const informsReceiver = !progress.informed.includes(node)
+      if (!informsReceiver && progress.messages.length >= MESSAGE_SOFT_LIMIT) return before
+      const informed = informsReceiver ? [...progress.informed, node] : progress.informed
+      if (cause.type !== 'deliver' || !progress.informed.includes(cause.message.from))
+        return informsReceiver ? { ...progress, informed, origins: [...progress.origins, node] } : before
       const { from } = cause.message
-      const message = { from, to: node, round: roundOf(from, spread.messages), informsReceiver, informed }
-      return { ...spread, informed, messages: [...spread.messages, message] }
+      const message = { from, to: node, round: roundOf(from, progress.messages), informsReceiver, informed }
+      return { ...progress, informed, messages: [...progress.messages, message] }
     },
-    picture: (run, { colourOf }, { origins, messages } = INITIAL_SPREAD) => {
+    picture: (run, { colourOf }, { origins, messages } = INITIAL_PROGRESS) => {
       const lanes = lanesOf(
-        [...conditions.keys()].filter(node => node in run.world.nodes),
+        [...knowsByNode.keys()].filter(node => node in run.world.nodes),
         displayName,
       )
       const lines = [

@@ -15,7 +15,7 @@ interface Countdown {
   readonly fromUs: number
   readonly firesUs: number
   /** Whether the timer was last reset by a message from a leader, rather than by an election or a restart. */
-  readonly isByLeader: boolean
+  readonly wasResetByLeader: boolean
 }
 
 type Countdowns = ReadonlyMap<NodeId, Countdown>
@@ -23,8 +23,8 @@ type Countdowns = ReadonlyMap<NodeId, Countdown>
 const observe = (before: Countdowns | undefined, { cause, effects, atUs }: TraceEvent): Countdowns | undefined => {
   const timerSet = effects.findLast(effect => effect.type === 'timer-set' && effect.timer === 'election')
   if (timerSet?.type !== 'timer-set') return before
-  const isByLeader = cause.type === 'deliver' && ['heartbeat', 'replicate'].includes(cause.message.info.purpose)
-  return new Map(before).set(timerSet.node, { fromUs: atUs, firesUs: timerSet.firesUs, isByLeader })
+  const wasResetByLeader = cause.type === 'deliver' && ['heartbeat', 'replicate'].includes(cause.message.info.purpose)
+  return new Map(before).set(timerSet.node, { fromUs: atUs, firesUs: timerSet.firesUs, wasResetByLeader })
 }
 
 const noteOf = (
@@ -38,7 +38,7 @@ const noteOf = (
   if (role === 'down') return ''
   if (role === 'leader') return `${votes}, sends heartbeats`
   if (role === 'candidate') return `timed out, has ${votes}`
-  if (countdown?.isByLeader) return `last heartbeat ${formatUsAsSeconds(nowUs - countdown.fromUs, 1)} s ago`
+  if (countdown?.wasResetByLeader) return `last heartbeat ${formatUsAsSeconds(nowUs - countdown.fromUs, 1)} s ago`
   return votedFor === null ? 'knows of no leader' : `voted for ${votedFor}`
 }
 

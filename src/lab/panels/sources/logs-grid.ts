@@ -16,14 +16,12 @@ export interface RaftLogView extends ReplicatedLogDetails {
   readonly tint?: Tint | undefined
 }
 
-/**
- * The entry at a log index, as recorded when a node first committed that index. `inTerm` is the term that the node was
- * in at that moment, which may be later than the entry's own term.
- */
+/** The entry at a log index, as recorded when a node first committed that index. */
 interface CommittedEntry {
   readonly index: number
   readonly entry: LogEntryDetails
-  readonly inTerm: number
+  /** The term that the node was in when it committed the entry. It may be later than the entry's own term. */
+  readonly commitTerm: number
 }
 
 interface TermColour {
@@ -78,20 +76,24 @@ export const withNewlyCommittedEntries = (
   const from = Math.max(lastCommitted(commits) + 1, log.firstIndex)
   if (log.commitIndex < from) return commits
   const entries = log.entries.slice(from - log.firstIndex, log.commitIndex - log.firstIndex + 1)
-  return [...commits, ...entries.map((entry, offset) => ({ index: from + offset, entry, inTerm: log.term }))].slice(
+  return [...commits, ...entries.map((entry, offset) => ({ index: from + offset, entry, commitTerm: log.term }))].slice(
     -MAX_COMMITS,
   )
 }
 
 /**
- * Returns `termColours`, extended by a colour for the term of the log's last entry. A term without entries thus uses up
- * no colour. Returns the same array unless that term is higher than all the terms that have a colour.
+ * Gives the next colour to the term of the log's last entry, if that term is newer than all in `termColours`. Otherwise
+ * returns the same array. Keeps only the last `MAX_TERMS` terms, to bound the panel's state.
+ *
+ * The few colours are used in rotation. Terms that produce no entry, as after a failed election, are skipped, so that
+ * the colours repeat less often.
  */
 export const withNewTermColour = (
   termColours: readonly TermColour[],
   log: ReplicatedLogDetails,
 ): readonly TermColour[] => {
-  const [term = 0, last] = [log.entries.at(-1)?.term, termColours.at(-1)]
+  const term = log.entries.at(-1)?.term ?? 0
+  const last = termColours.at(-1)
   if (term <= (last?.term ?? 0)) return termColours
   const next = last === undefined ? 0 : TERM_COLOURS.indexOf(last.tint) + 1
   return [...termColours, { term, tint: TERM_COLOURS[next % TERM_COLOURS.length]! }].slice(-MAX_TERMS)
@@ -104,8 +106,8 @@ export const withNewTermColour = (
 const lostCommitCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   for (const log of logs) {
     const lost = commits.find(
-      ({ index, entry, inTerm }) =>
-        ((log.role === 'leader' && log.term > inTerm) || log.commitIndex >= index) && lacksEntry(log, index, entry),
+      ({ index, entry, commitTerm }) =>
+        ((log.role === 'leader' && log.term > commitTerm) || log.commitIndex >= index) && lacksEntry(log, index, entry),
     )
     if (lost)
       return { index: lost.index, text: `"${entryText(lost.entry)}" was committed, but is overwritten`, tint: 'bad' }
@@ -194,25 +196,34 @@ const headOf = ({ logs }: RaftLogsPanelData, { node, role, term, isCutOff, tint 
  * Builds a grid of Raft logs aligned by index, with a colour for each term. Its caption explains the first of these
  * that applies: an overwritten committed entry, a refused vote, a conflicting entry, or the progress of replication.
  */
-export const createLogsGrid = (cluster: RaftLogsPanelData): GridShape => {
-  const { logs, commits } = cluster
+export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
+  const { logs, commits } = data
   const caption =
-    lostCommitCaption(cluster) ?? refusedVoteCaption(cluster) ?? conflictCaption(cluster) ?? replicationCaption(cluster)
-  const end = Math.max(1, ...logs.map(lastIndex))
-  const focus = Math.min(end, caption?.index ?? end)
-  const first = Math.max(1, Math.min(focus - 1, end - MAX_COLUMNS + 1))
-  const indexes = Array.from({ length: Math.min(MAX_COLUMNS, end - first + 1) }, (_, offset) => first + offset)
+    lostCommitCaption(data) ?? refusedVoteCaption(data) ?? conflictCaption(data) ?? replicationCaption(data)
+  const highestIndex = Math.max(1, ...logs.map(lastIndex))
+  const focusIndex = Math.min(highestIndex, caption?.index ?? highestIndex)
+  const firstShownIndex = Math.max(1, Math.min(focusIndex - 1, highestIndex - MAX_COLUMNS + 1))
+  const indexes = Array.from(
+    { length: Math.min(MAX_COLUMNS, highestIndex - firstShownIndex + 1) },
+    (_, offset) => firstShownIndex + offset,
+  )
   return {
     kind: 'grid',
     corner: 'entry',
     headWidth: 'term 1, cut off'.length,
     columns: indexes.map(index => ({ text: String(index), tint: index === caption?.index ? 'highlight' : undefined })),
-    rows: logs.map(log => ({ head: headOf(cluster, log), cells: indexes.map(index => cellOf(cluster, log, index)) })),
+    rows: logs.map(log => ({ head: headOf(data, log), cells: indexes.map(index => cellOf(data, log, index)) })),
+    // A grid has no field for a caption. A frame around no columns draws only its label, below the grid.
     frame: { columnIndexes: [], label: caption ?? { text: '' } },
     divider: {
-      after: Math.min(lastCommitted(commits) - first, indexes.length - 1),
+      after: Math.min(lastCommitted(commits) - firstShownIndex, indexes.length - 1),
       label: { text: '← committed ', tint: 'ok' },
     },
-    sequence: { focus: focus - first, earlier: first - 1, later: end - first + 1 - indexes.length },
+    // The columns scroll to keep `focus` in view. `earlier` and `later` count the log indexes that have no column.
+    sequence: {
+      focus: focusIndex - firstShownIndex,
+      earlier: firstShownIndex - 1,
+      later: highestIndex - firstShownIndex + 1 - indexes.length,
+    },
   }
 }

@@ -15,27 +15,30 @@ import {
   withNewTermColour,
 } from './logs-grid.ts'
 
-type Observed = Pick<RaftLogsPanelData, 'commits' | 'termColours' | 'refusedVote'>
+type LogsPanelState = Pick<RaftLogsPanelData, 'commits' | 'termColours' | 'refusedVote'>
 
-const NOTHING_YET: Observed = { commits: [], termColours: [] }
+const INITIAL_STATE: LogsPanelState = { commits: [], termColours: [] }
 
-const observe = (before: Observed | undefined, { cause, effects }: TraceEvent, run: RunView): Observed | undefined => {
+const observe = (
+  before: LogsPanelState | undefined,
+  { cause, effects }: TraceEvent,
+  run: RunView,
+): LogsPanelState | undefined => {
   const log = cause.type === 'act' ? undefined : run.details(cause.node).log
   if (log === undefined) return before
-  const observed = before ?? NOTHING_YET
+  const state = before ?? INITIAL_STATE
   const [commits, termColours] = [
-    withNewlyCommittedEntries(observed.commits, log),
-    withNewTermColour(observed.termColours, log),
+    withNewlyCommittedEntries(state.commits, log),
+    withNewTermColour(state.termColours, log),
   ]
   if (
     cause.type === 'deliver' &&
     effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refusesVote)
   )
     return { commits, termColours, refusedVote: { voter: cause.node, candidate: cause.message.from } }
-  // A new commit shows that a leader is in place. The new state therefore omits `observed.refusedVote`, so that the
-  // panel stops explaining the refused vote.
-  if (commits !== observed.commits) return { commits, termColours }
-  return termColours === observed.termColours ? before : { ...observed, termColours }
+  // A new commit shows that the election is over, so the panel forgets `refusedVote` and stops explaining it.
+  if (commits !== state.commits) return { commits, termColours }
+  return termColours === state.termColours ? before : { ...state, termColours }
 }
 
 /** The Raft log of every server that has one. For a server that is down, the log is read from its disk. */
@@ -46,9 +49,10 @@ export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): re
   })
   return logs.map(log => {
     const { node } = log
-    const reachable = logs.filter(peer => peer.node !== node && !run.isCut(node, peer.node)).length
+    const linkedPeerCount = logs.filter(peer => peer.node !== node && !run.isCut(node, peer.node)).length
+    const isLinkedToMajority = linkedPeerCount + 1 > logs.length / 2
     const role = run.status(node) === 'up' ? run.view(node).role : run.status(node)
-    return { ...log, role, tint: colourOf(node), isCutOff: reachable + 1 <= logs.length / 2 }
+    return { ...log, role, tint: colourOf(node), isCutOff: !isLinkedToMajority }
   })
 }
 
@@ -69,7 +73,7 @@ export const formatLogEntry = (
 }
 
 /** Creates the data source of a panel that shows the Raft logs of all servers, aligned by index. */
-export const createLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, Observed> = (
+export const createLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, LogsPanelState> = (
   { title = 'logs', entries },
   lab,
   path,
@@ -77,13 +81,13 @@ export const createLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'log
   requireProtocolInLab('raft', lab, path)
   return {
     observe,
-    picture: (run, pageContext, observed = NOTHING_YET) => {
-      const cluster: RaftLogsPanelData = {
-        ...observed,
+    picture: (run, pageContext, state = INITIAL_STATE) => {
+      const data: RaftLogsPanelData = {
+        ...state,
         logs: raftLogViewsOf(run, pageContext),
         entryText: entry => formatLogEntry(entry, run, entries),
       }
-      if (cluster.logs.length > 0) return { title, shapes: [createLogsGrid(cluster)] }
+      if (data.logs.length > 0) return { title, shapes: [createLogsGrid(data)] }
       return { title, shapes: [{ kind: 'text', lines: [[{ text: 'No node runs Raft with these switches.' }]] }] }
     },
   }

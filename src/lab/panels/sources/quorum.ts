@@ -62,8 +62,8 @@ const createContext = (
 }
 
 /**
- * The label of a stored value. Unless the lab or the page gives it a colour, the value of `context.write` is cyan, and
- * any other value is magenta. Null has no colour.
+ * The label of a stored value. The value of the key's latest write is cyan, and any other value is magenta, unless the
+ * lab or the page gives it a colour. Null has no colour.
  */
 const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): TintedText => {
   const text = run.lab.valueLabels[formatStoredValue(value)] || formatStoredValue(value)
@@ -202,22 +202,23 @@ const resultOf = (context: QuorumContext, operation: ObservedQuorumOperation | u
 export const createQuorumDataSource: PanelDataSourceFactory<
   PanelDefinitionOf<'quorum'>,
   readonly ObservedQuorumOperation[]
-> = ({ title = 'who answered', versions = false }, lab, path) => {
+> = ({ title = 'who answered', versions: hasVersions = false }, lab, path) => {
   requireProtocolInLab('quorum', lab, path)
   return {
     observe: quorumOperationsAfterEvent,
     picture: (run, pageContext, operations = []) => {
-      const [store] = run.servers.flatMap(
+      // Any server can tell R, W and the key's replicas. One that is down has no state, so its disk is read instead.
+      const [quorum] = run.servers.flatMap(
         node => (run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)).quorum ?? [],
       )
-      if (store === undefined)
+      if (quorum === undefined)
         return { title, shapes: [{ kind: 'text', lines: [[{ text: 'No node uses quorums with these switches.' }]] }] }
-      const context = createContext(run, pageContext, operations, versions)
+      const context = createContext(run, pageContext, operations, hasVersions)
       const lines = [context.write, ...context.reads].map(operation => resultOf(context, operation))
       return {
         title,
-        aside: `${formatCount(store.replicasOf(context.key).length, 'replica')}${versions ? ', newest wins' : ''}`,
-        shapes: [gridOf(context, store), { kind: 'text', lines }],
+        aside: `${formatCount(quorum.replicasOf(context.key).length, 'replica')}${hasVersions ? ', newest wins' : ''}`,
+        shapes: [gridOf(context, quorum), { kind: 'text', lines }],
       }
     },
   }

@@ -20,9 +20,9 @@ type RequestFindingName = keyof typeof REQUEST_FINDING_LABELS
 /**
  * A finding or a violation of causal consistency, reduced to the one or two requests that the `requests` panel marks.
  */
-export interface RequestFinding {
+export interface FindingToMark {
   readonly name: RequestFindingName
-  /** The operation beside which the finding's label is drawn, such as the stale read. */
+  /** The operation to label, such as the stale read. Undefined if the checker blamed no particular operation. */
   readonly anomalousOp: RequestId | undefined
   /** The operation that proves `anomalousOp` wrong, if any, such as the write that a stale read missed. */
   readonly contradictingOp: RequestId | undefined
@@ -34,25 +34,26 @@ const MAX_OCCURRENCES = 100
 /**
  * The findings to mark in the requests panel, in the order of `REQUEST_FINDING_LABELS`.
  *
- * `labels` holds the lab file's own label for each kind of finding, and an empty label hides that kind. Causal
- * consistency is expensive to check, so it is checked only if `labels.causal` is set.
+ * `labels` holds the lab file's own labels, which also choose the kinds of finding. A kind is marked unless its label
+ * is the empty string. `causal` is expensive to check, so it is marked only if the lab file gives it a label.
  */
 export const findingsForRequestsPanel = (
   run: RunView,
   labels: { readonly [name in RequestFindingName]?: string | undefined },
-): readonly RequestFinding[] =>
-  (Object.keys(REQUEST_FINDING_LABELS) as RequestFindingName[]).flatMap((name): readonly RequestFinding[] => {
+): readonly FindingToMark[] =>
+  (Object.keys(REQUEST_FINDING_LABELS) as RequestFindingName[]).flatMap((name): readonly FindingToMark[] => {
     if (labels[name] === '') return []
     if (name === 'causal') {
       const verdict = labels.causal === undefined ? undefined : run.verdict(name)
-      return verdict?.answer === 'violated'
-        ? [{ name, anomalousOp: verdict.evidence.clash[0], contradictingOp: undefined }]
-        : []
+      if (verdict?.answer !== 'violated') return []
+      // `clash` lists the conflicting operations, starting with the one to blame.
+      return [{ name, anomalousOp: verdict.evidence.clash[0], contradictingOp: undefined }]
     }
     return run
       .findingsOf(name)
       .slice(-MAX_OCCURRENCES)
       .map(({ ops }) => {
+        // `new-then-old` lists its two reads in order of time, so the anomalous one is last. The others list it first.
         const [anomalousOp, contradictingOp] = name === 'new-then-old' ? ops.toReversed() : ops
         return { name, anomalousOp, contradictingOp }
       })

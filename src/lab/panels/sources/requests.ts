@@ -33,8 +33,11 @@ const MAX_REQUESTS = 100
  * operation that contradicts it stay visible even when space is short.
  */
 const PINNING_WINDOW_SIZE = 3
-/** The maximum combined length of the panel's title and its `oldValueRemark`, in characters. */
-const HEADING_COLUMNS = 42
+/**
+ * The room in the panel's heading for the title and a remark such as `old value: A`. A remark that does not fit is left
+ * out. In an 80-column terminal the heading has 45 columns, and the line between the two texts takes at least 3.
+ */
+const HEADING_TEXT_COLUMNS = 42
 
 const DEFAULT_LABELS: { readonly [kind in Operation['kind']]?: string } = {
   read: 'gets {value}',
@@ -227,7 +230,7 @@ const oldValueRemark = (ops: History, title: string, run: RunView): string | und
     old &&
     run.history.some(op => op.kind === 'write' && valueIn(op) === valueIn(old) && op.invokedUs < ops[0]!.invokedUs)
   const text = isFromSetup ? fillTemplate('old value: {value}', old, run) : undefined
-  return text !== undefined && title.length + text.length <= HEADING_COLUMNS ? text : undefined
+  return text !== undefined && title.length + text.length <= HEADING_TEXT_COLUMNS ? text : undefined
 }
 
 /** Throws LabError if `ids` is empty or names one of the lab's nodes that is not a client. */
@@ -241,6 +244,7 @@ export const requireClients = (ids: readonly string[], { nodes }: Pick<Lab, 'nod
  * order, unless the lab file sets `scale: time`.
  */
 export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
+  const { title = 'requests', setup: showsSetupRequests } = definition
   const allClients = lab.nodes.filter(({ kind }) => kind === 'client').map(({ id }) => id)
   const chosen =
     definition.clients === undefined
@@ -256,9 +260,8 @@ export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (def
     picture: (run, pageContext) => {
       const context = { ...pageContext, definition, run, clients: chosen.filter(id => run.clients.includes(id)) }
       const ops = run.history.filter(
-        op => chosen.includes(op.client) && (definition.setup || endUs(op, run) >= pageContext.setupEndUs),
+        op => chosen.includes(op.client) && (showsSetupRequests || endUs(op, run) >= pageContext.setupEndUs),
       )
-      const { title = 'requests' } = definition
       return {
         title,
         aside: run.history.length === 0 ? 'no requests yet' : oldValueRemark(ops, title, run),

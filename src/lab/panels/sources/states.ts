@@ -9,8 +9,9 @@ import { compileLiveLabel } from '../live-label.ts'
 import { type DiagramStateChange, markLatestArrow, updateLatestStateChange } from '../state-change.ts'
 
 /**
- * For a panel of `kind: states`, the diagram of a state machine from the lab file. The current state is the last one in
- * the file whose condition holds. If no condition holds, it is the first one that has no condition.
+ * Creates the data source of a panel that draws a state machine from the lab file. The current state is the one whose
+ * condition holds. If several hold, a later state in the file overrides an earlier one. If none holds, the current
+ * state is the first that has no condition.
  */
 export const createStateDiagramDataSource: PanelDataSourceFactory<PanelDefinitionOf<'states'>, DiagramStateChange> = (
   { title, rows, transitions },

@@ -19,26 +19,28 @@ type Definition = PanelDefinitionOf<'timeline'>
 type RowDefinition = Definition['rows'][number]
 
 /**
- * The recorded past of one series in the timeline. Each `bar`, mark and vertical line in the lab file is a series. An
- * entry with a label starts a bar or sets a mark. An entry without a label only ends the previous bar.
+ * The recorded past of one series in the timeline. A series is one of these:
+ * - A row's bars. An entry ends the previous bar, and starts a new one if it has a label.
+ * - A row's marks of one kind. Each entry is a mark: a symbol at the moment when something happened.
+ * - A vertical line. Its only entry is the moment at which to draw it.
  */
-interface SeriesHistory {
+interface Series {
   readonly entries: readonly { readonly atUs: number; readonly label: TintedText | undefined }[]
-  /** How many of the oldest bars or marks were discarded to stay within `MAX_HISTORY_ENTRIES`. */
+  /** How many of the oldest bars or marks were discarded to stay within `MAX_SERIES_ENTRIES`. */
   readonly droppedCount: number
   /**
-   * Whether a mark's `when` condition held after the previous event. The condition must turn false again before it can
-   * set another mark.
+   * For a series that gets an entry whenever a condition turns true, whether the condition held after the previous
+   * event.
    */
   readonly wasConditionTrue: boolean
 }
 
 /**
- * Records an event in one series of the timeline, and returns the updated `SeriesHistory`. Series have no ids, so each
- * is identified by its recorder function, which serves as the key in `SeriesHistories`.
+ * Records an event in one series of the timeline, and returns the updated series. Each series has a recorder of its
+ * own, which doubles as its key in `SeriesByRecorder`, so that the series need no ids.
  */
-type Recorder = (history: SeriesHistory, event: TraceEvent, run: RunView) => SeriesHistory
-type SeriesHistories = ReadonlyMap<Recorder, SeriesHistory>
+type Recorder = (series: Series, event: TraceEvent, run: RunView) => Series
+type SeriesByRecorder = ReadonlyMap<Recorder, Series>
 
 interface Row {
   readonly node: NodeId | undefined
@@ -48,43 +50,44 @@ interface Row {
   readonly marks: readonly { readonly sign: PointMark['sign']; readonly recorder: Recorder }[]
 }
 
-const EMPTY_HISTORY: SeriesHistory = { entries: [], droppedCount: 0, wasConditionTrue: false }
+const EMPTY_SERIES: Series = { entries: [], droppedCount: 0, wasConditionTrue: false }
 /** How many entries each series keeps, because a panel's state must be bounded. */
-const MAX_HISTORY_ENTRIES = 300
+const MAX_SERIES_ENTRIES = 300
 /**
- * A finished bar is hidden unless its visible part is longer than this. Each key press advances the clock by 1 µs, so a
- * key that is pressed just as a page opens would otherwise leave a sliver.
+ * A finished bar is hidden unless its visible part is longer than this. A key press advances the clock by 1 µs. If the
+ * learner presses a key as soon as the page opens, and that ends a bar, the bar would otherwise show as a sliver. The
+ * value is a rough choice that covers a few presses.
  */
 const MIN_BAR_US = 10
 /**
- * Once no bar or mark changes any more, the axis grows to only about this many times the length that it needs. Idle
- * time would otherwise squeeze the bars.
+ * The axis grows with the clock, but stops at about this multiple of the time up to the latest change in the diagram. A
+ * long idle time would otherwise squeeze the bars to the left.
  */
 const MAX_AXIS_STRETCH = 1.5
 const BLANK: TintedText = { text: '' }
 
 const append = (
-  { entries, droppedCount, wasConditionTrue }: SeriesHistory,
+  { entries, droppedCount, wasConditionTrue }: Series,
   atUs: number,
   label: TintedText | undefined,
-): SeriesHistory => ({
-  entries: [...entries.slice(1 - MAX_HISTORY_ENTRIES), { atUs, label }],
-  droppedCount: droppedCount + (entries.length === MAX_HISTORY_ENTRIES && entries[0]?.label ? 1 : 0),
+): Series => ({
+  entries: [...entries.slice(1 - MAX_SERIES_ENTRIES), { atUs, label }],
+  droppedCount: droppedCount + (entries.length === MAX_SERIES_ENTRIES && entries[0]?.label ? 1 : 0),
   wasConditionTrue,
 })
 
 /**
- * Evaluates a label for storing in a `SeriesHistory`. The run does not know which lesson page will show it, so the page
- * context is a dummy that has only the lab file's colours.
+ * Evaluates a label for storing in a `Series`. A label can take its colour from the lesson page that shows it, but that
+ * page is unknown while events are recorded. Only the lab file's colours therefore apply.
  */
 const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): TintedText | undefined =>
   labelOf(run, { setupEndUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })
 
 const createBarRecorder =
   (labelOf: LiveLabel): Recorder =>
-  (history, { atUs }, run) => {
-    const [label, last] = [labelAtRecordingTime(labelOf, run), history.entries.at(-1)?.label]
-    return label?.text === last?.text && label?.tint === last?.tint ? history : append(history, atUs, label)
+  (series, { atUs }, run) => {
+    const [label, last] = [labelAtRecordingTime(labelOf, run), series.entries.at(-1)?.label]
+    return label?.text === last?.text && label?.tint === last?.tint ? series : append(series, atUs, label)
   }
 
 const isAboutMessages = (condition: Condition): boolean =>
@@ -108,11 +111,11 @@ const createMarkRecorder = (
   const matchesEffect = (effect: TraceEffect): boolean =>
     ((effect.type === 'note' && effect.text === note) || (effect.type === 'completed' && effect.outcome === outcome)) &&
     (node === undefined || effect.node === node)
-  return (history, { atUs, effects }, run) => {
+  return (series, { atUs, effects }, run) => {
     const holds = condition === null ? effects.some(matchesEffect) : conditionHolds(condition, run)
-    const label = holds && !history.wasConditionTrue ? labelAtRecordingTime(labelOf, run) : undefined
-    const next = label === undefined ? history : append(history, atUs, label)
-    return isEdgeTriggered && holds !== history.wasConditionTrue ? { ...next, wasConditionTrue: holds } : next
+    const label = holds && !series.wasConditionTrue ? labelAtRecordingTime(labelOf, run) : undefined
+    const next = label === undefined ? series : append(series, atUs, label)
+    return isEdgeTriggered && holds !== series.wasConditionTrue ? { ...next, wasConditionTrue: holds } : next
   }
 }
 
@@ -134,14 +137,14 @@ const compileRows = (
 
 const spanRow = (
   row: Row,
-  histories: SeriesHistories,
+  allSeries: SeriesByRecorder,
   run: RunView,
   pageContext: PanelPageContext,
   startUs: number,
   maxUs: number,
 ): SpanRow => ({
   label: row.label(run, pageContext) ?? BLANK,
-  bars: (histories.get(row.bar) ?? EMPTY_HISTORY).entries.flatMap(({ atUs, label }, index, entries) => {
+  bars: (allSeries.get(row.bar) ?? EMPTY_SERIES).entries.flatMap(({ atUs, label }, index, entries) => {
     const endUs = entries[index + 1]?.atUs
     const isHidden = endUs === undefined ? run.nowUs < startUs : endUs <= Math.max(atUs, startUs) + MIN_BAR_US
     if (label === undefined || isHidden) return []
@@ -150,7 +153,7 @@ const spanRow = (
   }),
   marks: row.marks
     .flatMap(({ sign, recorder }) =>
-      (histories.get(recorder) ?? EMPTY_HISTORY).entries.map(({ atUs, label = BLANK }) => ({
+      (allSeries.get(recorder) ?? EMPTY_SERIES).entries.map(({ atUs, label = BLANK }) => ({
         atUs,
         sign,
         text: label.text,
@@ -161,39 +164,38 @@ const spanRow = (
     .sort((a, b) => a.atUs - b.atUs),
 })
 
-const lastChangeUs = ({ rules = [] }: Definition, histories: SeriesHistories): number =>
+const lastChangeUs = ({ rules: verticalLines = [] }: Definition, allSeries: SeriesByRecorder): number =>
   Math.max(
     0,
-    ...rules.map(({ atMs = 0 }) => atMs * 1000),
-    ...[...histories.values()].map(({ entries }) => entries.at(-1)?.atUs ?? 0),
+    ...verticalLines.map(({ atMs = 0 }) => atMs * 1000),
+    ...[...allSeries.values()].map(({ entries }) => entries.at(-1)?.atUs ?? 0),
   )
 
-const axisOf = (definition: Definition, histories: SeriesHistories, startUs: number, nowUs: number): TimeAxis => {
+const axisOf = (definition: Definition, allSeries: SeriesByRecorder, startUs: number, nowUs: number): TimeAxis => {
   const { axisMs = 1000, windowMs = Infinity } = definition
-  const endUs = Math.min(nowUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs(definition, histories) - startUs))
+  const endUs = Math.min(nowUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs(definition, allSeries) - startUs))
   if (endUs - startUs > windowMs * 1000) return { kind: 'time', fromUs: nowUs - windowMs * 1000, toUs: nowUs }
   const axis = roundedUpTimeAxis(startUs, Math.max(endUs, startUs + axisMs * 1000))
   return { ...axis, toUs: Math.min(axis.toUs, startUs + windowMs * 1000) }
 }
 
 /**
- * For a panel of `kind: timeline`, which is unrelated to the sequence diagram that the footer calls "timeline".
+ * Creates the data source of a panel that draws bars along a time axis, like a Gantt chart.
  *
- * Each row has a text that is computed from the run, and every change of that text starts a new bar. A row's `marks`
- * are symbols for single events. The panel's `rules` are vertical lines, each drawn at a fixed time or at the moment
- * when its condition first holds.
+ * Each row has a text that is computed from the run, and every change of that text starts a new bar. A row can also
+ * have marks, which are symbols for single events. Vertical lines (`rules` in the lab file) cross all rows, each at a
+ * fixed time or at the moment when its condition first holds.
  */
-export const createTimelinePanelDataSource: PanelDataSourceFactory<Definition, SeriesHistories> = (
+export const createTimelinePanelDataSource: PanelDataSourceFactory<Definition, SeriesByRecorder> = (
   definition,
   lab,
   path,
 ) => {
   const rows = definition.rows.flatMap((row, index) => compileRows(row, lab, [...path, 'rows', index]))
-  const rules = (definition.rules ?? []).map((rule, index) => {
-    const mark = createMarkRecorder(rule, lab, [...path, 'rules', index])
-    const recorder: Recorder = (history, event, run) =>
-      history.entries.length > 0 ? history : mark(history, event, run)
-    return { ...rule, recorder }
+  const verticalLines = (definition.rules ?? []).map((line, index) => {
+    const mark = createMarkRecorder(line, lab, [...path, 'rules', index])
+    const recorder: Recorder = (series, event, run) => (series.entries.length > 0 ? series : mark(series, event, run))
+    return { ...line, recorder }
   })
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
@@ -201,23 +203,23 @@ export const createTimelinePanelDataSource: PanelDataSourceFactory<Definition, S
     rows.filter(({ node }) => node === undefined || node in run.world.nodes)
   return {
     observe: (before, event, run) => {
-      let histories = before
+      let allSeries = before
       const record = (recorder: Recorder): void => {
-        const history = before?.get(recorder) ?? EMPTY_HISTORY
-        const next = recorder(history, event, run)
-        if (next !== history) histories = new Map(histories).set(recorder, next)
+        const series = before?.get(recorder) ?? EMPTY_SERIES
+        const next = recorder(series, event, run)
+        if (next !== series) allSeries = new Map(allSeries).set(recorder, next)
       }
       for (const { bar, marks } of presentRows(run)) {
         record(bar)
         for (const { recorder } of marks) record(recorder)
       }
-      for (const { recorder } of rules) record(recorder)
-      return histories
+      for (const { recorder } of verticalLines) record(recorder)
+      return allSeries
     },
-    picture: (run, pageContext, histories = new Map()) => {
+    picture: (run, pageContext, allSeries = new Map()) => {
       const startUs =
         definition.fromMs === undefined ? Math.min(pageContext.setupEndUs, run.nowUs) : definition.fromMs * 1000
-      const axis = axisOf(definition, histories, startUs, run.nowUs)
+      const axis = axisOf(definition, allSeries, startUs, run.nowUs)
       const lines = notes.map(note => [note(run, pageContext) ?? BLANK])
       return {
         title: definition.title,
@@ -226,14 +228,14 @@ export const createTimelinePanelDataSource: PanelDataSourceFactory<Definition, S
           {
             kind: 'spans',
             axis,
-            rows: presentRows(run).map(row => spanRow(row, histories, run, pageContext, startUs, axis.toUs)),
-            rules: rules.map(({ text, atMs, recorder }) => ({
+            rows: presentRows(run).map(row => spanRow(row, allSeries, run, pageContext, startUs, axis.toUs)),
+            rules: verticalLines.map(({ text, atMs, recorder }) => ({
               text,
               tint: 'highlight',
-              atUs: histories.get(recorder)?.entries[0]?.atUs ?? (atMs ?? Infinity) * 1000,
+              atUs: allSeries.get(recorder)?.entries[0]?.atUs ?? (atMs ?? Infinity) * 1000,
             })),
             isDense: definition.dense,
-            earlier: [...histories.values()].reduce((sum, { droppedCount }) => sum + droppedCount, 0),
+            earlier: [...allSeries.values()].reduce((sum, { droppedCount }) => sum + droppedCount, 0),
           },
           ...(lines.length > 0 ? [{ kind: 'text' as const, lines }] : []),
         ],

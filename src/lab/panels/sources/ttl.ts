@@ -101,27 +101,28 @@ const compileRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): read
 export const createTtlDataSource: PanelDataSourceFactory<Definition, TtlEntriesByNode> = (definition, lab, path) => {
   const rows = compileRows(definition, lab, path)
   const holders = new Set(rows.map(({ node }) => node))
-  const isOneEntry = rows.every(({ entry }) => entry !== undefined && entry === rows[0]?.entry)
-  const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
+  const allRowsShowSameEntry = rows.every(({ entry }) => entry !== undefined && entry === rows[0]?.entry)
+  const headingRemark = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const caption = compileCaption(definition.caption, lab, path)
   return {
-    observe: (seen, event, run) => {
+    observe: (entriesByNode, event, run) => {
       const { cause } = event
-      if (cause.type === 'act' || !holders.has(cause.node) || run.status(cause.node) === 'down') return seen
-      const entries = ttlEntriesAfterEvent(seen?.get(cause.node) ?? [], cause.node, event, run)
-      return entries.length === 0 ? seen : new Map(seen).set(cause.node, entries)
+      const isAtHolder = 'node' in cause && holders.has(cause.node)
+      if (!isAtHolder || run.status(cause.node) === 'down') return entriesByNode
+      const entries = ttlEntriesAfterEvent(entriesByNode?.get(cause.node) ?? [], cause.node, event, run)
+      return entries.length === 0 ? entriesByNode : new Map(entriesByNode).set(cause.node, entries)
     },
-    picture: (run, pageContext, seen) => {
+    picture: (run, pageContext, entriesByNode) => {
       const visibleEntries = rows.flatMap(row => {
         if (run.world.nodes[row.node] === undefined) return []
-        const entries = seen?.get(row.node) ?? []
+        const entries = entriesByNode?.get(row.node) ?? []
         const names = row.entry === undefined ? entries.map(({ name }) => name) : [row.entry]
         return names.map(name => ({ row, name, entry: entries.find(candidate => candidate.name === name) }))
       })
       const ttls = new Set(visibleEntries.flatMap(({ entry }) => entry?.ttlUs ?? []))
       const max = Math.max(0, ...ttls)
       const gauges = visibleEntries.map(({ row, name, entry }): Gauge => {
-        const names = holders.size === 1 ? [name] : isOneEntry ? [row.node] : [name, row.node]
+        const names = holders.size === 1 ? [name] : allRowsShowSameEntry ? [row.node] : [name, row.node]
         const isGone = entry !== undefined && entry.status !== 'present'
         const label: TintedText = {
           text: names.map(id => displayName(run, id)).join(' at '),
@@ -138,7 +139,8 @@ export const createTtlDataSource: PanelDataSourceFactory<Definition, TtlEntriesB
       return {
         title: definition.title ?? 'time to live',
         aside:
-          aside(run, pageContext)?.text ?? (ttls.size === 1 ? `TTL ${formatQuantity(max / 1000, 'ms')}` : undefined),
+          headingRemark(run, pageContext)?.text ??
+          (ttls.size === 1 ? `TTL ${formatQuantity(max / 1000, 'ms')}` : undefined),
         shapes: [
           gauges.length > 0 ? { kind: 'gauges', gauges } : { kind: 'text', lines: [[{ text: 'No entries yet.' }]] },
           ...caption(run, pageContext),

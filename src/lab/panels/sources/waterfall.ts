@@ -13,6 +13,7 @@ import type { TintedText } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { roundedUpTimeAxis, type SpanBar, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
 import {
+  createDistributedTrace,
   type DistributedTrace,
   distributedTraceAfterEvent,
   networkWaitSoFarUs,
@@ -43,7 +44,10 @@ const WAITING_STYLE = { text: '', tint: 'dim', isThin: true } as const
 const MIN_PHASE_FRACTION = 0.03
 /** The axis is longer than the longest request by this factor, which leaves a margin to the right of the last bar. */
 const AXIS_MARGIN = 1.05
-/** The axis gets a break (`//`) only if a request lasts more than this many times `unbrokenUs` (see `axisOf`). */
+/**
+ * The axis can skip from the last call that is drawn to the end of the request, with a break (`//`). It does so only if
+ * the full axis would be more than this many times as long. The value is a rough choice.
+ */
 const AXIS_BREAK_RATIO = 1.5
 
 /** Calls whose durations differ by less than this fraction count as equally long. */
@@ -87,8 +91,9 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
 }
 
 /**
- * The duration of the client's first two completed calls, if they are equally long. The axis is scaled to this duration
- * (`TimeAxis.unitUs`), so that rounding does not give equal calls bars of different widths.
+ * The duration of a call that the client seems to repeat. The first two completed calls serve as the sample, and the
+ * result is undefined unless they are equally long. The axis is scaled to this duration (`TimeAxis.unitUs`), so that
+ * rounding does not give equal calls bars of different widths.
  */
 const repeatedCallDurationUs = ({ calls }: TracedRequest): number | undefined => {
   const [first, second] = calls.flatMap(({ parent, isLost, endedUs, message }) =>
@@ -185,26 +190,28 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * How much of the request must be drawn to scale. Normally all of it; for a long sequence of calls, only the first few,
- * which have rows. Their bars would otherwise be tiny.
+ * How much of a request's duration the axis must show before it may skip ahead with a break (`//`). Normally that is
+ * all of it. But of a long sequence of calls, the panel draws only the first few. The time after those may be skipped,
+ * because their bars would otherwise be tiny.
  */
-const unbrokenDurationUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
-  const rowsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
+const durationBeforeBreakUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
+  const drawnCallsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
   const hasOmittedSequentialCalls = omittedCallCount > 0 && calls.at(-1)?.message.sentUs !== calls[0]?.message.sentUs
-  return hasOmittedSequentialCalls ? rowsUs : Math.max(rowsUs, endUs - invokedUs)
+  return hasOmittedSequentialCalls ? drawnCallsUs : Math.max(drawnCallsUs, endUs - invokedUs)
 }
 
 /**
  * The time axis, on which every request starts at 0. If a request goes on long after its last drawn call, the axis
- * skips (`//`) to the request's end. It never skips the panel's limit line, at `limitUs`.
+ * skips (`//`) to the request's end. The lab file can ask for a vertical line at `limitUs`, such as a deadline, and the
+ * axis never skips that line.
  */
 const axisOf = (requests: readonly TracedRequest[], limitUs: number, minAxisUs: number): TimeAxis => {
-  const unbrokenUs = Math.max(limitUs, ...requests.map(unbrokenDurationUs))
+  const beforeBreakUs = Math.max(limitUs, ...requests.map(durationBeforeBreakUs))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
   const unitUs = requests.map(repeatedCallDurationUs).find(Boolean)
-  if (totalUs > Math.max(minAxisUs, AXIS_BREAK_RATIO * unbrokenUs))
-    return { kind: 'time', fromUs: 0, toUs: unbrokenUs, unitUs, endAfterBreakUs: totalUs }
-  return { ...roundedUpTimeAxis(0, Math.max(minAxisUs, AXIS_MARGIN * Math.max(unbrokenUs, totalUs))), unitUs }
+  if (totalUs > Math.max(minAxisUs, AXIS_BREAK_RATIO * beforeBreakUs))
+    return { kind: 'time', fromUs: 0, toUs: beforeBreakUs, unitUs, endAfterBreakUs: totalUs }
+  return { ...roundedUpTimeAxis(0, Math.max(minAxisUs, AXIS_MARGIN * Math.max(beforeBreakUs, totalUs))), unitUs }
 }
 
 /**
@@ -255,32 +262,21 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
   lab,
   path,
 ) => {
-  const { title, of, requests = 1, maxCalls = 10, axisMs = 0, limit } = definition
-  const { requestNames = [], callNames = [], processing = 'processing' } = definition
-  const clients = parseStaticNodeIds(clientsPartOf(of), lab.names, [...path, 'of'])
+  const { title, of: selectorText, requests: maxRequests = 1, maxCalls = 10, axisMs = 0, limit: limitLine } = definition
+  const { requestNames = [], callNames = [], processing: processingLabel = 'processing' } = definition
+  const clients = parseStaticNodeIds(clientsPartOf(selectorText), lab.names, [...path, 'of'])
   requireClients(clients, lab, [...path, 'of'])
-  const selector = withLabErrorPath([...path, 'of'], () => scanOperationSelector(new Scanner(of)))
+  const selector = withLabErrorPath([...path, 'of'], () => scanOperationSelector(new Scanner(selectorText)))
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
   return {
     observe: (before, event, run) => {
       const { cause, atUs } = event
       const traces = [...(before ?? [])]
-      if (
-        cause.type === 'invoke' &&
-        !cause.waited &&
-        matchesOperation(selector, cause.request.id, run, run.operationKinds)
-      )
-        traces.push({
-          op: cause.request.id,
-          client: cause.node,
-          calls: [],
-          omittedCallCount: 0,
-          inFlight: [],
-          networkUs: 0,
-          updatedUs: atUs,
-          isDone: false,
-        })
-      const after = traces.slice(-requests).map(trace => distributedTraceAfterEvent(trace, event, maxCalls))
+      // A request that had to wait at a paused or busy client has a second `invoke` event, with `waited` set.
+      const isNewRequest = cause.type === 'invoke' && !cause.waited
+      if (isNewRequest && matchesOperation(selector, cause.request.id, run, run.operationKinds))
+        traces.push(createDistributedTrace(cause.request.id, cause.node, atUs))
+      const after = traces.slice(-maxRequests).map(trace => distributedTraceAfterEvent(trace, event, maxCalls))
       return after.every((trace, index) => trace === before?.[index]) ? before : after
     },
     picture: (run, pageContext, traces = []) => {
@@ -291,12 +287,12 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
       })
       const idle = clients
         .filter(id => run.clients.includes(id) && !traces.some(({ client }) => client === id))
-        .slice(0, requests - traces.length)
+        .slice(0, maxRequests - traces.length)
       const rows = [
         ...tracedRequests.flatMap(request => rowsOf(request, run, pageContext)),
         ...idle.map(id => idleRowOf(id, run)),
       ]
-      const rules = limit ? [{ atUs: limit.ms * 1000, text: limit.text, tint: 'highlight' as const }] : []
+      const rules = limitLine ? [{ atUs: limitLine.ms * 1000, text: limitLine.text, tint: 'highlight' as const }] : []
       const count = traces.reduce((sum, { calls, omittedCallCount }) => sum + calls.length + omittedCallCount, 0)
       return {
         title,
@@ -309,12 +305,12 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
             rules,
             isDense: true,
             // Each request takes one row for itself, up to `maxCalls` for its calls, and one for the "40 more" summary.
-            reservedRows: requests * (maxCalls + 2),
+            reservedRows: maxRequests * (maxCalls + 2),
           },
           {
             kind: 'text',
             lines: [
-              legendOf(tracedRequests, rows, processing, run.nowUs),
+              legendOf(tracedRequests, rows, processingLabel, run.nowUs),
               ...notes.map(note => [note(run, pageContext) ?? { text: '' }]),
             ],
           },
