@@ -48,7 +48,7 @@ const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requ
   }
 }
 
-/** Each client's reads and writes, as indexes into `Causality.accesses`. */
+/** Maps a client's index (`Access.client`) to its reads and writes, which are indexes into `Causality.accesses`. */
 type AccessesByClient = ReadonlyMap<number, readonly number[]>
 
 /**
@@ -93,18 +93,18 @@ function* findViolation(
     const source = sources[at]
     if (source === undefined || source === 'nowhere') continue
     yield
-    for (const [missedWrite, requiredBy] of requiredWrites(
+    for (const [required, requiredBy] of requiredWrites(
       guarantee,
       at,
       causality,
       accessesByClient,
       precedesInProgram,
     )) {
-      // The read violates the guarantee only if its value is certainly older than the required write: it is the initial
-      // value, or its write causally precedes the required one. Any other value might be newer.
-      const isOlder = source === 'initial' || causalOrder.hasPath(source, missedWrite)
-      if (accesses[missedWrite]?.key === read.key && missedWrite !== source && isOlder) {
-        return { read, missedWrite: accesses[missedWrite] as Access, requiredBy: accesses[requiredBy] as Access }
+      // The read violates the guarantee only if its value is certainly older than the `required` write: it is the
+      // initial value, or its write causally precedes the required one. Any other value might be newer.
+      const isOlder = source === 'initial' || causalOrder.hasPath(source, required)
+      if (accesses[required]?.key === read.key && required !== source && isOlder) {
+        return { read, missedWrite: accesses[required] as Access, requiredBy: accesses[requiredBy] as Access }
       }
     }
   }
@@ -115,9 +115,10 @@ function* findViolation(
 const MAX_ACCESSES = 3_000
 
 /**
- * Checks one session guarantee, with each client as a session. A read violates the guarantee if it returns a value that
- * is known to be older than a write that the read had to see. The order of writes comes from causality alone, and is
- * never guessed. `initialValue` is what every object starts with (default: the model's).
+ * Checks one session guarantee, with each client as a session. A guarantee requires a read to see certain writes: for
+ * read-your-writes, the client's own earlier ones. The read violates it by returning a value that is known to be older
+ * than such a write. The order of writes comes from causality alone, and is never guessed. `initialValue` is what every
+ * object starts with (default: the model's).
  */
 export function* checkSessionGuaranteeInterruptibly(
   history: History,
@@ -125,35 +126,30 @@ export function* checkSessionGuaranteeInterruptibly(
   guarantee: SessionGuarantee,
   initialValue?: Json,
 ): InterruptibleWork<ConsistencyVerdict> {
-  const consistency = guarantee
+  const unknown = (why: string, steps: number): ConsistencyVerdict => ({
+    answer: 'unknown',
+    consistency: guarantee,
+    steps,
+    why,
+  })
   const causality = deriveCausality(history, model, initialValue)
-  if ('why' in causality) return { answer: 'unknown', consistency, steps: 0, why: causality.why }
+  if ('why' in causality) return unknown(causality.why, 0)
   const steps = causality.accesses.length
-  if (steps > MAX_ACCESSES) {
-    return {
-      answer: 'unknown',
-      consistency,
+  if (steps > MAX_ACCESSES)
+    return unknown(
+      `there are ${steps} reads and writes, but at most ${MAX_ACCESSES} can be checked; use a shorter history`,
       steps,
-      why: `there are ${steps} reads and writes, but at most ${MAX_ACCESSES} can be checked; use a shorter history`,
-    }
-  }
-  if (causality.causalOrder.vertexOnCycle !== undefined) {
-    return {
-      answer: 'unknown',
-      consistency,
-      steps,
-      why: 'program order and reads-from form a cycle, so no value counts as older',
-    }
-  }
-  const partialVerdict = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
-  const violation = yield* runNestedWork(findViolation(guarantee, causality), partialVerdict)
-  if (violation === undefined) return { answer: 'holds', consistency, steps }
+    )
+  if (causality.causalOrder.vertexOnCycle !== undefined)
+    return unknown('program order and reads-from form a cycle, so no value counts as older', steps)
+  const violation = yield* runNestedWork(findViolation(guarantee, causality), why => unknown(why, steps))
+  if (violation === undefined) return { answer: 'holds', consistency: guarantee, steps }
   const { read, missedWrite, requiredBy } = violation
   const evidence = badPatternEvidence(
     { name: 'WriteCORead', accesses: [read, missedWrite, requiredBy] },
     explainViolation(guarantee, violation),
   )
-  return { answer: 'violated', consistency, steps, evidence }
+  return { answer: 'violated', consistency: guarantee, steps, evidence }
 }
 
 /** Runs `checkSessionGuaranteeInterruptibly` to its end. */

@@ -1,15 +1,15 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
-import { type ObjectModel, objectModels } from './model.ts'
+import { type ObjectModel, type ObjectState, objectModels } from './model.ts'
 import { keysOfOperation, multiRegisterModel } from './transaction.ts'
 
 /** The part of a history that concerns one object: one key, or several keys that transactions tie together. */
 export interface Subhistory {
-  /** The object's key, or its keys joined by commas: `x,y`. */
+  /** The object's key. If transactions tie several keys into one object, they are joined by commas: `x,y`. */
   readonly key: string
   readonly model: ObjectModel
   /** The object's state before the first operation, from `model.init`. */
-  readonly initial: string
+  readonly initial: ObjectState
   readonly operations: History
 }
 

@@ -17,28 +17,36 @@ export type ConsistencyModelName = keyof typeof CONSISTENCY_MODEL_DESCRIPTIONS
 /** The values of `--consistency` in `netsplit check`. `sessions` means all four session guarantees. */
 export type RequestedConsistency = 'linearizable' | 'sequential' | 'causal' | 'sessions'
 
-/** A counterexample, with an explanation that a learner can follow. "Evidence" is the JSON report's word for it. */
+/**
+ * A counterexample, with an explanation that a learner can follow. `netsplit check` prints it as JSON, under
+ * `evidence`, so the fields cannot be renamed.
+ */
 export interface ViolationEvidence {
   /** The operations to show: the conflicting operations, and possibly others around them for context. */
   readonly ops: readonly Operation[]
   /** The key on which the operations conflict, or several separated by commas. */
   readonly key: string
   /**
-   * The ids of those operations in `ops` that conflict: no order makes all of their responses legal. The operation to
-   * blame, such as the stale read, comes first. The sequential check blames whichever completed last. Empty if
-   * narrowing the violation down to a counterexample was turned off (`findsCounterexample`) or stopped.
+   * The ids of those operations in `ops` that conflict: no order makes all of their responses legal. The first is the
+   * one to blame, such as the stale read. For sequential consistency, the one to blame is simply the last to complete.
+   *
+   * Empty if the checker proved the violation but did not work out which operations conflict, because its caller did
+   * not want them or interrupted it.
    */
   readonly clash: readonly RequestId[]
   readonly explanation: string
 }
 
-/** How far the linearizability search had got on one object (see `Subhistory`) when it stopped. */
+/**
+ * An object whose history the linearizability check has neither accepted nor rejected, and how far the check got. An
+ * object is one key, or several keys that transactions tie together.
+ */
 export interface UndecidedObjectProgress {
   /** The object's key, or its keys joined by commas: `x,y`. */
   readonly key: string
   /** The number of operations on the object. */
   readonly operations: number
-  /** How many operations are explained, that is, lie in the linearizable prefix that ends at `untilUs`. */
+  /** How many of the operations lie in the linearizable prefix that ends at `untilUs`. */
   readonly explained: number
   /**
    * The end of the longest prefix of the object's history that is known to be linearizable. Null if there is no such
@@ -47,9 +55,9 @@ export interface UndecidedObjectProgress {
   readonly untilUs: number | null
 }
 
-/** What the linearizability check has established when it stops early. */
+/** What the linearizability check has established if it ends without a decision, for example at a time limit. */
 export interface PartialLinearizabilityResult {
-  /** The keys of the objects that have been proved linearizable. */
+  /** The keys for which linearizability has been proved to hold. The name is fixed by the JSON of `netsplit check`. */
   readonly holds: readonly string[]
   readonly undecided: readonly UndecidedObjectProgress[]
 }
@@ -73,6 +81,6 @@ export type ConsistencyVerdict =
       readonly consistency: ConsistencyModelName
       readonly steps: number
       readonly why: string
-      /** What the linearizability check had proved when it stopped. */
+      /** What had been proved before the check gave up. Only the linearizability check provides this. */
       readonly known?: PartialLinearizabilityResult
     }

@@ -9,8 +9,11 @@ const MAX_OPERATIONS = 100
 const MAX_STEPS = 500
 
 /**
- * For each consistency model, whether `first` must come before `second`. `isInvokedFirst` says that `first` is earlier
- * in the history, and breaks the tie between operations with equal times.
+ * For each consistency model, whether `first` must come before `second`.
+ *
+ * If one operation returns at the very time at which another is invoked, linearizability treats them as concurrent.
+ * Sequential consistency must still keep a client's own order, so it breaks the tie with `isInvokedFirst`: whether
+ * `first` is earlier in the history.
  */
 const PRECEDES = {
   linearizable: (first: Operation, second: Operation): boolean => (first.returnedUs ?? Infinity) < second.invokedUs,
