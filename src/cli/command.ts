@@ -14,8 +14,8 @@ interface CommandDefinition<Positionals extends OptionSpecs, Flags extends Optio
   readonly positionals?: Positionals
   readonly options?: Flags
   /**
-   * The examples in the command's `--help`. A wrapped command cannot be pasted, so each line must fit into 76 columns
-   * (80 minus yargs's padding).
+   * The examples in the command's `--help`. Each `line` must fit into 76 columns (80 minus yargs's padding). yargs
+   * would break a longer one in two, and it could then not be pasted into a shell.
    */
   readonly examples: readonly [line: string, about: string][]
   /** The tab completions for the first positional. */
@@ -29,7 +29,7 @@ interface CommandDefinition<Positionals extends OptionSpecs, Flags extends Optio
   handler(args: InferredOptionTypes<Positionals & Flags>, context: CommandContext): Promise<void>
 }
 
-/** A yargs command module. Its options are plain data, because completion and error messages read them too. */
+/** A yargs command module. Its options are plain data, because tab completion and error messages read them too. */
 export interface CliCommand extends CommandDefinition<OptionSpecs, OptionSpecs> {
   readonly name: string
   builder(parser: Argv): Argv

@@ -50,11 +50,11 @@ export const checkCommand = defineCommand({
   handler: async ({ file, model, initial, independent = false, consistency, format, ...args }, context) => {
     const seconds = parseSeconds(args.seconds)
     const text = await readSingleInput(file, MAX_HISTORY_BYTES, context)
-    const [
-      { checkHistoryTextInterruptibly: checkHistoryInterruptibly },
-      { formatCheckReportJson: formatReportJson, formatCheckReportLines: formatReportText },
-    ] = await Promise.all([import('../../check/check-history.ts'), import('../../check/report.ts')])
-    const work = checkHistoryInterruptibly({
+    const [{ checkHistoryTextInterruptibly }, { formatCheckReportJson, formatCheckReportLines }] = await Promise.all([
+      import('../../check/check-history.ts'),
+      import('../../check/report.ts'),
+    ])
+    const computation = checkHistoryTextInterruptibly({
       text,
       file: file === '-' ? 'standard input' : file,
       independent,
@@ -65,9 +65,11 @@ export const checkCommand = defineCommand({
       ...(initial === undefined ? {} : { initial: parseInitialValue(initial, model) }),
     })
     const initialStatus = text.length > LARGE_HISTORY_CHARACTERS ? 'Reading the history.' : ''
-    const report = await runWithTimeLimit(work, seconds, context, initialStatus)
+    const report = await runWithTimeLimit(computation, seconds, context, initialStatus)
     context.stdout.write(
-      format === 'json' ? formatReportJson(report) : `${formatReportText(report).map(sanitizeLine).join('\n')}\n`,
+      format === 'json'
+        ? formatCheckReportJson(report)
+        : `${formatCheckReportLines(report).map(sanitizeLine).join('\n')}\n`,
     )
     context.exitCode = report.exit
   },

@@ -5,10 +5,10 @@ import { requireLearnTarget } from '../names.ts'
 import {
   choiceOption,
   flagOption,
-  optionalPositional,
   parseRunCount,
   parseSeed,
   repeatableOption,
+  requiredPositional,
   stringOption,
   variadicPositional,
 } from '../options.ts'
@@ -16,7 +16,8 @@ import { sanitizeWithAsciiFallback } from '../plain-text.ts'
 import { UsageError } from '../usage-error.ts'
 
 interface ReportOptions {
-  readonly about: string | undefined
+  /** The value of `--about`: the part of the course to report on, such as a track. Undefined for all of it. */
+  readonly scope: string | undefined
   readonly format: 'text' | 'json' | 'html'
   readonly names: boolean
 }
@@ -26,14 +27,14 @@ const printClassReport = async (
   options: ReportOptions,
   context: CommandContext,
 ): Promise<void> => {
-  const { about, format, names } = options
+  const { scope, format, names } = options
   const fullCourse = await context.course()
-  if (about !== undefined) requireLearnTarget('track or lesson', about, fullCourse)
+  if (scope !== undefined) requireLearnTarget('track or lesson', scope, fullCourse)
   const { resolveChosenCourse } = await import('../../course/workshop/chosen-course.ts')
   const { readGroupProgress } = await import('../workshop/group.ts')
   const { buildClassReport } = await import('./class/class-report.ts')
   const { formatClassReportHtml, formatClassReportText } = await import('./class/format-class-report.ts')
-  const course = about === undefined ? fullCourse : resolveChosenCourse(about, fullCourse)
+  const course = scope === undefined ? fullCourse : resolveChosenCourse(scope, fullCourse)
   const report = buildClassReport(course, await readGroupProgress(files, context), names)
   if (report.lessons.length + report.exercises.length + report.incidents.length === 0)
     throw new UsageError(
@@ -49,7 +50,7 @@ export const classCommand = defineCommand({
   describe: "Report on a group's progress, or grade its solutions",
   positionals: {
     action: {
-      ...optionalPositional(
+      ...requiredPositional(
         '"report" reads progress exports. "grade" runs the students\' code, with your permissions and without a sandbox',
       ),
       choices: ['report', 'grade'],
@@ -74,21 +75,21 @@ export const classCommand = defineCommand({
     ['$0 class report *.jsonl', 'See what the group found hard'],
     ['$0 class grade handed-in', "Run and grade everybody's solutions"],
   ],
-  handler: async ({ action, files = [], about = [], format = 'text', names = false, ...args }, context) => {
+  handler: async ({ action, files = [], about: scopes = [], format = 'text', names = false, ...args }, context) => {
     if (action === 'report') {
       if (format === 'csv')
         throw new UsageError('netsplit class report cannot print CSV; use --format text, json or html')
       const gradeOnlyOption = (['runs', 'seed'] as const).find(name => args[name] !== undefined)
       if (gradeOnlyOption)
         throw new UsageError(`--${gradeOnlyOption} applies only to "netsplit class grade"; leave it out`)
-      return printClassReport(files, { about: about.at(-1), format, names }, context)
+      return printClassReport(files, { scope: scopes.at(-1), format, names }, context)
     }
     if (format === 'html')
       throw new UsageError('netsplit class grade cannot print HTML; use --format text, csv or json')
     const [folder = '', second] = files
     if (second !== undefined)
       throw new UsageError("netsplit class grade takes one folder; name the one that holds everybody's solutions")
-    const options = { about, format, seed: parseSeed(args.seed), runs: parseRunCount(args.runs) }
+    const options = { scopes, format, seed: parseSeed(args.seed), runs: parseRunCount(args.runs) }
     const { gradeFolder } = await import('./class/grade-folder.ts')
     await gradeFolder(folder, options, context)
   },

@@ -39,8 +39,9 @@ const printExerciseList = ({ index }: Course, json: boolean, context: CommandCon
 }
 
 /**
- * Judges only the last of the files given with `--check`. Warns if the user gave several files, a folder or a glob
- * pattern, so that one verdict is not mistaken for a verdict on every file.
+ * Judges the file given with `--check`. If the option is repeated, the last value counts, as with other options that
+ * take one value. Warns if the user gave several files, a folder or a glob pattern, so that one verdict is not mistaken
+ * for a verdict on every file.
  */
 const judgeLastFile = async (
   files: readonly string[],
@@ -67,6 +68,7 @@ export const exerciseCommand = defineCommand({
   options: {
     dir: stringOption(`The folder for your files (default ${DEFAULT_WORKSPACE_NAME})`),
     file: stringOption('Open the exercise with this file instead'),
+    // Only the last file is judged. All are collected, to warn that the others were not.
     check: repeatableOption(
       'Judge this file and print the result. Exits with 0 if it passes, 1 if it fails, and 2 if it cannot be read or compiled',
     ),
@@ -103,8 +105,8 @@ export const exerciseCommand = defineCommand({
     }
     if (json) throw new UsageError('--json needs --list or --check FILE; add one of them')
     if (exercise !== undefined && file === undefined) {
-      const { writeExerciseFiles } = await import('./exercise/write-exercise-files.ts')
-      await writeExerciseFiles(exercise, folder, context)
+      const { setUpExerciseFiles } = await import('./exercise/set-up-exercise-files.ts')
+      await setUpExerciseFiles(exercise, folder, context)
       if (!context.interactive) return
     }
     requireTerminal('exercise', context)

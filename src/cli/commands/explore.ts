@@ -25,6 +25,7 @@ export const exploreCommand = defineCommand({
   positionals: {
     what: requiredPositional('A lesson, a protocol or the file of a lab; or a run code, to make that run shorter'),
   },
+  // Users' scripts depend on the names of these flags. The handler gives them clearer ones.
   options: {
     find: { ...stringOption('The finding, such as stale-read'), demandOption: true },
     ...runInputOptions,
@@ -50,27 +51,27 @@ export const exploreCommand = defineCommand({
   handler: async (args, context) => {
     const options: ExploreCommandOptions = {
       finding: args.find,
-      isRunCode: looksLikeRunCode(args.what),
+      isRunCodeGiven: looksLikeRunCode(args.what),
       faults: (args.faults ?? '').split(/[\s,]+/).filter(fault => fault !== ''),
       maxFaults: parseCount(args['most-faults'], 'most-faults'),
       maxSteps: parseCount(args.depth, 'depth'),
       deliversBeforeTimers: args.prompt === true,
-      countOrders: args.count === true,
+      countsInterleavings: args.count === true,
     }
     const seconds = parseSeconds(args.seconds)
     const { resolveRunArguments } = await import('../resolve-run.ts')
-    const { prepareExploration } = await import('./explore/explore-lab.ts')
+    const { exploreLabInterruptibly } = await import('./explore/explore-lab.ts')
     // `run` and `sweep` reject these flags beside a run code. `explore` ignores them with a warning, because an error
     // would change the exit code for existing scripts that pass them.
     for (const name of ['seed', 'set', 'do'] as const)
-      if (options.isRunCode && args[name] !== undefined)
+      if (options.isRunCodeGiven && args[name] !== undefined)
         context.warn(`--${name} is ignored, because a run code has its own seed, switches and commands`)
-    const run = await resolveRunArguments({ ...(options.isRunCode ? {} : args), labOrRunCode: args.what }, context)
-    const report = await runWithTimeLimit(prepareExploration(run, options), seconds, context)
+    const run = await resolveRunArguments({ ...(options.isRunCodeGiven ? {} : args), labOrRunCode: args.what }, context)
+    const report = await runWithTimeLimit(exploreLabInterruptibly(run, options), seconds, context)
     context.stdout.write(
       args.format === 'json'
         ? formatExploreJson(report, options)
-        : formatOrderCounts(report, options) + formatExploreReport(report, options, context.unicode),
+        : formatInterleavingCounts(report, options) + formatExploreReport(report, options, context.unicode),
     )
     if (report.found !== null) context.exitCode = 1
     else if (!searchFiguresOf(report).complete) context.exitCode = 3
@@ -82,23 +83,29 @@ const parseCount = (text: string, name: string): number => {
   throw new UsageError(`--${name} ${quoted(text)} is no count; give a whole number, as in --${name} 20`)
 }
 
-const formatOrderCounts = (report: ExploreReport, { finding, countOrders }: ExploreCommandOptions): string => {
-  if (!countOrders) return ''
+const formatInterleavingCounts = (
+  report: ExploreReport,
+  { finding, countsInterleavings }: ExploreCommandOptions,
+): string => {
+  if (!countsInterleavings) return ''
   if (report.kind === 'shrunk')
     return 'This is a single run, so there are no orders to count. For --count, name a lab, and give --do only requests without times.\n\n'
-  if (typeof report.orderCounts !== 'object') return 'There are too many orders to count.\n\n'
-  const { total, withFinding } = report.orderCounts
+  if (typeof report.interleavingCounts !== 'object') return 'There are too many orders to count.\n\n'
+  const { total, withFinding } = report.interleavingCounts
   return `${formatCount(total, 'order')}, ${withFinding} of which ${withFinding === 1 ? 'shows' : 'show'} ${finding}.\n\n`
 }
 
-/** The JSON format has these fields for every report, even if nothing was searched. */
+/**
+ * How many `states` were explored, to what `depth` in steps, and whether the work is `complete`. The JSON output always
+ * has these three fields, so a report without a search gets fixed numbers: a shrunk run counts as one state.
+ */
 const searchFiguresOf = (report: ExploreReport) => {
   switch (report.kind) {
     case 'searched':
       return { states: report.exploredStates, depth: report.depth ?? 0, complete: report.isExhaustive }
     case 'shrunk':
       return { states: 1, depth: 0, complete: report.hasFinished }
-    case 'impossible':
+    case 'too-few-requests':
       return { states: 0, depth: 0, complete: true }
     default:
       return assertNever(report)
@@ -109,16 +116,17 @@ const searchFiguresOf = (report: ExploreReport) => {
  * The output of `netsplit explore --format json`, on one line. `--count` adds `orders`, the number of interleavings of
  * the events, and `showing`, the number of those in which the finding occurs. Both are null if they are unknown.
  */
-const formatExploreJson = (report: ExploreReport, { countOrders }: ExploreCommandOptions): string => {
+const formatExploreJson = (report: ExploreReport, { countsInterleavings }: ExploreCommandOptions): string => {
   const { found } = report
-  const counts = report.kind === 'shrunk' || report.orderCounts === 'too-many' ? undefined : report.orderCounts
+  const counts =
+    report.kind === 'shrunk' || report.interleavingCounts === 'too-many' ? undefined : report.interleavingCounts
   return `${JSON.stringify({
     ...searchFiguresOf(report),
     found: found !== null,
     code: found?.code ?? null,
     trace: found?.trace ?? [],
-    ...(countOrders && { orders: counts?.total ?? null, showing: counts?.withFinding ?? null }),
-    ...(report.kind === 'impossible' && { missing: report.reason }),
+    ...(countsInterleavings && { orders: counts?.total ?? null, showing: counts?.withFinding ?? null }),
+    ...(report.kind === 'too-few-requests' && { missing: report.reason }),
   })}\n`
 }
 
@@ -147,7 +155,7 @@ const formatNotFound = (report: InterleavingSearchReport, options: ExploreComman
 
 const formatExploreReport = (report: ExploreReport, options: ExploreCommandOptions, unicode: boolean): string => {
   const { finding } = options
-  if (report.kind === 'impossible')
+  if (report.kind === 'too-few-requests')
     return `No run shows ${finding}, because ${report.reason}.\nSay what the clients do, as in --do "write(CLIENT KEY) read(CLIENT KEY)".\n`
   const { found } = report
   if (found === null)

@@ -5,14 +5,19 @@ import { predictionQuestionId } from '../../../course/review/question-history.ts
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
 import { type GradableQuestion, toGradableQuestion, toGradableQuestions } from '../../../tui/quiz/gradable-question.ts'
 
-/** Includes predictions. A key has the form "LESSON-ID QUESTION-ID". */
+/** Quiz questions and predictions, each under the key "LESSON-ID QUESTION-ID". */
 export type QuestionsByLessonAndId = ReadonlyMap<string, GradableQuestion>
 
-/** A prediction becomes a single-choice question, and its run is simulated to find the right option. */
+/**
+ * Collects the quiz questions and predictions of `lessons`, each with its right answer, so that saved answers can be
+ * looked up and graded. A prediction becomes a single-choice question, and its run is simulated to find the right
+ * option.
+ */
 export const buildGradableQuestionMap = (lessons: readonly Lesson[]): QuestionsByLessonAndId =>
   new Map(
     lessons.flatMap(lesson => {
       const lab = resolveLabWithBuiltIns(lesson.lab)
+      // `run` is the kind of quiz question that asks one of the lab's predictions: "what happens in this run?"
       const predictions = lab.predictions.map(({ id }) =>
         toGradableQuestion(lesson, lab, {
           kind: 'run',
@@ -39,14 +44,15 @@ export interface ParticipantAnswer {
 }
 
 /**
- * One person's answers to `questions`, in the order of `events`. A prediction does not count if the person made it
- * after watching the predicted run (an `observed` event).
+ * One person's answers to `questions`, in the order of `events`. A question can have several, as when a workshop votes
+ * on a prediction again after discussing it. A prediction does not count if the person made it after watching the
+ * predicted run (an `observed` event).
  */
 export const participantAnswersOf = (
   events: readonly ProgressEvent[],
   questions: QuestionsByLessonAndId,
 ): readonly ParticipantAnswer[] => {
-  const seen = new Set<GradableQuestion>()
+  const predictionsWithWatchedRun = new Set<GradableQuestion>()
   return events.flatMap((event): ParticipantAnswer | [] => {
     if (!('lesson' in event)) return []
     const { lesson } = event
@@ -57,9 +63,9 @@ export const participantAnswersOf = (
     }
     if (event.kind !== 'predicted' && event.kind !== 'observed') return []
     const question = questions.get(`${lesson} ${predictionQuestionId(event.prediction)}`)
-    if (question?.kind !== 'single' || seen.has(question)) return []
+    if (question?.kind !== 'single' || predictionsWithWatchedRun.has(question)) return []
     if (event.kind === 'observed') {
-      seen.add(question)
+      predictionsWithWatchedRun.add(question)
       return []
     }
     const optionIndex = indexOfStoredId(question.sourcePrediction?.options ?? [], event.option)
@@ -75,11 +81,14 @@ export const participantAnswersOf = (
   })
 }
 
-/** A misconception is `corrected` once the person has correctly answered a later question that tests for it. */
 type MisconceptionStatus = 'held' | 'corrected'
 
-/** The misconceptions that a person's wrong answers have revealed. `answers` must be oldest first. */
-export const misconceptionStatusById = (
+/**
+ * The status of each misconception that a person has shown, by the misconception's id. A wrong answer that reveals a
+ * misconception makes it `held`. A later right answer to a question that tests for it makes it `corrected`. `answers`
+ * must be oldest first.
+ */
+export const misconceptionStatusesOf = (
   answers: readonly ParticipantAnswer[],
 ): ReadonlyMap<string, MisconceptionStatus> => {
   const statuses = new Map<string, MisconceptionStatus>()

@@ -14,7 +14,7 @@ import { sum } from '../../../kernel/sum.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import {
   buildGradableQuestionMap,
-  misconceptionStatusById,
+  misconceptionStatusesOf,
   type ParticipantAnswer,
   participantAnswersOf,
 } from './answers.ts'
@@ -38,12 +38,12 @@ const tally = (answers: readonly ParticipantAnswer[]) => ({
 const commonestMistake = (answersByPerson: readonly (readonly ParticipantAnswer[])[]) => {
   const question = answersByPerson.flat()[0]?.question
   if (question === undefined || !('options' in question)) return null
-  const wrong = gradeAnswer(question, { kind: 'choices', choices: [] }).options.flatMap(
-    ({ say, why, right }, index) => {
-      const count = answersByPerson.filter(answers => answers.some(({ choices }) => choices.includes(index))).length
-      return right || count === 0 ? [] : { say, why, count }
-    },
-  )
+  // Grading any answer, even an empty one, gives every option's text and whether it is right.
+  const { options } = gradeAnswer(question, { kind: 'choices', choices: [] })
+  const wrong = options.flatMap(({ say, why, right }, index) => {
+    const count = answersByPerson.filter(answers => answers.some(({ choices }) => choices.includes(index))).length
+    return right || count === 0 ? [] : { say, why, count }
+  })
   return wrong.sort((a, b) => b.count - a.count)[0] ?? null
 }
 
@@ -69,9 +69,9 @@ const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[
 }
 
 /**
- * A participant's progress in a lesson, for the class report. A workshop may use an excerpt of the lesson, which
- * netsplit never records as finished. The report counts the excerpt as finished once the participant reaches its last
- * page.
+ * A participant's progress in a lesson, for the class report. A workshop may show only some of the lesson's pages, and
+ * netsplit never records such an excerpt as finished. The report counts it as finished once the participant reaches its
+ * last page.
  */
 const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress => {
   const recorded = lessonProgress(progress, lesson.id)
@@ -144,8 +144,8 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
 }
 
 /**
- * Builds the data of `netsplit class report`: the group's progress in every lesson that anybody has started, the
- * group's misconceptions, and its results in puzzles, exercises and incidents. With `withNames`, each count of people
+ * Builds the data of `netsplit class report`: the participants' progress in every lesson that anybody has started,
+ * their misconceptions, and their results in puzzles, exercises and incidents. With `withNames`, each count of people
  * also lists their names. `--format json` prints the result as it is, so its fields must not change.
  */
 export const buildClassReport = (course: Course, people: readonly WorkshopParticipant[], withNames: boolean) => {
@@ -159,12 +159,13 @@ export const buildClassReport = (course: Course, people: readonly WorkshopPartic
   const questions = buildGradableQuestionMap(lessons)
   const group = people.map(person => {
     const answers = participantAnswersOf(person.events, questions)
-    return { ...person, answers, statuses: misconceptionStatusById(answers) }
+    return { ...person, answers, statuses: misconceptionStatusesOf(answers) }
   })
   const misconceptions = Object.entries(course.index.misconceptions)
     .map(([id, misconception]) => ({
       id,
       ...misconception,
+      // The report words the two statuses as "still held" and "cleared up".
       still: countPeople(group.filter(({ statuses }) => statuses.get(id) === 'held')),
       cleared: countPeople(group.filter(({ statuses }) => statuses.get(id) === 'corrected')),
     }))

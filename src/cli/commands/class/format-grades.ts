@@ -13,7 +13,10 @@ import { sanitizeWithAsciiFallback } from '../../plain-text.ts'
 import type { ExerciseGrade } from './grades.ts'
 
 const TEXT_WIDTH = 79
-/** The minimum width of the remark beside a student's name. A row with a long name may therefore overflow. */
+/**
+ * A row has a student's name, the status, and a remark such as "Keeps every rule in 300 runs." The remark wraps in what
+ * is left of `TEXT_WIDTH`, but gets at least this many columns. With a long name, rows exceed `TEXT_WIDTH` instead.
+ */
 const MIN_REMARK_COLUMNS = 40
 
 const describeGrade = ({ status, runs, rules, error }: ExerciseGrade, exercise: Exercise, folder: string): string => {
@@ -109,8 +112,9 @@ export const formatGradesCsv = (
 }
 
 /**
- * The grades as JSON, with the `seed` that generated the judge's runs. Terminal control characters are escaped rather
- * than removed, so that every path stays usable.
+ * The grades as JSON, with the `seed` that generated the judge's runs. A student's file name may contain characters
+ * that control the terminal. They become `\u` escapes, which are safe to print, and from which a JSON parser still gets
+ * the exact path.
  */
 export const formatGradesJson = (grades: readonly ExerciseGrade[], seed: number): string =>
   formatJson({ seed, grades }).replace(

@@ -15,12 +15,13 @@ import { createStatusLine } from '../../status-line.ts'
 import { quoted, quotedPath, UsageError } from '../../usage-error.ts'
 import { formatProgressStatusLine } from '../sweep/format-sweep.ts'
 import { formatGradesCsv, formatGradesJson, formatGradesText } from './format-grades.ts'
-import { type ExerciseGrade, type GradingEntry, gradeFromVerdict, prepareForGrading } from './grades.ts'
+import { type ExerciseGrade, type GradingTask, gradeFromVerdict, prepareForGrading } from './grades.ts'
 import { exerciseNamesOf } from './solution-file-name.ts'
 import { findSubmissions } from './submissions.ts'
 
 interface GradeOptions {
-  readonly about: readonly string[]
+  /** The values of `--about`: the exercises to grade, or their lessons or tracks. If empty, all that were handed in. */
+  readonly scopes: readonly string[]
   readonly format: 'text' | 'csv' | 'json'
   readonly seed: number | undefined
   readonly runs: number | undefined
@@ -65,19 +66,19 @@ const judgeCount = (): number =>
   Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / (2 * MAX_JUDGE_MEMORY_MB * 2 ** 20))))
 
 /**
- * Judges the solutions in parallel, and returns each entry's grade. After ctrl+c, the remaining solutions stay
+ * Judges the solutions in parallel, and returns each task's grade. After ctrl+c, the remaining solutions stay
  * `unjudged`.
  */
 const judgeAll = async (
-  entries: readonly GradingEntry[],
+  tasks: readonly GradingTask[],
   seed: number,
   runs: number | undefined,
   context: CommandContext,
 ): Promise<readonly ExerciseGrade[]> => {
-  const grades = new Map<GradingEntry, ExerciseGrade>()
-  const queue = entries.flatMap(entry => (entry.codeToJudge === undefined ? [] : { entry, source: entry.codeToJudge }))
+  const grades = new Map<GradingTask, ExerciseGrade>()
+  const queue = tasks.flatMap(task => (task.codeToJudge === undefined ? [] : { task, source: task.codeToJudge }))
   const total = queue.length
-  if (total === 0) return entries.map(({ grade }) => grade)
+  if (total === 0) return tasks.map(({ initialGrade }) => initialGrade)
   const files = formatCount(new Set(queue.map(({ source }) => source.file)).size, 'file')
   context.warn(`running the students' code in ${files}, without a sandbox`)
   const show = createStatusLine(context.stderr)
@@ -87,10 +88,10 @@ const judgeAll = async (
   })
   const work = async ({ signal }: AbortController): Promise<void> => {
     for (let next = queue.shift(); next !== undefined && !signal.aborted; next = queue.shift()) {
-      const { entry, source } = next
-      const { exercise } = entry
+      const { task, source } = next
+      const { exercise } = task
       const job = { kind: 'judge', exercise, source, seed, runs: runs ?? exercise.runs, cores: 1 } as const
-      grades.set(entry, gradeFromVerdict(entry, await runJudgeJob(job, { signal })))
+      grades.set(task, gradeFromVerdict(task, await runJudgeJob(job, { signal })))
       if (!signal.aborted) show(formatProgressStatusLine(grades.size, total, context.unicode))
     }
   }
@@ -101,7 +102,7 @@ const judgeAll = async (
     show('')
     release()
   }
-  return entries.map(entry => grades.get(entry) ?? entry.grade)
+  return tasks.map(task => grades.get(task) ?? task.initialGrade)
 }
 
 const requireFolder = (folder: string): void => {
@@ -118,10 +119,10 @@ const requireFolder = (folder: string): void => {
  * 0 if all pass, 3 if ctrl+c left some unjudged, and otherwise 1. It neither reads nor saves any progress.
  */
 export const gradeFolder = async (folder: string, options: GradeOptions, context: CommandContext): Promise<void> => {
-  const { about, format, seed = DEFAULT_JUDGE_SEED, runs } = options
+  const { scopes, format, seed = DEFAULT_JUDGE_SEED, runs } = options
   requireFolder(folder)
   const course = await context.course()
-  const requested = uniqueById(about.flatMap(name => selectExercises(name, course)))
+  const requested = uniqueById(scopes.flatMap(scope => selectExercises(scope, course)))
   const known = uniqueById([...requested, ...exercisesOf(course)])
   const { students, unrecognisedFiles } = findSubmissions(folder, known)
   const handedIn = new Set(students.flatMap(({ files }) => files.flatMap(({ exercises }) => exercises)))
@@ -137,8 +138,8 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
   for (const sentence of unreadable) context.warn(sentence)
   for (const file of unrecognisedFiles)
     context.warn(`skipped: ${quotedPath(file)} is not a .ts or .js file named after an exercise`)
-  const entries = students.flatMap(student => exercises.map(exercise => prepareForGrading(student, exercise)))
-  const grades = await judgeAll(entries, seed, runs, context)
+  const tasks = students.flatMap(student => exercises.map(exercise => prepareForGrading(student, exercise)))
+  const grades = await judgeAll(tasks, seed, runs, context)
   const print = {
     text: () => formatGradesText(grades, exercises, folder, context.unicode),
     csv: () => formatGradesCsv(grades, exercises, folder),

@@ -15,12 +15,15 @@ export interface ExerciseGrade {
   readonly student: string
   readonly exercise: string
   /**
-   * - `error`: the code throws or hangs.
-   * - `unusable`: the file or its folder cannot be read, or the code does not compile.
-   * - `untouched`: the file is still the starter code. `missing`: there is no file.
+   * - `failed`: the code ran and broke a rule.
+   * - `error`: the code ran, but threw or hung.
+   * - `unusable`: the code never ran, because it does not compile, or its file or folder cannot be read.
+   * - `untouched`: the file is still the starter code.
+   * - `missing`: there is no file.
    * - `unjudged`: the judge has not finished, for example because the instructor pressed ctrl+c.
    */
   readonly status: 'passed' | 'failed' | 'error' | 'unusable' | 'untouched' | 'missing' | 'unjudged'
+  /** Short for `status === 'passed'`. The JSON of `netsplit exercise --check` has this field too. */
   readonly passed: boolean
   readonly file: string | null
   /**
@@ -37,35 +40,37 @@ export interface ExerciseGrade {
   readonly error: CodeErrorInfo | null
 }
 
-/** One student and one exercise, whether or not a file was handed in. With `codeToJudge`, `grade` is a placeholder. */
-export interface GradingEntry {
+/** The task of grading one student in one exercise. There is one even if the student handed in no file. */
+export interface GradingTask {
   readonly exercise: Exercise
-  readonly grade: ExerciseGrade
+  /**
+   * The grade before any code has run. If there is nothing to judge, this is the final grade, such as `missing`.
+   * Otherwise it is `unjudged`, and `gradeFromVerdict` gives the final one.
+   */
+  readonly initialGrade: ExerciseGrade
+  /** The student's solution. Absent if the file is missing, cannot be read, or is still the starter. */
   readonly codeToJudge?: TextFile
 }
 
 const isStarter = (exercise: Exercise, text: string): boolean =>
   isUntouchedStarter(exercise, text) || text.trim() === exercise.files.starter.text.trim()
 
-/** Sorts a student's files so that the likeliest solution comes first. Earlier penalties outrank later ones. */
+/** Sorts a student's files so that the likeliest solution comes first, and returns their paths. */
 const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): readonly string[] => {
-  const penaltiesOf = ({ file, rest, exercises }: SubmittedFile): readonly number[] => {
+  // The sort keys, the most important first. For each key, the file with the lower number is the likelier solution.
+  const sortKeysOf = ({ file, restOfName, exercises }: SubmittedFile): readonly number[] => {
     const text = tryReadSolutionText(file)
     const isUnedited = text !== null && (text.trim() === '' || isStarter(exercise, text))
     // pay-once.ts beats pay-once-v2.ts, and a file named after one exercise beats one named after its whole project.
-    const hasMoreInName = rest !== ''
+    const hasMoreInName = restOfName !== ''
     const matchingExerciseCount = exercises.length
     const depth = file.split(sep).length
     const isJavaScript = extname(file).toLowerCase() === '.js'
     return [isUnedited, hasMoreInName, matchingExerciseCount, depth, isJavaScript, file.length].map(Number)
   }
   return files
-    .map(submitted => ({ file: submitted.file, penalties: penaltiesOf(submitted) }))
-    .sort(
-      (a, b) =>
-        a.penalties.map((penalty, index) => penalty - (b.penalties[index] ?? 0)).find(difference => difference !== 0) ??
-        0,
-    )
+    .map(submitted => ({ file: submitted.file, keys: sortKeysOf(submitted) }))
+    .sort((a, b) => a.keys.map((key, index) => key - (b.keys[index] ?? 0)).find(difference => difference !== 0) ?? 0)
     .map(({ file }) => file)
 }
 
@@ -73,13 +78,13 @@ const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): re
 export const prepareForGrading = (
   { name, files, folders, misnamed }: StudentSubmission,
   exercise: Exercise,
-): GradingEntry => {
+): GradingTask => {
   const isForExercise = ({ exercises }: SubmittedFile): boolean => exercises.includes(exercise)
   const [file = null, ...others] = rankCandidates(exercise, files.filter(isForExercise))
   const otherFiles = file === null ? misnamed.filter(isForExercise).map(submitted => submitted.file) : others
-  const entry = (status: ExerciseGrade['status'], error: CodeErrorInfo | null = null): GradingEntry => ({
+  const taskWith = (status: ExerciseGrade['status'], error: CodeErrorInfo | null = null): GradingTask => ({
     exercise,
-    grade: {
+    initialGrade: {
       student: name,
       exercise: exercise.id,
       status,
@@ -93,21 +98,24 @@ export const prepareForGrading = (
   })
   if (file === null) {
     const [unreadable] = folders.flatMap(folder => unreadableFolders(folder))
-    if (unreadable === undefined) return entry('missing')
-    return entry('unusable', { file: unreadable, line: null, text: `this folder ${UNREADABLE_FOLDER_MESSAGE}` })
+    if (unreadable === undefined) return taskWith('missing')
+    return taskWith('unusable', { file: unreadable, line: null, text: `this folder ${UNREADABLE_FOLDER_MESSAGE}` })
   }
   try {
     const codeToJudge = readLearnerSolution(file)
-    return isStarter(exercise, codeToJudge.text) ? entry('untouched') : { ...entry('unjudged'), codeToJudge }
+    return isStarter(exercise, codeToJudge.text) ? taskWith('untouched') : { ...taskWith('unjudged'), codeToJudge }
   } catch (error) {
-    if (error instanceof UnusableCodeError) return entry('unusable', error.codeError)
+    if (error instanceof UnusableCodeError) return taskWith('unusable', error.codeError)
     throw error
   }
 }
 
-/** The solution's grade, given the judge's verdict. It stays `unjudged` if the judge was interrupted. */
+/**
+ * The solution's grade, given the judge's verdict. Code that never ran is `unusable`, and code that threw or hung while
+ * running is an `error`. If the judge was interrupted, its verdict is still `judging`, and the grade stays `unjudged`.
+ */
 export const gradeFromVerdict = (
-  { exercise, grade }: GradingEntry,
+  { exercise, initialGrade: grade }: GradingTask,
   { status, runs, broken, codeError }: ExerciseVerdict,
 ): ExerciseGrade => {
   if (status === 'judging') return grade

@@ -5,18 +5,21 @@ import { normalisePersonName } from '../../workshop/names-from-paths.ts'
 
 /** A file name such as ada-pay-once.ts, split into the exercise that it names (pay-once) and the rest (ada). */
 export interface ParsedSolutionFileName {
-  /** There can be several, because the exercises of a project share one file. */
+  /** The exercises that the name refers to. A project is several exercises that extend one file, so they all match. */
   readonly exercises: readonly Exercise[]
-  /** Usually the student's name. Empty for pay-once.ts. */
-  readonly rest: string
+  /**
+   * What is left of the file name without the exercise and the extension: "ada" for ada-pay-once.ts, and "" for
+   * pay-once.ts. It is usually the student, but may be anything, such as "v2".
+   */
+  readonly restOfName: string
 }
 
 /** The names by which a submitted file may refer to an exercise: the exercise's file name and its id. */
 export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerciseFileStem(exercise), exercise.id]
 
 /**
- * Matches the files that accompany a solution: tests, type declarations, backups (pay-once.old-1.ts), and the files
- * that netsplit writes for the learner to read (pay-once.machines.ts).
+ * Recognises the files that accompany a solution: tests, type declarations, backups (pay-once.old-1.ts), and the files
+ * that netsplit writes for the learner to read (pay-once.machines.ts). Test it on a name without the extension.
  */
 const COMPANION_FILE_SUFFIX = /\.(?:machines|messages|old-\d+|test|spec)(?![a-z])|\.d$/i
 
@@ -41,13 +44,17 @@ const restOf = (before: string, after: string): string => {
 }
 
 /**
- * Matches an exercise's name as whole words, in upper or lower case, with any separator or none. Exercise names need no
- * escaping in a regular expression.
+ * Matches an exercise's name as whole words, in upper or lower case, with any separator or none. The name needs no
+ * escaping, because it has only letters, digits and hyphens.
  */
 const patternOf = (exerciseName: string): RegExp =>
   new RegExp(`(?<![\\p{L}\\p{N}])${exerciseName.replaceAll('-', '[-_ ]?')}(?![\\p{L}\\p{N}])`, 'iu')
 
-/** The parser returns null unless the file is a .ts or .js solution to a `known` exercise, and not a test or backup. */
+/**
+ * Creates a function that splits a file's name, such as ada-pay-once.ts, into the exercise (pay-once) and the rest
+ * (ada). That function returns null unless the file is a .ts or .js solution to a `known` exercise, and not a test or
+ * backup.
+ */
 export const createSolutionFileNameParser = (
   known: readonly Exercise[],
 ): ((file: string) => ParsedSolutionFileName | null) => {
@@ -65,7 +72,9 @@ export const createSolutionFileNameParser = (
       const match = pattern.exec(name)
       if (match === null) continue
       const after = name.slice(match.index + match[0].length)
-      return COMPANION_FILE_SUFFIX.test(after) ? null : { exercises, rest: restOf(name.slice(0, match.index), after) }
+      return COMPANION_FILE_SUFFIX.test(after)
+        ? null
+        : { exercises, restOfName: restOf(name.slice(0, match.index), after) }
     }
     return null
   }

@@ -10,7 +10,7 @@ import {
   type ParsedSolutionFileName,
 } from './solution-file-name.ts'
 
-/** A submitted file: its path, and the exercises that it is named after. */
+/** A file that a student has handed in, with the parts of its name. `file` is its path. */
 export interface SubmittedFile extends ParsedSolutionFileName {
   readonly file: string
 }
@@ -33,8 +33,8 @@ export interface Submissions {
   /** Sorted by name. */
   readonly students: readonly StudentSubmission[]
   /**
-   * The files outside the students' folders that may have been meant as solutions, but have the wrong extension or name
-   * no exercise.
+   * The files outside the students' folders that may have been meant as solutions, but do not count. Either the
+   * extension is wrong (ada-pay-once.docx), or the exercise is missing from the name (ada.ts).
    */
   readonly unrecognisedFiles: readonly string[]
 }
@@ -42,7 +42,7 @@ export interface Submissions {
 /** The students in a folder, assuming that each subfolder and each top-level solution belongs to one student. */
 interface StudentsInFolder extends Pick<Submissions, 'unrecognisedFiles'> {
   readonly students: readonly StudentSolutions[]
-  /** Whether a top-level file names no student, as with pay-once.ts. */
+  /** Whether a top-level solution has no student in its file name: pay-once.ts rather than ada-pay-once.ts. */
   readonly hasAnonymousSolution: boolean
 }
 
@@ -64,7 +64,7 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
   return {
     students: [
       ...topLevelSolutions.map(solution => ({
-        name: solution.rest || normalisePersonName(basename(resolve(folder))),
+        name: solution.restOfName || normalisePersonName(basename(resolve(folder))),
         files: [solution],
         folders: [],
       })),
@@ -77,12 +77,18 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
     unrecognisedFiles: topLevelFiles.filter(
       file => mayBeMisnamedSolution(file) && !topLevelSolutions.some(solution => solution.file === file),
     ),
-    hasAnonymousSolution: topLevelSolutions.some(({ rest }) => rest === ''),
+    hasAnonymousSolution: topLevelSolutions.some(({ restOfName }) => restOfName === ''),
   }
 }
 
+/**
+ * Guesses whether a folder belongs to a group of students, rather than to one student who has sorted their work into
+ * subfolders. The sign of a group is that the same exercise is solved under two names, as in ada/pay-once.ts and
+ * bob/pay-once.ts.
+ */
 const holdsSeveralStudents = ({ students, hasAnonymousSolution }: StudentsInFolder): boolean => {
-  // A top-level solution that names no student marks the whole folder, subfolders included, as one person's.
+  // Only the folder's name can say whose a plain pay-once.ts is. So the folder is one student's, and a second solution,
+  // such as old/pay-once.ts, is theirs too.
   if (hasAnonymousSolution) return false
   const solved = mergeByName(students).flatMap(({ files }) => [...new Set(files.flatMap(({ exercises }) => exercises))])
   const haveTwoSolvedTheSameExercise = new Set(solved).size < solved.length
@@ -102,33 +108,37 @@ const mergeByName = (students: readonly StudentSolutions[]): readonly StudentSol
     })
 
 /**
- * Works out who submitted which files for the `known` exercises.
+ * Works out who submitted which files in `folder`. It recognises two layouts:
+ * - Normally, each subfolder or top-level solution is one student's: ada/pay-once.ts or ada-pay-once.ts.
+ * - Students may be grouped one level further down, as in an unpacked archive or with a folder for each class:
+ *   class-a/ada/pay-once.ts. With several classes, students are named CLASS/STUDENT.
  *
- * Normally each subfolder is one student's: ada/pay-once.ts. An unpacked archive, or a folder per class or exercise,
- * adds a level: class-a/ada/pay-once.ts. That layout is assumed if `folder` has no solutions of its own, and
- * `attributeToStudents` finds several students for one exercise in every subfolder. With several classes, students are
- * named CLASS/STUDENT.
+ * The second layout applies only if `folder` has no solutions of its own and every subfolder holds several students.
  */
-export const findSubmissions = (folder: string, known: readonly Exercise[]): Submissions => {
-  const parseName = createSolutionFileNameParser(known)
-  const solutionsIn = (files: readonly string[], extension = ''): readonly SubmittedFile[] =>
-    files.flatMap(file => {
-      const name = parseName(file + extension)
-      return name === null ? [] : { ...name, file }
-    })
+export const findSubmissions = (folder: string, knownExercises: readonly Exercise[]): Submissions => {
+  const parseName = createSolutionFileNameParser(knownExercises)
+  const toSubmittedFile = (file: string, name: ParsedSolutionFileName | null): SubmittedFile | [] =>
+    name === null ? [] : { ...name, file }
+  const solutionsIn = (files: readonly string[]) => files.flatMap(file => toSubmittedFile(file, parseName(file)))
   const withMisnamed = (owner: StudentSolutions): StudentSubmission => {
     const others = owner.folders.flatMap(path => filesBelow(path)).filter(file => parseName(file) === null)
-    return { ...owner, misnamed: solutionsIn(others.filter(mayBeMisnamedSolution), '.ts') }
+    // The parser accepts only .ts and .js files. Appending .ts lets it find the exercise in pay-once.txt too.
+    const misnamed = others
+      .filter(mayBeMisnamedSolution)
+      .flatMap(file => toSubmittedFile(file, parseName(`${file}.ts`)))
+    return { ...owner, misnamed }
   }
   const topLevelSolutions = solutionsIn(filesBelow(folder, 0))
   const folders = foldersIn(folder).map(path => ({ path, files: solutionsIn(filesBelow(path)) }))
   const top = attributeToStudents(folder, [...topLevelSolutions, ...folders.flatMap(({ files }) => files)])
   const subfolders = folders.map(({ path, files }) => ({ path, ...attributeToStudents(path, files) }))
-  if (topLevelSolutions.length > 0 || subfolders.length === 0 || !subfolders.every(holdsSeveralStudents))
+  const areStudentsGrouped =
+    topLevelSolutions.length === 0 && subfolders.length > 0 && subfolders.every(holdsSeveralStudents)
+  if (!areStudentsGrouped)
     return { students: mergeByName(top.students).map(withMisnamed), unrecognisedFiles: top.unrecognisedFiles }
   const students = subfolders.flatMap(({ path, students }) => {
     const subfolderName = basename(path)
-    const isClass = subfolders.length > 1 && !known.flatMap(exerciseNamesOf).includes(subfolderName)
+    const isClass = subfolders.length > 1 && !knownExercises.flatMap(exerciseNamesOf).includes(subfolderName)
     return students.map(student => (isClass ? { ...student, name: `${subfolderName}/${student.name}` } : student))
   })
   return {

@@ -7,14 +7,19 @@ import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
 
+/** How the participants did in one puzzle. */
 export interface ClassResultForPuzzle {
   /** The id of the puzzle's lesson. */
   readonly lesson: string
   readonly title: string
   readonly solved: Headcount
   readonly unsolved: Headcount
+  /** The people who opened at least one tip. */
   readonly neededTips: Headcount
-  /** A move is a changed knob or a command, such as a key press. Null if nobody has solved the puzzle. */
+  /**
+   * The length of anybody's shortest solution, or null if nobody has solved the puzzle. A move is a changed knob or a
+   * command, such as a key press.
+   */
   readonly fewestMoves: number | null
 }
 
@@ -24,48 +29,55 @@ export const classResultsForPuzzles = (
   people: readonly WorkshopParticipant[],
   countPeople: PeopleCounter,
 ): readonly ClassResultForPuzzle[] =>
-  lessons.flatMap(({ id, pages, puzzle: file }) => {
+  lessons.flatMap(({ id, pages, puzzle: puzzleLab }) => {
     const page = pages.find(({ task, skipped }) => task.kind === 'puzzle' && !skipped)
-    const puzzle = file && resolveLabWithBuiltIns(file).puzzle
+    const puzzle = puzzleLab && resolveLabWithBuiltIns(puzzleLab).puzzle
     if (!page || !puzzle) return []
     const tried = people.flatMap(({ name, events, progress }) => {
       const { puzzleMoves: moves, tipsOpened } = lessonProgress(progress, id)
       const hasOpened = events.some(event => event.kind === 'position' && event.lesson === id && event.page === page.id)
-      return hasOpened || moves !== null ? { name, moves, tips: tipsOpened } : []
+      const hasSolved = moves !== null
+      return hasOpened || hasSolved ? { name, hasSolved, moves, tips: tipsOpened } : []
     })
     if (tried.length === 0) return []
     const scores = tried.flatMap(({ moves }) => moves ?? [])
     return {
       lesson: id,
       title: puzzle.description,
-      solved: countPeople(tried.filter(({ moves }) => moves !== null)),
-      unsolved: countPeople(tried.filter(({ moves }) => moves === null)),
+      solved: countPeople(tried.filter(({ hasSolved }) => hasSolved)),
+      unsolved: countPeople(tried.filter(({ hasSolved }) => !hasSolved)),
       neededTips: countPeople(tried.filter(({ tips }) => tips.has(puzzle.id))),
       fewestMoves: scores.length === 0 ? null : Math.min(...scores),
     }
   })
 
+/** Who broke one of an exercise's rules: the properties that the judge checks in every run. */
 interface ClassResultForRule {
   readonly id: string
-  /** The rule's description. */
+  /** The rule's description. The name is fixed by the report's JSON. */
   readonly say: string
   /** The people who never passed, and whose last attempt failed on this rule. */
   readonly stopped: Headcount
   readonly everBroken: Headcount
 }
 
+/** How the participants did in one exercise. */
 export interface ClassResultForExercise {
   readonly id: string
   readonly title: string
   readonly passed: Headcount
   readonly notPassed: Headcount
-  /** The rules that somebody has broken. An error in the code counts as one more rule. */
+  /**
+   * An entry for each of the exercise's rules that somebody has broken. All attempts that did not compile, threw or
+   * hung share one extra entry, with the id `CODE_ERROR_PSEUDO_RULE`.
+   */
   readonly rules: readonly ClassResultForRule[]
 }
 
 /**
- * One result for each exercise that somebody has attempted. The counts for a rule may be too low, because saved
- * progress records only one broken rule for each failed attempt.
+ * How the participants did in each exercise that somebody has attempted. For each rule, it counts who ever broke it,
+ * and who is still `stopped` by it. These counts may be too low, because saved progress records only one broken rule
+ * for each failed attempt.
  */
 export const classResultsForExercises = (
   exercises: readonly ExerciseSummary[],
@@ -99,8 +111,8 @@ export const classResultsForExercises = (
   })
 
 /**
- * One result for each incident that somebody has solved; saved progress does not record the others. If a person has
- * solved an incident twice, their first result is used.
+ * How the participants did in each incident that somebody has solved. Failures do not appear, because a person's
+ * `Progress` records an incident only when they first solve it.
  */
 export const classResultsForIncidents = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
   const results = people.map(({ name, progress }) => ({

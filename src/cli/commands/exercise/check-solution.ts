@@ -101,6 +101,13 @@ const resultLines = (result: ReturnType<typeof resultOf>, steps: readonly string
 }
 
 /**
+ * Warns about a problem with the solution's `machine.inspect` callback. `problem` is a full sentence, whereas a warning
+ * starts in lower case and has no full stop.
+ */
+const warnAboutInspectCallback = (problem: string, context: CommandContext): void =>
+  context.warn(problem.replace(/^./, first => first.toLowerCase()).replace(/\.$/, ''))
+
+/**
  * Runs `netsplit exercise ID --check FILE`: judges the file, prints the result, and sets the exit code to 0 if it
  * passes and 1 if not. Throws UsageError if the file cannot be read or compiled. It neither reads nor saves any
  * progress.
@@ -121,7 +128,7 @@ export const checkSolution = async (
   const [replay] = verdict.replays
   const lines = resultLines(result, replay === undefined ? [] : storyLines(replay))
   if (!json) context.stdout.write(`${lines.map(sanitizeLine).join('\n')}\n`)
-  if (replay?.inspectProblem) context.warn(replay.inspectProblem.replace(/^T/, 't').replace(/\.$/, ''))
+  if (replay?.inspectProblem) warnAboutInspectCallback(replay.inspectProblem, context)
   if (result.passed && runs < exercise.runs && !json)
     context.warn(`so few runs can miss a bug; leave out --runs for the full ${exercise.runs}`)
   context.exitCode = result.passed ? 0 : 1

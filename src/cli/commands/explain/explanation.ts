@@ -82,7 +82,8 @@ export interface FindingDefinition {
 /**
  * The definition of the finding that the query names, such as `stale-read`, to print beside the matching glossary
  * entry. People look findings up because `netsplit run` reports them by name, but the glossary may have only a broader
- * term. Null if the query names no finding, or if the entry itself defines the finding.
+ * term. Null if the query names no finding. Also null if the entry's id is the finding's name, because the entry then
+ * defines it already.
  */
 export const lookUpFindingDefinition = (query: string, { id }: GlossaryEntry): FindingDefinition | null => {
   const detector = allDetectors.find(({ name }) => name !== id && isLooseTextMatch(name, query))

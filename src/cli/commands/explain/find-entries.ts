@@ -40,12 +40,13 @@ const stemOf = (word: string): string =>
   STEM_RULES.reduce((stem, [pattern, replacement]) => stem.replace(pattern, replacement), word)
 
 interface NormalisedText {
-  /** The letters and digits alone, in lower case, so that "time-out", "time out" and "timeout" are the same. */
-  readonly compactForm: string
+  /** In lower case, without spaces or punctuation, so that "Time-out", "time out" and "timeout" are the same. */
+  readonly lettersAndDigits: string
   readonly stems: readonly string[]
   /**
-   * The forms that `isLooseTextMatch` compares. One stems each word and then joins them. The other joins the words and
-   * then stems the result, so that it does not depend on where the spaces are.
+   * Up to two forms of the text. Two texts match loosely if they have a form in common.
+   * - Each word is stemmed, and the stems are joined. This matches "happened before" with "happens before".
+   * - The words are joined, and the result is stemmed. This matches "time out" with "timeout".
    */
   readonly stemmedForms: readonly string[]
 }
@@ -57,17 +58,17 @@ const normalise = (text: string): NormalisedText => {
   const cached = normalisedTextCache.get(text)
   if (cached !== undefined) return cached
   const words = wordsOf(text)
-  const [compactForm, stems] = [words.join(''), words.filter(word => !STOP_WORDS.has(word)).map(stemOf)]
+  const [lettersAndDigits, stems] = [words.join(''), words.filter(word => !STOP_WORDS.has(word)).map(stemOf)]
   const normalised = {
-    compactForm,
+    lettersAndDigits,
     stems,
-    stemmedForms: [stems.join(''), stemOf(compactForm)].filter(key => key !== ''),
+    stemmedForms: [stems.join(''), stemOf(lettersAndDigits)].filter(key => key !== ''),
   }
   normalisedTextCache.set(text, normalised)
   return normalised
 }
 
-const compactFormOf = (text: string): string => normalise(text).compactForm
+const lettersAndDigitsOf = (text: string): string => normalise(text).lettersAndDigits
 const stemsOf = (text: string): readonly string[] => normalise(text).stems
 
 /** Whether two texts differ only in case, spacing, punctuation, spelling variant, inflection or `STOP_WORDS`. */
@@ -79,26 +80,31 @@ const hasAllStems = (text: string, stems: readonly string[]): boolean => {
   return stems.length > 0 && stems.every(stem => textStems.includes(stem))
 }
 
+/** A query whose stem is no longer than this is taken for an abbreviation, such as CA, or CAS with its stem "ca". */
+const MAX_ABBREVIATION_STEM_LENGTH = 2
+
 /**
  * The entries that match the query, best first. An entry matches if one of its names:
  * 1. equals the query, except for case and punctuation;
- * 2. is an inflected form of the query; or
+ * 2. differs from the query only in spelling or inflection (`isLooseTextMatch`); or
  * 3. contains all of the query's words.
  */
 export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] => {
-  const { compactForm, stems } = normalise(query)
+  const { lettersAndDigits, stems } = normalise(query)
   const entriesWith = (matches: (name: string) => boolean): readonly GlossaryEntry[] =>
     glossary
       .map(entry => ({ entry, rank: namesOf(entry).findIndex(matches) }))
       .filter(({ rank }) => rank >= 0)
       .sort((a, b) => a.rank - b.rank)
       .map(({ entry }) => entry)
-  const exact = entriesWith(name => name === query || (compactForm !== '' && compactFormOf(name) === compactForm))
-  // Stemming an abbreviation gives false matches (CAS is not the plural of CA), so with a very short stem, exact
-  // matches exclude all others.
-  if (exact.length > 0 && stemOf(compactForm).length <= 2) return exact
-  const inflected = entriesWith(name => isLooseTextMatch(query, name))
-  return [...new Set([...exact, ...inflected, ...entriesWith(name => hasAllStems(name, stems))])]
+  const exact = entriesWith(
+    name => name === query || (lettersAndDigits !== '' && lettersAndDigitsOf(name) === lettersAndDigits),
+  )
+  // Stemming takes CAS for the plural of CA, so a search for either would also find the other.
+  const isAbbreviation = stemOf(lettersAndDigits).length <= MAX_ABBREVIATION_STEM_LENGTH
+  if (isAbbreviation && exact.length > 0) return exact
+  const loose = entriesWith(name => isLooseTextMatch(query, name))
+  return [...new Set([...exact, ...loose, ...entriesWith(name => hasAllStems(name, stems))])]
 }
 
 const MAX_SUGGESTIONS = 3
@@ -109,15 +115,15 @@ const MAX_COMPARED_LENGTH = 60
  * mentions the query, then terms that share a word with it. Failing those, suggests the most similarly spelt names.
  */
 export const suggestTerms = (query: string, glossary: readonly GlossaryEntry[]): readonly string[] => {
-  const [compactForm, stems] = [compactFormOf(query).slice(0, MAX_COMPARED_LENGTH), stemsOf(query)]
-  const entryByCompactForm = new Map(
-    glossary.flatMap(entry => namesOf(entry).map(name => [compactFormOf(name), entry] as const)),
+  const [lettersAndDigits, stems] = [lettersAndDigitsOf(query).slice(0, MAX_COMPARED_LENGTH), stemsOf(query)]
+  const entryByName = new Map(
+    glossary.flatMap(entry => namesOf(entry).map(name => [lettersAndDigitsOf(name), entry] as const)),
   )
-  const names = sortBySimilarity(compactForm, [...entryByCompactForm.keys()])
-  const entriesOf = (compactForms: readonly string[]): readonly GlossaryEntry[] =>
-    compactForms.flatMap(name => entryByCompactForm.get(name) ?? [])
+  const names = sortBySimilarity(lettersAndDigits, [...entryByName.keys()])
+  const entriesOf = (chosenNames: readonly string[]): readonly GlossaryEntry[] =>
+    chosenNames.flatMap(name => entryByName.get(name) ?? [])
   const likely = [
-    ...entriesOf(names.slice(0, MAX_SUGGESTIONS).filter(name => isLikelyTypo(compactForm, name))),
+    ...entriesOf(names.slice(0, MAX_SUGGESTIONS).filter(name => isLikelyTypo(lettersAndDigits, name))),
     ...glossary.filter(({ says, example = '' }) => hasAllStems(`${says} ${example}`, stems)),
     ...entriesOf(names).filter(({ term }) => stemsOf(term).some(stem => stems.includes(stem))),
   ]

@@ -5,7 +5,12 @@ import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import type { InterleavingCounts } from '../../../lab/explore/count-interleavings.ts'
-import { countLabInterleavings, explore, shrinkCommandsAsExploration } from '../../../lab/explore/explore.ts'
+import {
+  countLabInterleavings,
+  type ExploreOptions,
+  explore,
+  shrinkCommandsAsExploration,
+} from '../../../lab/explore/explore.ts'
 import { describeRequestShortage } from '../../../lab/explore/request-shortage.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../lab/explore/requests.ts'
 import { MODEL_CHECKER_FAULT_KINDS, type ModelCheckerFaultKind } from '../../../lab/explore/transitions.ts'
@@ -20,21 +25,22 @@ import type { LabWithRunInputs } from '../../resolve-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 export interface ExploreCommandOptions {
+  /** The name of the anomaly to look for, such as `stale-read`, as typed after `--find`. */
   readonly finding: string
-  /** Whether the user gave a run code. That run is then shrunk to the steps that cause the finding, with no search. */
-  readonly isRunCode: boolean
-  /** The kinds of fault that the search may inject, as typed after `--faults`. `prepareExploration` validates them. */
+  /** Whether the command's argument is a run code instead of a lab. That run is then shrunk, and there is no search. */
+  readonly isRunCodeGiven: boolean
+  /** The kinds of fault that the search may inject, as typed after `--faults`. They have not been validated yet. */
   readonly faults: readonly string[]
   readonly maxFaults: number
   /** The maximum number of steps in one run. A step is one event, such as a request, a delivery or a timeout. */
   readonly maxSteps: number
-  /** Whether every message arrives before any timer fires (`--prompt`). */
+  /** Whether every message arrives before any timer fires. The flag is `--prompt`, as in "prompt delivery". */
   readonly deliversBeforeTimers: boolean
   /**
-   * Whether to also count the orders in which the events can interleave (`--count`). The count assumes that there are
-   * no faults, and that messages arrive before any timer fires.
+   * Whether to also count the ways in which the events can interleave (`--count`). The count assumes that there are no
+   * faults, and that messages arrive before any timer fires.
    */
-  readonly countOrders: boolean
+  readonly countsInterleavings: boolean
 }
 
 /** A run in which the finding occurs. `code` is its run code. */
@@ -48,10 +54,10 @@ interface Counterexample {
 }
 
 /** The result of `netsplit explore`, which looks for a finding, such as a stale read. */
-export type ExploreReport = InterleavingSearchReport | ShrinkReport | ImpossibleReport
+export type ExploreReport = InterleavingSearchReport | ShrinkReport | TooFewRequestsReport
 
-/** The numbers of interleavings that `--count` prints, or 'too-many' if counting gave up. */
-type OrderCounts = InterleavingCounts | 'too-many'
+/** How many interleavings there are and how many of them show the finding, or 'too-many' if counting gave up. */
+type InterleavingCountResult = InterleavingCounts | 'too-many'
 
 /** The result of searching the interleavings of the clients' requests for a finding. */
 export interface InterleavingSearchReport {
@@ -59,33 +65,37 @@ export interface InterleavingSearchReport {
   readonly found: Counterexample | null
   readonly exploredStates: number
   /**
-   * The number of steps in `found` or, without a counterexample, in the longest run explored. Null if trying seeds gave
-   * the counterexample before the search began.
+   * The number of steps in `found` or, without a counterexample, in the longest run explored.
+   *
+   * Before it explores step by step, the search simulates some ordinary runs with different seeds. If one of those is
+   * the counterexample, its steps were not counted, and this is null.
    */
   readonly depth: number | null
-  /** If true, `found` is a shortest counterexample within the bounds, or none exists. */
+  /** If true, `found` is a shortest counterexample, or is null because no run within the bounds shows the finding. */
   readonly isExhaustive: boolean
   /** Why the search was not exhaustive, worded to follow "but". */
   readonly incompleteReason: string | null
-  /** Undefined without `--count`. */
-  readonly orderCounts: OrderCounts | undefined
+  /** How many interleavings there are, and how many show the finding. They are counted only with `--count`. */
+  readonly interleavingCounts: InterleavingCountResult | undefined
 }
 
-/** The result of shrinking one given run, such as a run code, to the steps that cause a finding. There is no search. */
+/** The result of shrinking one given run, such as that of a run code, to the steps that cause a finding. */
 interface ShrinkReport {
   readonly kind: 'shrunk'
   readonly found: Counterexample | null
   readonly hasFinished: boolean
 }
 
-/** The result if the clients' requests can never produce the finding. There is no search. */
-interface ImpossibleReport {
-  readonly kind: 'impossible'
+/**
+ * The result if the clients make too few reads or writes for the finding ever to occur, so that searching is futile.
+ */
+interface TooFewRequestsReport {
+  readonly kind: 'too-few-requests'
   readonly found: null
-  /** For example, "nobody reads". */
+  /** What is missing, such as "nobody reads". It is worded to follow "No run shows stale-read, because". */
   readonly reason: string
-  /** Undefined without `--count`. */
-  readonly orderCounts: OrderCounts | undefined
+  /** How many interleavings there are, and how many show the finding. They are counted only with `--count`. */
+  readonly interleavingCounts: InterleavingCountResult | undefined
 }
 
 const requireOneOf = <Name extends string>(word: string, names: readonly Name[], noun: string): Name => {
@@ -94,26 +104,14 @@ const requireOneOf = <Name extends string>(word: string, names: readonly Name[],
   return name
 }
 
-/** More states than this would not fit in memory. */
+/** The search gives up at this many states, so that it does not run out of memory. The number is a rough choice. */
 const MAX_STATES = 8_000_000
 
-/**
- * Prepares the input for searching or shrinking. A search tries the interleavings of the clients' `requests`.
- * `requests` is null if the user described one particular run, which can only be shrunk. That is the case for a run
- * code, a timed command, or a command that is not a request.
- */
-const explorationInputOf = ({ lab, seed, settings, commands, endUs }: LabWithRunInputs, shrinkOnly: boolean) => {
-  const requests = shrinkOnly ? null : requestsToInterleave(lab, commands)
-  if (requests !== null && startRun(lab, { settings }).workloadStates.length > 0)
+const requireNoWorkload = ({ lab, settings }: LabWithRunInputs): void => {
+  if (startRun(lab, { settings }).workloadStates.length > 0)
     throw new UsageError(
       `the lab ${lab.id} has a workload that never stops, so its runs cannot all be searched; turn it off with a switch, as in --set load=off`,
     )
-  const inputs: RunInputs = {
-    seed,
-    settings,
-    ...(requests === null ? { commands, untilUs: endUs ?? lab.untilUs } : {}),
-  }
-  return { lab, inputs, requests }
 }
 
 const replayCounterexample = (lab: Lab, inputs: RunInputs, finding: FindingName): Counterexample => {
@@ -134,29 +132,62 @@ const replayCounterexample = (lab: Lab, inputs: RunInputs, finding: FindingName)
   }
 }
 
+const shrinkRun = (
+  { lab, seed, settings, commands, endUs }: LabWithRunInputs,
+  finding: FindingName,
+): InterruptibleWork<ExploreReport> => {
+  const inputs = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }
+  return mapInterruptibleComputation(shrinkCommandsAsExploration(lab, inputs, finding), ({ shrunk, hasFinished }) => ({
+    kind: 'shrunk',
+    found: shrunk && replayCounterexample(lab, shrunk, finding),
+    hasFinished,
+  }))
+}
+
+const searchInterleavings = (
+  search: ExploreOptions,
+  countsInterleavings: boolean,
+): InterruptibleWork<ExploreReport> => {
+  const { lab, finding } = search
+  const interleavingCounts = countsInterleavings ? (countLabInterleavings(search) ?? 'too-many') : undefined
+  const reason = describeRequestShortage(search)
+  if (reason !== null) return finishedComputation({ kind: 'too-few-requests', found: null, reason, interleavingCounts })
+  return mapInterruptibleComputation(explore(search), ({ found, states, depth, complete, incompleteReason }) => ({
+    kind: 'searched',
+    found: found && replayCounterexample(lab, found, finding),
+    exploredStates: states,
+    depth: found !== null && depth === 0 ? null : depth,
+    isExhaustive: complete,
+    incompleteReason,
+    interleavingCounts,
+  }))
+}
+
 /**
- * The work of `netsplit explore`, which the caller can stop at a time limit. It searches for the finding or, if the
- * user described one particular run, shrinks that run. Throws UsageError for invalid options before any work starts.
+ * Looks for a run that shows the finding, for `netsplit explore`. The caller can stop it at a time limit.
+ *
+ * Normally it searches all interleavings of the clients' requests. But a run code fixes one run, and so does a `--do`
+ * command that has a time or is not a request. That leaves nothing to interleave, so the run is shrunk instead.
+ *
+ * Throws UsageError for invalid options at once, before the computation starts.
  */
-export const prepareExploration = (
-  resolvedRun: LabWithRunInputs,
+export const exploreLabInterruptibly = (
+  run: LabWithRunInputs,
   options: ExploreCommandOptions,
 ): InterruptibleWork<ExploreReport> => {
+  const { lab, seed, settings, commands } = run
   const findings = allDetectors.map(({ name }) => name)
   const finding = requireOneOf(options.finding, findings, 'finding')
-  const { lab, inputs, requests } = explorationInputOf(resolvedRun, options.isRunCode)
+  const requests = options.isRunCodeGiven ? null : requestsToInterleave(lab, commands)
+  const isOneFixedRun = requests === null
+  if (!isOneFixedRun) requireNoWorkload(run)
   const faults = options.faults.map(fault =>
     requireOneOf<ModelCheckerFaultKind>(fault, MODEL_CHECKER_FAULT_KINDS, 'kind of fault'),
   )
-  if (requests === null)
-    return mapInterruptibleWork(shrinkCommandsAsExploration(lab, inputs, finding), ({ shrunk, hasFinished }) => ({
-      kind: 'shrunk',
-      found: shrunk && replayCounterexample(lab, shrunk, finding),
-      hasFinished,
-    }))
+  if (isOneFixedRun) return shrinkRun(run, finding)
   const search = {
     lab,
-    inputs,
+    inputs: { seed, settings },
     atUs: explorationStartUs(lab),
     finding,
     requests,
@@ -165,31 +196,20 @@ export const prepareExploration = (
     deliversBeforeTimers: options.deliversBeforeTimers,
     limits: { depth: options.maxSteps, states: MAX_STATES },
   }
-  const orderCounts = options.countOrders ? (countLabInterleavings(search) ?? 'too-many') : undefined
-  const reason = describeRequestShortage(search)
-  if (reason !== null) return finishedWork({ kind: 'impossible', found: null, reason, orderCounts })
-  return mapInterruptibleWork(explore(search), ({ found, states, depth, complete, incompleteReason }) => ({
-    kind: 'searched',
-    found: found && replayCounterexample(lab, found, finding),
-    exploredStates: states,
-    depth: found !== null && depth === 0 ? null : depth,
-    isExhaustive: complete,
-    incompleteReason,
-    orderCounts,
-  }))
+  return searchInterleavings(search, options.countsInterleavings)
 }
 
-function* finishedWork<Result>(result: Result): InterruptibleWork<Result> {
+function* finishedComputation<Result>(result: Result): InterruptibleWork<Result> {
   yield () => result
   return result
 }
 
-function* mapInterruptibleWork<From, To>(
-  work: InterruptibleWork<From>,
+function* mapInterruptibleComputation<From, To>(
+  computation: InterruptibleWork<From>,
   transform: (value: From) => To,
 ): InterruptibleWork<To> {
   for (;;) {
-    const { done, value } = work.next()
+    const { done, value } = computation.next()
     if (done) return transform(value)
     yield reason => transform(value(reason))
   }
