@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import { createLabEvaluator } from '../../src/course/loading/lab-evaluator.ts'
 import { loadCourseFolder } from '../../src/course/loading/load-course-folder.ts'
 import { parseYamlFile } from '../../src/course/loading/yaml-file.ts'
 import { conceptIndex } from './concept-index.ts'
@@ -6,7 +7,7 @@ import { labsDocument } from './labs-document.ts'
 import { syllabus } from './syllabus.ts'
 
 /** What the documents need of a lesson has nothing to do with its runs, so none is made. */
-const unproved = { validate: () => {}, measureFigure: () => 0 }
+const unproved = { ...createLabEvaluator(), measureFigure: () => 0 }
 
 /** The documents that are made from the source. A test says when one of them is out of date. */
 export const documents: { readonly [file: string]: () => string } = {

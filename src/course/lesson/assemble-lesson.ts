@@ -15,7 +15,7 @@ import type { Lesson } from './lesson.ts'
 import type { LessonFiles } from './lesson-files.ts'
 import { inReadingOrder, validateOptionalPages, withOptionalQuestionsPage } from './main-path.ts'
 import type { Page } from './page.ts'
-import { withResolvedPuzzlePage } from './puzzle-page.ts'
+import { validatePuzzlePage, withDefaultPuzzleKeys } from './puzzle-page.ts'
 import { shownNamesOfKind } from './show-list.ts'
 import { validateShownPanels } from './shown-panels.ts'
 import { validateAndColourStageLinks } from './stage-links.ts'
@@ -42,7 +42,8 @@ export interface LessonParts {
 export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {
   const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
-  const pages = withResolvedPuzzlePage(parts.pages, puzzleLab, files).map(page => {
+  validatePuzzlePage(parts.pages, puzzleLab, files)
+  const pages = withDefaultPuzzleKeys(parts.pages, puzzleLab).map(page => {
     const pageLab = page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab
     validateShownPanels(page, pageLab, file)
     return validateAndColourStageLinks(page, pageLab, file)
@@ -52,7 +53,8 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   validatePredictionOrder(pages, file)
   validateOptionalPages(pages, file)
   validateCorePages(frontMatter, pages, yaml.frontMatter)
-  labEvaluator.validate(lab, names => validatePageScripts(pages, names, files.lesson, parts.settingPrefix))
+  const labNames = labEvaluator.validate(lab)
+  validatePageScripts(pages, labNames, files.lesson, parts.settingPrefix)
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',

@@ -9,14 +9,17 @@ import { parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
 
 /**
- * Validates a lab in the current format, and checks that it can be run. This can be slow, because a chart bar that
- * quotes a claim gets its value by simulation. Throws ContentError.
+ * Builds a lab's definition from YAML in the current format. Throws ContentError if the lab is invalid or cannot be
+ * run.
+ *
+ * It also fills in the lab's bar charts. A bar may take its height from a claim, and simulating that claim is slow.
  */
 export const labDefinitionFromYaml = (
   yaml: YamlFile,
   { id, title }: LabIdentity,
   labEvaluator: LabEvaluator,
 ): LabDefinition => {
+  // Only sandbox labs use `about`, and `loadSandboxLabs` reads it separately.
   const { title: labTitle = title, about: _, ...definition } = parseYamlWithSchema(yaml, labSchema)
   const lab = { ...definition, id, title: labTitle }
   validateLab(lab, yaml, labEvaluator)

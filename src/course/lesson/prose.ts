@@ -1,23 +1,23 @@
 import type { CategoricalColour } from '../../lab/panels/label.ts'
 
 /**
- * A stretch of a lesson's prose in one style. Two of the styles are links:
- * - `term` opens a glossary entry (the field `term`) or a real system in the atlas (the field `system`).
- * - `highlight` points out something on the stage (the field `highlight`).
+ * A stretch of a lesson's prose in one style. Two of the styles are links, whose targets are in the fields below:
+ * - A `term` link opens a glossary entry, or a real system in the atlas.
+ * - A `highlight` link points out something on the stage, the pane of pictures beside the prose.
  */
 export interface InlineText {
   readonly text: string
   readonly style?: 'strong' | 'emphasis' | 'code' | 'term' | 'highlight'
-  /** For a link to the stage: the name of the thing to highlight, such as `n1` in `[the leader](stage:n1)`. */
+  /** The target of a `highlight` link, such as `n1` in `[the leader](stage:n1)`. */
   readonly highlight?: string
   /**
-   * For a link to the stage: the colour of the link's text, chosen to match its target on the stage. Absent if the
-   * lab's `colours` have no entry for the target.
+   * The colour of a `highlight` link's text, which matches its target. Absent if the lab's `colours` have no entry for
+   * the target.
    */
   readonly hue?: CategoricalColour
-  /** For a link to the glossary: the entry's id. */
+  /** The target of a `term` link to the glossary: the entry's id. */
   readonly term?: string
-  /** Set instead of `term` for a link to a real system: its id in the atlas. */
+  /** The target of a `term` link to a real system: its id in the atlas. */
   readonly system?: string
 }
 

@@ -4,20 +4,25 @@ import type { LessonFiles } from './lesson-files.ts'
 import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
 
+/** The keyboard keys that a learner may use in the puzzle. */
+const allowedKeysOf = ({ knobs = {}, keys = {}, puzzle }: LabDefinition): readonly string[] => {
+  const knobKeys = Object.values(knobs).flatMap(({ key }) => key ?? [])
+  // A puzzle with fixed scenarios (`days`) is solved by knob settings alone, so it offers only the knobs' keys.
+  return puzzle?.days === undefined ? [...Object.keys(keys), ...knobKeys] : knobKeys
+}
+
 /**
- * Returns all of `pages`. If the puzzle page lists no keyboard keys, it gets all that the puzzle allows.
- *
  * Throws ContentError if the lesson has a puzzle page without a `puzzle.yaml`, or the reverse. Also throws if the page
- * does not end the main path, has `start:` or `at:`, or lists an unavailable key.
+ * does not end the main path, has `start:` or `at:`, or lists a keyboard key that the puzzle does not allow.
  */
-export const withResolvedPuzzlePage = (
+export const validatePuzzlePage = (
   pages: readonly Page[],
   puzzleLab: LabDefinition | undefined,
   files: LessonFiles,
-): readonly Page[] => {
+): void => {
   const page = pages.find(({ task }) => task.kind === 'puzzle')
   if (page === undefined) {
-    if (files.puzzle === undefined) return pages
+    if (files.puzzle === undefined) return
     throw new ContentError(
       { file: files.puzzle.file, line: 1 },
       'no page sets this puzzle; write "puzzle:" below the title of the last one',
@@ -30,14 +35,18 @@ export const withResolvedPuzzlePage = (
   if (page !== mainPath(pages).at(-1)) throw errorHere('the puzzle ends the lesson; make this page the last one')
   if (page.startScript || page.jumpToCondition !== null)
     throw errorHere('a puzzle takes no "start:" or "at:"; set it up with "script" and "openAtMs" in puzzle.yaml')
-  const knobKeys = Object.values(puzzleLab.knobs ?? {}).flatMap(({ key }) => key ?? [])
-  // A puzzle with fixed scenarios (`days`) is solved by knob settings alone, so it offers only the knobs' keys.
-  const letters = puzzleLab.puzzle.days === undefined ? [...Object.keys(puzzleLab.keys ?? {}), ...knobKeys] : knobKeys
+  const letters = allowedKeysOf(puzzleLab)
   const unknownKey = page.offeredKeys.find(key => !letters.includes(key))
   if (unknownKey !== undefined)
     throw errorHere(`the puzzle cannot offer the key ${unknownKey}; choose from ${letters.join(', ')}`)
-  return pages.with(pages.indexOf(page), {
-    ...page,
-    offeredKeys: page.offeredKeys.length > 0 ? page.offeredKeys : letters,
-  })
+}
+
+/** If the puzzle page lists no keyboard keys, makes it offer every key that the puzzle allows. */
+export const withDefaultPuzzleKeys = (
+  pages: readonly Page[],
+  puzzleLab: LabDefinition | undefined,
+): readonly Page[] => {
+  const page = pages.find(({ task }) => task.kind === 'puzzle')
+  if (page === undefined || puzzleLab === undefined || page.offeredKeys.length > 0) return pages
+  return pages.with(pages.indexOf(page), { ...page, offeredKeys: allowedKeysOf(puzzleLab) })
 }

@@ -4,6 +4,10 @@
  */
 export type LabDefinedShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
 
+/**
+ * Whether a word in a page's `show:` setting names something from the lab file, as `panel=queue` does. The other words,
+ * such as `map`, are built into netsplit.
+ */
 export const isLabDefinedShowEntry = (showEntry: string): showEntry is LabDefinedShowEntry =>
   /^(cards|chart|panel)=/.test(showEntry)
 

@@ -5,27 +5,32 @@ import type { Page } from './page.ts'
 import { type InlineText, inlinesOfBlock, transformBlockText } from './prose.ts'
 
 /**
- * Gives each link to the stage, such as `[the leader](stage:n1)`, the colour that its target has in the lab. Throws
- * ContentError if such a link is malformed.
+ * The target of a stage link that is still in the text as `[...](stage:...)`. The Markdown parser has consumed every
+ * valid link, and the usual reason for it to leave one is a space in the target.
+ */
+const unparsedLinkTargetOf = ({ text, style }: InlineText): string | undefined =>
+  style === 'code' ? undefined : /\]\(stage:([^)]*)\)/.exec(text)?.[1]
+
+/**
+ * A stage link, such as `[the leader](stage:n1)`, points from the prose at something in the pictures beside it. This
+ * gives each such link the colour that its target has in the lab. Throws ContentError if one is malformed.
  */
 export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
-  const malformedLink = [...page.blocks, ...page.more]
-    .flatMap(inlinesOfBlock)
-    .flat()
-    .flatMap(({ text, style }) => (style === 'code' ? [] : (/\]\(stage:([^)]*)\)/.exec(text)?.[1] ?? [])))
-    .at(0)
-  if (malformedLink !== undefined)
+  const inlines = [...page.blocks, ...page.more].flatMap(inlinesOfBlock).flat()
+  const [unparsedTarget] = inlines.flatMap(inline => unparsedLinkTargetOf(inline) ?? [])
+  if (unparsedTarget !== undefined)
     throw new ContentError(
       { file, line: page.line },
-      `a name with a space needs brackets; write (<stage:${malformedLink}>)`,
+      `a name with a space needs brackets; write (<stage:${unparsedTarget}>)`,
     )
-  const colour = (inline: InlineText): InlineText => {
-    const hue = inline.highlight === undefined ? undefined : lookup(lab.colours ?? {}, inline.highlight)
-    return hue === undefined ? inline : { ...inline, hue }
+  const withColour = (inline: InlineText): InlineText => {
+    const { highlight: target } = inline
+    const colour = target === undefined ? undefined : lookup(lab.colours ?? {}, target)
+    return colour === undefined ? inline : { ...inline, hue: colour }
   }
   return {
     ...page,
-    blocks: page.blocks.map(block => transformBlockText(block, colour)),
-    more: page.more.map(block => transformBlockText(block, colour)),
+    blocks: page.blocks.map(block => transformBlockText(block, withColour)),
+    more: page.more.map(block => transformBlockText(block, withColour)),
   }
 }

@@ -8,8 +8,9 @@ const showsNothing = ({ showList, lineOfShowSetting }: Page): boolean =>
   showList.length === 0 && lineOfShowSetting !== undefined
 
 /**
- * Whether the page's prose fills the whole width of the screen, leaving no stage. The page must have no task, `keys:`,
- * `start:` or `at:`. It must also either say `show: nothing`, or be "To remember" and contain code or a table.
+ * Whether the page's prose fills the whole width of the screen, leaving no stage. The page must not use the lab: it has
+ * no task, offers no keys, and neither starts nor advances a run. It must also either say `show: nothing`, or be the
+ * page titled "To remember" and contain code or a table.
  */
 export const takesWholeWidth = (page: Page): boolean =>
   page.task.kind === 'read' &&

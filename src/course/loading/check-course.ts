@@ -32,6 +32,7 @@ export interface CoursePart {
   check(): PartCheckResult
 }
 
+/** What the check of one lesson, one route or the sandbox labs found. */
 interface PartCheckResult extends LessonCheckResult {
   /** Likely mistakes in the content, which do not make the check fail. */
   readonly warnings: readonly ContentError[]
@@ -66,22 +67,23 @@ export const coursePartsToCheck = (folder: string, checkContext: CourseCheckCont
     if (!found) throw new ContentError({ file: join(folder, id) }, 'a route needs this lesson; correct it first')
     return found
   }
-  const context = { folder, tracks: course.tracks, quizzes, lesson, exercises: () => readExercises(folder) }
+  const routeContext = { folder, tracks: course.tracks, quizzes, lesson, exercises: () => readExercises(folder) }
   return [
     ...lessons,
-    ...listRouteFiles(folder).map(name => routePart(name, context, checkContext)),
+    ...listRouteFiles(folder).map(name => routePart(name, routeContext, checkContext)),
     ...(existsSync(labs) ? [labsPart(labs)] : []),
   ]
 }
 
 /**
- * Returns an error if an exercise is meant to follow a lesson (its `after` field) that does not exist. The lesson may
- * be in the exercise's own course or in the bundled course.
+ * Checks that the lesson which an exercise follows (`after` in its exercise.yaml) exists, either in the exercise's own
+ * course or in the one that ships with netsplit (`bundled`). Returns the errors, of which there is at most one.
  */
 export const unknownPrecedingLessonErrors = (exerciseFolder: string, bundled: Course): readonly ContentError[] =>
   errorsOf(() => {
-    const course = join(exerciseFolder, '..', '..')
-    const localIds = findFile(course, 'course.yaml') ? listedLessonIds(readCourseFile(course)) : []
+    // An exercise's folder is `COURSE/exercises/ID`.
+    const courseFolder = join(exerciseFolder, '..', '..')
+    const localIds = findFile(courseFolder, 'course.yaml') ? listedLessonIds(readCourseFile(courseFolder)) : []
     validatePrecedingLesson(exerciseFolder, [...localIds, ...allLessons(bundled.index).map(({ id }) => id)])
   })
 

@@ -17,7 +17,7 @@ import { inlinesOfBlock } from '../lesson/prose.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { ContentError, catchContentError } from './content-error.ts'
-import { type CachedClaimChecker, type LabEvaluator, resolveLabWithBuiltIns } from './lab-evaluator.ts'
+import { type LabEvaluator, resolveLabWithBuiltIns } from './lab-evaluator.ts'
 import { parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 
@@ -49,7 +49,7 @@ export interface LessonUiChecks {
  */
 export const checkLesson = (
   files: LessonFiles,
-  labEvaluator: LabEvaluator & CachedClaimChecker,
+  labEvaluator: LabEvaluator,
   uiChecks: LessonUiChecks,
 ): LessonCheckResult => {
   const { reservedKeys, findPageProblems } = uiChecks
@@ -85,8 +85,8 @@ export const checkLesson = (
 }
 
 /**
- * Returns the lesson with each core page's introduction (`scene` in the front matter) added. The result is used only to
- * check that the pages fit the screen: a page that fits with its introduction also fits without it.
+ * A short workshop may put an introduction above a page's prose. This adds those introductions to the lesson, for
+ * checking that the pages fit the screen: a page that fits with its introduction also fits without it.
  */
 const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
   const { pages } = excerptOf(lesson, corePagesOf(lesson))
@@ -99,7 +99,7 @@ const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
 const checkPuzzle = (
   { puzzle, pages }: Lesson,
   files: LessonFiles,
-  { checkClaim }: CachedClaimChecker,
+  { checkClaim }: LabEvaluator,
   { reservedKeys }: LessonUiChecks,
 ): readonly ContentError[] => {
   if (puzzle === undefined || files.puzzle === undefined) return []

@@ -9,23 +9,23 @@ import type { Course } from './load.ts'
  * write several files per save.
  */
 const DEBOUNCE_MS = 100
-/** Matches content files and folders, but not the backup and lock files that editors leave beside them. */
+/** Matches Markdown files, YAML files and folders, but not editors' backup and lock files, such as `lab.yaml~`. */
 const CONTENT_FILE_NAME = /^[^.#~]+(\.md|\.ya?ml)?$/i
-/** The same for TypeScript files. */
+/** Matches `a.ts` and `a.d.ts`, but not editors' backup and lock files, such as `a.ts~` and `.#a.ts`. */
 const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 
 /**
- * A function that subscribes a listener to changes in a course's files. After each change, the listener gets the
- * reloaded course, or the error that prevents loading it.
+ * Starts watching a course's files, and goes on until the process ends. After each change, `listener` gets the reloaded
+ * course, or the error that prevents loading it.
  */
 export type SubscribeToCourseChanges = (listener: (result: Course | Error) => void) => void
 
 /**
- * Creates a function that subscribes to changes in a course folder and its subfolders. Watching starts when that
- * function is given a listener, and each change reloads the course with `read`. `initial` says which subfolders to
- * watch until the first reload.
+ * Creates a watcher for the course in `folder`, which the app starts once it has a listener. After each change, the
+ * watcher reloads the course with `read`. `initial` is the course as it is loaded now, whose tracks and lessons each
+ * have a subfolder to watch.
  *
- * It watches folders rather than files, because many editors save by replacing the file. The watchers do not keep the
+ * It watches folders rather than files, because many editors save by replacing the file. Watching does not keep the
  * process alive.
  */
 export const createCourseChangeSubscriber =

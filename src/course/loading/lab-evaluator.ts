@@ -7,35 +7,31 @@ import { CLAIM_FIGURES, type ClaimResult, checkClaim, readFigure } from '../../l
 import { protocolsByName } from '../../protocols/registry.ts'
 import { createInMemoryMemoizer } from './memoize.ts'
 
-/** `resolveLab` with all built-in protocols. It does the work anew on each call, and throws LabError. */
+/** Turns a lab's definition into a runnable lab that may use any built-in protocol. Throws LabError. */
 export const resolveLabWithBuiltIns = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
-/** Answers the content parsers' questions about a lab: whether it can run, and what its claims measure (slow). */
+/**
+ * Does the checks of a lab that take more than reading its file: whether it can be run, and what its claims come to. A
+ * claim is a statement about many simulated runs, such as "this setting loses a write in most runs".
+ */
 export interface LabEvaluator {
+  /** Throws LabError if the lab cannot be run. Returns the names that its scripts may use, such as its nodes'. */
+  validate(lab: LabDefinition): LabNames
+  /** Simulates the claim's runs, and says whether the claim holds. */
+  checkClaim(lab: Lab, claim: Claim): ClaimResult
   /**
-   * Throws LabError if the lab cannot be run. Otherwise calls `checkWithNames` with the names of the lab's nodes, knobs
-   * and so on, so that the caller can validate scripts and conditions against them.
-   */
-  validate(lab: LabDefinition, checkWithNames?: (names: LabNames) => void): void
-  /**
-   * Simulates a claim, and returns one of its figures for a lesson to quote. `selector` is the figure's name, such as
-   * `percent`, or `percent:LABEL` to pick one of the claim's variants. Throws if the claim is unknown, is false or
-   * lacks that figure.
+   * Simulates the claim's runs, and returns a figure: a number about them for a lesson to quote. `selector` names the
+   * figure, such as `percent`. If the claim compares several settings, `percent:LABEL` picks the one with that label.
+   * Throws if the claim is unknown, is false or lacks that figure.
    */
   measureFigure(lab: LabDefinition, claimId: string, selector: string): number
 }
 
-/** Checks a lab's claims. It shares its cache of simulations with the `LabEvaluator` that it is created with. */
-export interface CachedClaimChecker {
-  /** Simulates the claim and says whether it holds. A claim that a lesson has quoted is not simulated again. */
-  checkClaim(lab: Lab, claim: Claim): ClaimResult
-}
-
 /**
- * Creates the object that validates labs, checks their claims and computes the numbers that lessons quote. Simulating
- * a claim is slow, so its result is cached with `memoize`.
+ * Creates a `LabEvaluator`. Simulating a claim is slow, so `checkClaim` and `measureFigure` share each claim's result
+ * through the cache `memoize`.
  */
-export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvaluator & CachedClaimChecker => {
+export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvaluator => {
   const checkClaimWithCache = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts and panels are left out of the cache key, because they cannot affect a claim's result.
     const { charts: _, panels: __, ...definition } = lab.definition
@@ -44,10 +40,7 @@ export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvalu
   }
   return {
     checkClaim: checkClaimWithCache,
-    validate: (definition, checkWithNames) => {
-      const { names } = resolveLabWithBuiltIns(definition)
-      checkWithNames?.(names)
-    },
+    validate: definition => resolveLabWithBuiltIns(definition).names,
     measureFigure: (definition, id, selector) => {
       const [name = '', label] = selector.split(':')
       const figure = CLAIM_FIGURES.find(candidate => candidate === name)

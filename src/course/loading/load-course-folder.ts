@@ -25,10 +25,14 @@ import type { LabEvaluator } from './lab-evaluator.ts'
 import { type Course, type SandboxLab, unknownLessonError } from './load.ts'
 import { loadLabDefinition, parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
-import { type Memoizer, noMemoize } from './memoize.ts'
+import { type Memoizer, passThroughMemoizer } from './memoize.ts'
 import { readContentFile, type TextFile } from './read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from './yaml-file.ts'
 
+/**
+ * The lesson's entry in the course index. The lesson may be an excerpt for a route or workshop, which marks the pages
+ * that it leaves out as `skipped`, and may number the rest 1, 2, 3 (`isRenumbered`).
+ */
 export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   id: lesson.id,
   track: lesson.track,
@@ -125,20 +129,21 @@ export interface LoadCourseOptions {
 }
 
 /**
- * Reads and validates a whole course folder. Unlike `checkLesson`, it does not try the solutions of goals. Throws
- * ContentError at the first error.
+ * Reads and validates a whole course folder. Throws ContentError at the first error. It does not simulate the goals'
+ * solutions to see that they work; `checkLesson` does that.
  */
 export const loadCourseFolder = (
   folder: string,
   labEvaluator: LabEvaluator,
-  { memoize = noMemoize, bundled }: LoadCourseOptions = {},
+  { memoize = passThroughMemoizer, bundled }: LoadCourseOptions = {},
 ): Course => {
-  const course = readCourseFile(folder)
+  const courseFile = readCourseFile(folder)
   const shared = readCourseWideContent(folder, bundled, memoize)
+  // Only the course that ships with netsplit (`bundled`) has an atlas. A user's course shares it.
   const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), labEvaluator, memoize)
   const lessons = new Map<string, Lesson>()
-  const quizzes = readTrackQuizzes(folder, course, shared)
-  const tracks = course.tracks.map(track => ({
+  const quizzes = readTrackQuizzes(folder, courseFile, shared)
+  const tracks = courseFile.tracks.map(track => ({
     ...track,
     lessons: track.lessons.map(name => {
       const id = `${track.id}/${name}`
@@ -154,15 +159,8 @@ export const loadCourseFolder = (
     }),
     ...summariseTrackQuiz(track.id, quizzes[track.id] ?? [], [...lessons.values()]),
   }))
-  const { gallery } = course
-  const danglingDemo = gallery.find(
-    ({ lesson, goal }) => !lessons.get(lesson)?.lab.goals?.some(({ id }) => id === goal),
-  )
-  if (danglingDemo !== undefined)
-    throw new ContentError(
-      { file: join(folder, 'course.yaml') },
-      `there is no lesson ${danglingDemo.lesson} with a goal ${danglingDemo.goal}; correct the gallery run ${danglingDemo.id}`,
-    )
+  const { gallery } = courseFile
+  validateGallery(gallery, lessons, join(folder, 'course.yaml'))
   const exercises = readExercises(folder)
   const lesson = (id: string): Lesson => {
     const found = lessons.get(id)
@@ -171,7 +169,7 @@ export const loadCourseFolder = (
   }
   const index: CourseIndex = {
     tracks,
-    ...readRoutes({ folder, tracks: course.tracks, quizzes, lesson, exercises: () => exercises }),
+    ...readRoutes({ folder, tracks: courseFile.tracks, quizzes, lesson, exercises: () => exercises }),
     exercises: exercises.map(exerciseSummaryOf),
     gallery,
     misconceptions: shared.misconceptions,
@@ -188,6 +186,20 @@ export const loadCourseFolder = (
     legacyLabs: () => bundled?.legacyLabs() ?? readFirstReleaseLabs(join(folder, 'first-labs'), labEvaluator),
     labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(lab => lab.name === name))],
   }
+}
+
+/** Throws ContentError if a run in the gallery names a lesson or goal that does not exist. */
+const validateGallery = (
+  gallery: CourseDefinition['gallery'],
+  lessons: ReadonlyMap<string, Lesson>,
+  file: string,
+): void => {
+  const broken = gallery.find(({ lesson, goal }) => !lessons.get(lesson)?.lab.goals?.some(({ id }) => id === goal))
+  if (broken !== undefined)
+    throw new ContentError(
+      { file },
+      `there is no lesson ${broken.lesson} with a goal ${broken.goal}; correct the gallery run ${broken.id}`,
+    )
 }
 
 /**
@@ -223,7 +235,7 @@ export const sandboxLabFiles = (folder: string): readonly string[] => fileNamesI
 export const loadSandboxLabs = (
   folder: string,
   labEvaluator: LabEvaluator,
-  memoize: Memoizer = noMemoize,
+  memoize: Memoizer = passThroughMemoizer,
 ): readonly SandboxLab[] => {
   return sandboxLabFiles(folder).map(file => {
     const { name } = parse(file)
@@ -266,7 +278,7 @@ const readMisconceptions = (folder: string, bundled: Course | undefined): Miscon
 const readGlossary = (
   folder: string,
   bundled: Course | undefined,
-  memoize: Memoizer = noMemoize,
+  memoize: Memoizer = passThroughMemoizer,
 ): readonly GlossaryEntry[] => {
   const inherited = bundled?.glossary() ?? []
   if (bundled !== undefined && !findFile(folder, 'glossary.yaml')) return inherited
@@ -306,8 +318,9 @@ export const validateLessonReferences = (
 }
 
 /**
- * Throws ContentError for a broken glossary link in a page's main text. Links under "More" were not checked in earlier
- * releases, so `lessonWarnings` only warns of those, and existing lessons still load.
+ * Throws ContentError for a broken glossary link in a page's main text. A broken link in the page's expandable "More"
+ * section gets only a warning, from `lessonWarnings`, because earlier releases accepted it and users' lessons must
+ * still load.
  */
 const validateGlossaryLinks = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
   for (const { blocks, line } of pages) {

@@ -9,17 +9,14 @@ import type { LabEvaluator } from './lab-evaluator.ts'
 import type { TextFile } from './read-content-file.ts'
 import { parseYamlFile } from './yaml-file.ts'
 
-/** The first half of `loadLabDefinition`: parses the text as YAML, and migrates it if it is in the legacy format. */
+/** Parses a lab file as YAML, and migrates it if it is in the legacy format. */
 export const parseAndMigrateLabYaml = ({ file, text }: TextFile): UnvalidatedLab => {
   const yaml = parseYamlFile(file, text)
   return isLegacyLab(yaml) ? migrateLab(yaml) : { yaml }
 }
 
-/**
- * Validates a parsed lab, and returns its definition with any migration's report. May simulate claims. Throws
- * ContentError.
- */
-const loadParsedLab = (
+/** `labDefinitionFromYaml`, plus the migration's report if the lab was migrated. Throws ContentError. */
+const toValidatedDefinition = (
   { yaml, migration }: UnvalidatedLab,
   identity: LabIdentity,
   labEvaluator: LabEvaluator,
@@ -33,7 +30,7 @@ export const loadLabDefinition = (
   text: TextFile,
   identity: LabIdentity,
   labEvaluator: LabEvaluator,
-): LoadedLabDefinition => loadParsedLab(parseAndMigrateLabYaml(text), identity, labEvaluator)
+): LoadedLabDefinition => toValidatedDefinition(parseAndMigrateLabYaml(text), identity, labEvaluator)
 
 /** Loads a lesson's own lab, and the lab of its puzzle if the lesson has a `puzzleFile`. Throws ContentError. */
 export const loadLessonLabs = (
@@ -42,7 +39,7 @@ export const loadLessonLabs = (
   { id, title }: LabIdentity,
   labEvaluator: LabEvaluator,
 ): Pick<LessonParts, 'lab' | 'puzzleLab'> => {
-  const lab = loadParsedLab(parsedLab, { id, title }, labEvaluator)
+  const lab = toValidatedDefinition(parsedLab, { id, title }, labEvaluator)
   if (lab.puzzle !== undefined)
     throw new ContentError(parsedLab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
   return { lab, puzzleLab: puzzleFile && loadLabDefinition(puzzleFile, { id: puzzleLabId(id), title }, labEvaluator) }

@@ -17,13 +17,13 @@ import { parseYamlFile, parseYamlWithSchema } from './yaml-file.ts'
  */
 export const loadLesson = (files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {
   const { file, text } = files.lesson
-  const { head, body, bodyLine } = splitFrontMatter(files.lesson)
-  if (isLegacyLesson(head, text)) return loadLegacyLesson(files, labEvaluator)
+  const { head: frontMatterYaml, body, bodyLine } = splitFrontMatter(files.lesson)
+  if (isLegacyLesson(frontMatterYaml, text)) return loadLegacyLesson(files, labEvaluator)
 
-  const frontMatter = parseYamlWithSchema(head, frontMatterSchema)
-  validateIdMatchesFolder(frontMatter, files.id, head)
+  const frontMatter = parseYamlWithSchema(frontMatterYaml, frontMatterSchema)
+  validateIdMatchesFolder(frontMatter, files.id, frontMatterYaml)
   const { lab, puzzleLab } = loadLessonLabs(parseAndMigrateLabYaml(files.lab), files.puzzle, frontMatter, labEvaluator)
-  const yaml = { frontMatter: head, quiz: parseYamlFile(files.quiz.file, files.quiz.text) }
+  const yaml = { frontMatter: frontMatterYaml, quiz: parseYamlFile(files.quiz.file, files.quiz.text) }
   const quiz = parseQuiz(yaml.quiz, lab)
   const prose = interpolateClaims(body, file, bodyLine, lab, labEvaluator)
   const pages = parsePages(prose, file, bodyLine)

@@ -81,6 +81,7 @@ export const openCompiledCourse = (folder: string): Course => {
     trackQuizzes: () => read(COMPILED_COURSE_FILES.trackQuizzes) as TrackQuizzes,
     atlas: () => read(COMPILED_COURSE_FILES.atlas) as readonly AtlasSystem[],
     legacyLabs: () => read(COMPILED_COURSE_FILES.legacyLabs) as readonly FirstReleaseLab[],
+    // `Course.labs` is a property, so it takes a getter to put off reading the file until it is needed.
     get labs() {
       return read(COMPILED_COURSE_FILES.labs) as readonly SandboxLab[]
     },

@@ -4,7 +4,8 @@
  */
 export type Memoizer = <T>(key: readonly string[], progressMessage: string, compute: () => T) => T
 
-export const noMemoize: Memoizer = (_key, _progressMessage, compute) => compute()
+/** Caches nothing, and computes every result afresh. */
+export const passThroughMemoizer: Memoizer = (_key, _progressMessage, compute) => compute()
 
 /** A get-or-compute cache in a Map. Results are never evicted. */
 export const createInMemoryMemoizer = (): Memoizer => {

@@ -35,20 +35,21 @@ export const createDiskMemoizer = (onProgress: (text: string) => void): Memoizer
 }
 
 /**
- * Reads a user's course folder through the disk cache. This can be slow, because the numbers that pages and charts
- * quote are measured by simulation. The solutions of goals and puzzles are not checked.
+ * Reads a course that a user has written, through the disk cache. It inherits the glossary and other shared content
+ * from `bundled`, the course that ships with netsplit. Throws ContentError at the first error.
  *
- * `onProgress` gets a message before each slow step, and '' at the end. Throws ContentError at the first error.
+ * This can be slow, because the numbers that pages and charts quote are measured by simulation. `setStatusLine`
+ * therefore gets a message before each slow step, and '' at the end to clear the line.
  */
 export const readUserCourse = (
   folder: string,
   bundled: Course,
-  onProgress: (text: string) => void = () => {},
+  setStatusLine: (text: string) => void = () => {},
 ): Course => {
   try {
-    const memoize = createDiskMemoizer(onProgress)
+    const memoize = createDiskMemoizer(setStatusLine)
     return loadCourseFolder(folder, createLabEvaluator(memoize), { bundled, memoize })
   } finally {
-    onProgress('')
+    setStatusLine('')
   }
 }

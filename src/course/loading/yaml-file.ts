@@ -80,6 +80,7 @@ const toValue = (document: ReturnType<typeof parseDocument>, fail: () => never):
   try {
     return document.toJS({ maxAliasCount: 0 })
   } catch {
+    // The document has parsed without errors, so any failure here is taken to be an alias.
     return fail()
   }
 }

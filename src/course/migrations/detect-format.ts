@@ -12,9 +12,10 @@ import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'
 
 /**
- * Whether a lab file is in the legacy format. The file is validated against both the legacy and the current schema, and
- * the schema that finds fewer errors wins. A file that passes both counts as legacy only if `resolveLabWithBuiltIns`
- * rejects it unmigrated, for example because it sets a removed option.
+ * Whether a lab file is in the legacy format, judged by the legacy and the current schema:
+ * - If only one schema accepts the file, that one decides.
+ * - If neither does, the file is taken to be current, unless the legacy schema finds fewer errors.
+ * - If both do, the file is legacy only if it cannot be run as it is, for example because it sets a removed option.
  */
 export const isLegacyLab = ({ value }: YamlFile): boolean => {
   const current = labSchema.safeParse(value)

@@ -6,7 +6,12 @@ export type YamlKeyPath = readonly PropertyKey[]
 
 /** Tells the author what the migration did to one part of a legacy file, such as a goal. */
 export interface MigrationNotice {
-  /** A part is dropped if it needs a removed feature. The rest of the file still loads. */
+  /**
+   * What happened to the goal, option or other part of the file:
+   * - `dropped`: it needs a removed feature, so the file loads without it.
+   * - `behaviour-changed`: it runs differently now.
+   * - `display-changed`: it runs as before, but is shown differently or not at all.
+   */
   readonly kind: 'dropped' | 'behaviour-changed' | 'display-changed'
   readonly line: number
   readonly message: string
@@ -41,19 +46,18 @@ export class MigrationLog {
    * Migrates a list, and records each new entry's original path for error messages. `migrate` turns one original entry
    * into any number of new entries.
    *
-   * `from` is the list's path in the original file, and `to` is its path in the migrated file. `migrate` receives the
-   * corresponding paths of the entry.
+   * `listPath` is where the list is in the original file, and `newListPath` is where it goes in the migrated file.
    */
   migrateList<T, U>(
-    from: YamlKeyPath,
+    listPath: YamlKeyPath,
     entries: readonly T[],
-    migrate: (entry: T, from: YamlKeyPath, to: YamlKeyPath) => U[],
-    to = from,
+    migrate: (entry: T, entryPath: YamlKeyPath, newEntryPath: YamlKeyPath) => U[],
+    newListPath = listPath,
   ): U[] {
     const result: U[] = []
     for (const [index, entry] of entries.entries())
-      for (const migrated of migrate(entry, [...from, index], [...to, result.length])) {
-        this.recordMove([...from, index], [...to, result.length])
+      for (const migrated of migrate(entry, [...listPath, index], [...newListPath, result.length])) {
+        this.recordMove([...listPath, index], [...newListPath, result.length])
         result.push(migrated)
       }
     return result

@@ -12,7 +12,8 @@ export type LoadedLabDefinition = LabDefinition & { readonly migration?: LabMigr
  */
 export const formatMigrationNotices = ({ id, definition }: Lab): readonly string[] => {
   const { migration }: LoadedLabDefinition = definition
-  return (migration?.notes ?? []).flatMap(({ kind, line, message }) =>
+  const notices = migration?.notes ?? []
+  return notices.flatMap(({ kind, line, message }) =>
     kind === 'display-changed' ? [] : `${id}, line ${line}: ${message}.`,
   )
 }

@@ -52,6 +52,7 @@ const chart = z.looseObject({ meter: z.string(), series: z.string(), gauges: z.a
  * current schema.
  */
 export const legacyLabSchema = labSchema
+  // The legacy format did not have these fields.
   .omit({ map: true, titles: true, words: true, called: true, story: true, tradeoff: true, invariants: true })
   .extend({
     id: z.string().optional(),
@@ -61,10 +62,15 @@ export const legacyLabSchema = labSchema
       .partial()
       .optional(),
     knobs: byName(knob).default({}),
+    /** The pictures that the lab offered, such as `cluster` or `numbers`. Only the first one still has an effect. */
     views: names.optional(),
+    /** Whether a card showed facts in place of a value that its node did not hold. It no longer has an effect. */
     factsFirst: z.boolean().optional(),
+    /** Indicator lights, each labelled `say`, that went out when the condition `out` held. They are no longer drawn. */
     lamps: z.array(z.strictObject({ say: z.string(), out: z.json() })).default([]),
+    /** The facts on a node's card, by role. */
     show: byName(names).default({}),
+    /** The client roles that were drawn as cards, like servers. */
     cards: names.default([]),
     charts: z.array(chart).default([]),
     prices: z.strictObject({ asOf: z.string(), source: z.string(), of: byName(z.looseObject({})) }).optional(),

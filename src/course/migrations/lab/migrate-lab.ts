@@ -10,20 +10,25 @@ import {
   migrateNodesKnobsAndKeys,
 } from './nodes-knobs-and-keys.ts'
 import { type DropReasons, migratePredictionsGoalsAndClaims } from './predictions-goals-and-claims.ts'
-import type { DroppedKnobValuesAndKeys } from './unsupported-inputs.ts'
+import type { UnsupportedInputs } from './unsupported-inputs.ts'
 
 /**
- * What was lost or changed when a legacy lab was migrated. The legacy labs in `lessons/first-labs/` are stored with
- * this report, so renaming a field means changing those files.
+ * What was lost or changed when a legacy lab was migrated.
+ *
+ * The field names also appear in `lessons/first-labs/*.yaml`. Those labs ship already migrated, and each keeps its
+ * report to explain why an old run code no longer works.
  */
 export interface LabMigrationReport {
-  /** The knob values and key bindings that were dropped. */
-  readonly unsupportedInputs: DroppedKnobValuesAndKeys
-  /** Tells the lab's author what was dropped or changed. Unrelated to a trace's notes. */
+  /** The knob values and key bindings that need a removed feature, and are therefore missing from the migrated lab. */
+  readonly unsupportedInputs: UnsupportedInputs
+  /** The notices that tell the lab's author what was dropped or changed. YAML: `notes`. */
   readonly notes: readonly MigrationNotice[]
 }
 
-/** The YAML of a lab in the current format, after any migration. */
+/**
+ * A lab file that has been parsed as YAML, and migrated if it was in the legacy format. It has not yet been checked
+ * against the current schema.
+ */
 export interface UnvalidatedLab {
   /** The lab's YAML. Even after a migration, `locate` returns lines of the file as its author wrote it. */
   readonly yaml: YamlFile
@@ -38,7 +43,7 @@ export interface UnvalidatedLab {
 export interface MigratedLab extends UnvalidatedLab {
   readonly migration: LabMigrationReport
   readonly legacyLab: LegacyLabDefinition
-  /** The goals, predictions and claims that were dropped because they need a removed feature. */
+  /** For each goal, prediction or claim that was dropped, a sentence that names the removed feature that it needs. */
   readonly dropReasons: DropReasons
 }
 
@@ -53,8 +58,9 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
   const placed = Object.values(nodesByPlace).flat()
   const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // The nodes that replace each place's name in the new `links`. If `eu` has n1, n2 and alice (`at: n1`), alice is left
-  // out. She inherits n1's links anyway, and a link from `eu` to `eu` would override her fast `local` link to n1.
+  // A new link lists the nodes of each place, such as the region `eu`, except for clients that sit next to one of those
+  // nodes (`at: n1`). Such a client reaches the others over n1's links anyway. Listing it would let a link from `eu` to
+  // `eu` replace its fast connection to n1.
   const endpoints = new Map(
     Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
@@ -73,24 +79,24 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
 }
 
 /**
- * Builds the `cards` templates that reproduce the legacy cards. A card gets a line for each data key that the lab uses,
- * and a line for each fact that `show` lists for the node's role.
+ * Builds the `cards` section, whose templates reproduce the legacy cards. A card gets a line for each data key that the
+ * lab uses, such as `x`, and a line for each fact that `show` lists for the node's role.
  *
- * A current card prints "no x" if the key or fact x is missing, where a legacy card hid the line. So the lab's text
- * replacements (`words`) turn "no x" into ''.
+ * A current card prints "no x" if x is missing, where a legacy card hid the line. So this also builds a `words`
+ * section, which replaces the text "no x" with nothing.
  */
 const migrateCards = (lab: LegacyLabDefinition): object => {
   const scripts = [
     lab.script ?? '',
-    ...Object.values(lab.keys ?? {}).map(key => (typeof key === 'string' ? key : key.do)),
+    ...Object.values(lab.keys ?? {}).map(binding => (typeof binding === 'string' ? binding : binding.do)),
   ]
-  const keys = new Set([
+  const dataKeys = new Set([
     ...scripts
       .flatMap(parseLegacyScriptOrEmpty)
       .flatMap(({ do: command }) => (command.verb === 'request' ? command.key : [])),
     ...Object.values(lab.workloads ?? {}).flatMap(load => load.keys),
   ])
-  const values = [...keys].map(key => `${key} = {${key}}`)
+  const values = [...dataKeys].map(key => `${key} = {${key}}`)
   const factsByRole = Object.entries(lab.show).filter(
     ([role]) => Object.hasOwn(lab.roles, role) && (lab.roles[role]?.kind ?? role) !== 'client',
   )
@@ -98,7 +104,7 @@ const migrateCards = (lab: LegacyLabDefinition): object => {
     migratedRoleName(lab, role),
     [...values, ...facts.map(fact => `${fact} {${fact}}`), '{role}'],
   ])
-  const optional = factsByRole.flatMap(([, facts]) => [...keys, ...facts])
+  const optional = factsByRole.flatMap(([, facts]) => [...dataKeys, ...facts])
   return { cards: Object.fromEntries(cards), words: Object.fromEntries(optional.map(name => [`no ${name}`, ''])) }
 }
 
@@ -130,25 +136,31 @@ const migratePrices = ({ prices }: LegacyLabDefinition, log: MigrationLog): obje
   return mapValues(prices.of, ({ say: _, ...price }) => price)
 }
 
-/** Migrates a lab file from the legacy format. Throws ContentError if it is not a valid legacy file. */
-export const migrateLab = (original: YamlFile): MigratedLab => {
-  const lab = parseYamlWithSchema(original, legacyLabSchema)
-  const log = new MigrationLog(original)
-  const { id: _id, views: _views, factsFirst: _factsFirst, show: _show, lamps, ...rest } = lab
+/** Adds a notice for what the screen no longer draws: indicator lights (`lamps`), and cards for clients. */
+const reportLostDisplays = ({ lamps, cards }: LegacyLabDefinition, log: MigrationLog): void => {
   for (const [at, { say, out }] of lamps.entries())
     log.addNotice(
       'display-changed',
       ['lamps', at],
       `the lamp "${say}" is not drawn; it goes out on: ${migrateCondition(out)}`,
     )
-  if (lab.cards.length > 0)
-    log.addNotice('display-changed', ['cards'], `clients (${lab.cards.join(', ')}) are drawn without cards`)
-  const { fields, unsupportedInputs } = migrateNodesKnobsAndKeys(lab, log)
-  const tasks = migratePredictionsGoalsAndClaims(lab, log, unsupportedInputs)
+  if (cards.length > 0)
+    log.addNotice('display-changed', ['cards'], `clients (${cards.join(', ')}) are drawn without cards`)
+}
+
+/** Migrates a lab file from the legacy format. Throws ContentError if it is not a valid legacy file. */
+export const migrateLab = (original: YamlFile): MigratedLab => {
+  const lab = parseYamlWithSchema(original, legacyLabSchema)
+  const log = new MigrationLog(original)
+  // The current format lacks these fields. `migrateCards` reads `show`, and the lesson's pages read `views`.
+  const { id: _id, views: _views, factsFirst: _factsFirst, show: _show, lamps: _lamps, ...rest } = lab
+  reportLostDisplays(lab, log)
+  const { sections, unsupportedInputs } = migrateNodesKnobsAndKeys(lab, log)
+  const { dropReasons, ...tasks } = migratePredictionsGoalsAndClaims(lab, log, unsupportedInputs)
   const yaml = log.toMigratedFile({
     ...rest,
-    ...fields,
-    ...tasks.fields,
+    ...sections,
+    ...tasks,
     ...migrateNetwork(lab, log),
     ...migrateCards(lab),
     // The current format does not allow 0, so use the simulator's shortest time, one microsecond.
@@ -161,6 +173,6 @@ export const migrateLab = (original: YamlFile): MigratedLab => {
     yaml,
     migration: { unsupportedInputs, notes: log.notices },
     legacyLab: lab,
-    dropReasons: tasks.dropReasons,
+    dropReasons,
   }
 }

@@ -6,7 +6,7 @@ import type { MigrationLog, YamlKeyPath } from '../migration-log.ts'
 import type { LegacyKnobOverrides, LegacyLabDefinition } from './lab-schema.ts'
 import { migrateScript, parseLegacyScriptOrEmpty } from './language.ts'
 import { migrateApiProtocolFieldLists, migrateOption, REMOVED_PROTOCOLS } from './options.ts'
-import { type DroppedKnobValuesAndKeys, removedFeatureMessage } from './unsupported-inputs.ts'
+import { removedFeatureMessage, type UnsupportedInputs } from './unsupported-inputs.ts'
 
 /**
  * The stand-in for a removed protocol. A node that ran a removed protocol has to stay in the lab, because commands may
@@ -18,8 +18,9 @@ interface Context {
   readonly lab: LegacyLabDefinition
   readonly log: MigrationLog
   /**
-   * Called when the YAML at `path` needs a removed feature. It throws if the lab cannot start without the feature. If
-   * only a knob value other than the initial value needs the feature, it drops that knob value instead.
+   * Called when the YAML at `path` needs a removed feature. Normally it throws, because the lab cannot start. For the
+   * YAML of a knob value other than the initial one, `migrateKnobs` passes a version that marks the value to be
+   * dropped.
    */
   readonly onRemovedFeature: (path: YamlKeyPath, feature: string) => void
 }
@@ -71,17 +72,16 @@ const migrateConfig = (
   )
 }
 
-/**
- * The result omits nodes that run `resolver`. That protocol was removed too, but matters only if another node queries
- * it, which `migrateConfig` reports.
- */
+/** The nodes that the lab cannot run because their protocol has been removed. */
 const nodesWithRemovedProtocol = (lab: LegacyLabDefinition): readonly { id: string; role: string; feature: string }[] =>
   legacyNodesOf(lab).flatMap(({ id, role }) => {
     const protocol = lab.roles[role]?.protocol ?? ''
+    // A node that runs the removed `resolver` matters only if another node queries it, which `migrateConfig` reports.
     const isRemoved = REMOVED_PROTOCOLS.includes(protocol) && protocol !== 'resolver'
     return isRemoved ? { id, role, feature: `the protocol ${protocol}` } : []
   })
 
+/** Whether a knob value takes the node `id` out of the lab. */
 const leavesOut = (overrides: LegacyKnobOverrides | undefined, id: string): boolean =>
   expandNodePatterns(overrides?.without ?? []).includes(id)
 
@@ -121,46 +121,53 @@ const migrateKnobOverrides = (
   }
 }
 
+/** The removed feature that each dropped knob value or key binding needs, keyed as in `pool=kept` or `k`. */
+type RemovedFeatures = UnsupportedInputs['removedFeatureByInput']
+
 /**
- * Migrates the knobs, and drops each knob value that needs a removed feature. The feature is recorded in
- * `removedFeatureByInput` under `knob=value`. Throws ContentError if a knob's initial value would have to be dropped.
+ * Migrates the knobs, and drops each knob value that needs a removed feature. Throws ContentError if a knob's initial
+ * value would have to be dropped.
  */
-const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, string>): object =>
-  mapValues(context.lab.knobs, (knob, name) => ({
+const migrateKnobs = (context: Context): { knobs: object; droppedValues: RemovedFeatures } => {
+  const droppedValues: Record<string, string> = {}
+  const knobs = mapValues(context.lab.knobs, (knob, name) => ({
     ...knob,
     values: mapValues(knob.values, (overrides, value) => {
       const path = ['knobs', name, 'values', value]
       const setting = `${name}=${value}`
       const onRemovedFeature: Context['onRemovedFeature'] = (at, feature) => {
         if (value === initialOf(knob)) context.onRemovedFeature(at, feature)
-        if (!removedFeatureByInput[setting])
+        if (!droppedValues[setting])
           context.log.addNotice('dropped', at, removedFeatureMessage(`the switch ${setting}`, feature))
-        removedFeatureByInput[setting] ??= feature
+        droppedValues[setting] ??= feature
       }
       for (const { id, feature } of nodesWithRemovedProtocol(context.lab))
         if (leavesOut(knob.values[initialOf(knob)], id) && !leavesOut(overrides, id)) onRemovedFeature(path, feature)
       const migrated = migrateKnobOverrides({ ...context, onRemovedFeature }, overrides, path)
-      return removedFeatureByInput[setting] ? undefined : migrated
+      return droppedValues[setting] ? undefined : migrated
     }),
   }))
+  return { knobs, droppedValues }
+}
 
-/**
- * Migrates the key bindings, and drops each binding whose script selects a dropped knob value.
- *
- * `removedFeatureByInput` says which removed feature each dropped input needed. An input is something that a learner
- * can choose: a knob value (`pool=kept`) or a key (`k`). This function reads the knob values and adds the keys.
- */
-const migrateKeyBindings = ({ lab, log }: Context, removedFeatureByInput: Record<string, string>): object =>
-  mapValues(lab.keys ?? {}, (key, letter) => {
-    const text = migrateScript(typeof key === 'string' ? key : key.do)
+/** Migrates the keyboard bindings, and drops each binding whose script sets a knob to one of `droppedValues`. */
+const migrateKeyBindings = (
+  { lab, log }: Context,
+  droppedValues: RemovedFeatures,
+): { bindings: object; droppedBindings: RemovedFeatures } => {
+  const droppedBindings: Record<string, string> = {}
+  const bindings = mapValues(lab.keys ?? {}, (binding, letter) => {
+    const text = migrateScript(typeof binding === 'string' ? binding : binding.do)
     const [feature] = parseLegacyScriptOrEmpty(text).flatMap(({ do: command }) =>
-      command.verb === 'set' ? (removedFeatureByInput[`${command.knob}=${command.value}`] ?? []) : [],
+      command.verb === 'set' ? (droppedValues[`${command.knob}=${command.value}`] ?? []) : [],
     )
-    if (feature === undefined) return typeof key === 'string' ? text : { ...key, do: text }
-    removedFeatureByInput[letter] = feature
+    if (feature === undefined) return typeof binding === 'string' ? text : { ...binding, do: text }
+    droppedBindings[letter] = feature
     log.addNotice('dropped', ['keys', letter], removedFeatureMessage(`the key ${letter}`, feature))
     return undefined
   })
+  return { bindings, droppedBindings }
+}
 
 const migrateRoles = (context: Context): object =>
   Object.fromEntries(
@@ -174,14 +181,14 @@ const migrateRoles = (context: Context): object =>
   )
 
 /**
- * Migrates a lab's nodes, roles, knobs and keyboard bindings, and returns them as `fields` of the new lab file. Knob
- * values and bindings that rely on a removed feature are dropped, and listed in `unsupportedInputs`. Throws
- * ContentError if the lab cannot even start without a removed feature.
+ * Builds the sections of the new lab file that describe the nodes and their controls. A knob value or keyboard binding
+ * that needs a removed feature is dropped, and listed in `unsupportedInputs`. Throws ContentError if the lab cannot
+ * even start without a removed feature.
  */
 export const migrateNodesKnobsAndKeys = (
   lab: LegacyLabDefinition,
   log: MigrationLog,
-): { fields: object; unsupportedInputs: DroppedKnobValuesAndKeys } => {
+): { sections: Record<'nodes' | 'roles' | 'knobs' | 'keys', object>; unsupportedInputs: UnsupportedInputs } => {
   const onRemovedFeature: Context['onRemovedFeature'] = (path, feature) => {
     throw log.error(
       path,
@@ -189,22 +196,23 @@ export const migrateNodesKnobsAndKeys = (
     )
   }
   const context = { lab, log, onRemovedFeature }
+  const isAbsentAtStart = (nodeId: string): boolean =>
+    Object.values(lab.knobs).some(knob => leavesOut(knob.values[initialOf(knob)], nodeId))
   for (const { id, role, feature } of nodesWithRemovedProtocol(lab))
-    if (!Object.values(lab.knobs).some(knob => leavesOut(knob.values[initialOf(knob)], id)))
-      onRemovedFeature(['roles', role, 'protocol'], feature)
-  const removedFeatureByInput: Record<string, string> = {}
-  const fields = {
-    nodes: mapValues(lab.nodes, (node, pattern) => ({
-      ...node,
-      role: migratedRoleName(lab, node.role),
-      config: migrateConfig(context, node.role, node, ['nodes', pattern]),
-    })),
-    roles: migrateRoles(context),
-    knobs: migrateKnobs(context, removedFeatureByInput),
-    keys: migrateKeyBindings(context, removedFeatureByInput),
-  }
+    if (!isAbsentAtStart(id)) onRemovedFeature(['roles', role, 'protocol'], feature)
+  const nodes = mapValues(lab.nodes, (node, pattern) => ({
+    ...node,
+    role: migratedRoleName(lab, node.role),
+    config: migrateConfig(context, node.role, node, ['nodes', pattern]),
+  }))
+  const roles = migrateRoles(context)
+  const { knobs, droppedValues } = migrateKnobs(context)
+  const { bindings, droppedBindings } = migrateKeyBindings(context, droppedValues)
   const originalKnobs = Object.entries(lab.knobs)
     .map(([name, knob]) => ({ name, key: knob.key, initial: initialOf(knob), values: Object.keys(knob.values) }))
-    .filter(({ name, values }) => values.some(value => removedFeatureByInput[`${name}=${value}`]))
-  return { fields, unsupportedInputs: { removedFeatureByInput, originalKnobs } }
+    .filter(({ name, values }) => values.some(value => droppedValues[`${name}=${value}`]))
+  return {
+    sections: { nodes, roles, knobs, keys: bindings },
+    unsupportedInputs: { removedFeatureByInput: { ...droppedValues, ...droppedBindings }, originalKnobs },
+  }
 }

@@ -10,8 +10,8 @@ interface RemovedOptions {
    */
   readonly nowConstant?: ProtocolConfig
   /**
-   * Options that enabled a removed feature, each with the only value that still works. A config with any other value
-   * cannot be run.
+   * Options that chose between today's behaviour and a removed feature, each with the value that means today's
+   * behaviour. A config with any other value cannot be run.
    */
   readonly onlySupportedValues?: ProtocolConfig
   /** Options that had no effect unless a removed feature was enabled. They are dropped silently. */
@@ -91,7 +91,7 @@ const RENAMED_VALUES = new Map<Json, string>([
  * behaviour (`behaviourChange`). An empty object means that it is dropped without any effect.
  */
 interface MigratedOption {
-  /** The option's name and value in the current format. */
+  /** The option's name and value in the current format. Absent if the option is left out of the migrated config. */
   readonly entry?: readonly [string, Json]
   /** Set if the option cannot be migrated: the name of the removed feature that it depends on. */
   readonly missingFeature?: string
@@ -132,6 +132,7 @@ const migrateRemovedOption = (protocol: string, option: string, value: Json): Mi
  * validating the migrated lab reports it.
  */
 export const migrateOption = (protocolNames: readonly string[], option: string, value: Json): MigratedOption => {
+  // The option `backoff` still exists and has only lost this value, so `REMOVED_OPTIONS` cannot list it.
   if (option === 'backoff' && value === 'fixed') return { missingFeature: 'fixed backoff' }
   const kept: MigratedOption = { entry: [option, value] }
   if (protocolNames.some(name => Object.hasOwn(protocolsByName.get(name)?.options.declared ?? {}, option))) return kept
@@ -144,8 +145,10 @@ export const migrateOption = (protocolNames: readonly string[], option: string, 
  * config that it overrides.
  */
 export const migrateApiProtocolFieldLists = (config: ProtocolConfig, base: ProtocolConfig): ProtocolConfig => {
+  const setsAnyList = ['fields', 'fieldBytes', 'fieldContents'].some(list => Object.hasOwn(config, list))
+  if (!setsAnyList) return config
   const { fields: _, fieldBytes: _bytes, fieldContents: _contents, ...rest } = config
-  if (Object.keys(rest).length === Object.keys(config).length) return config
+  // The defaults here and in `formatField` are those that the legacy protocol used.
   const { fields = ['all'], fieldBytes = [100], fieldContents } = { ...base, ...config }
   const formatField = (name: Json, at: number): string =>
     `${name} ${listOf(fieldContents)[at] ?? 'json'} ${listOf(fieldBytes)[at] ?? 0}`

@@ -4,7 +4,7 @@ import { mapValues } from '../map-values.ts'
 import type { MigrationLog, YamlKeyPath } from '../migration-log.ts'
 import type { LegacyLabDefinition, LegacyRunDefinition } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScriptOrEmpty } from './language.ts'
-import { type DroppedKnobValuesAndKeys, whyLegacyRunIsUnsupported } from './unsupported-inputs.ts'
+import { type UnsupportedInputs, whyLegacyRunIsUnsupported } from './unsupported-inputs.ts'
 
 /** Why the migration dropped each goal, prediction or claim, keyed by kind and id, as in `prediction who-wins`. */
 export type DropReasons = Map<string, string>
@@ -15,36 +15,57 @@ const optionalCondition = (condition: Json | undefined): string | undefined =>
   condition === undefined ? undefined : migrateCondition(condition)
 
 /**
- * Returns the `fields` of the new lab file. A prediction, goal or claim that uses an unsupported knob value or key
- * binding is dropped, and listed in `dropReasons`.
+ * Explains why a run, or a condition that judges it, needs a removed feature. Returns undefined if neither does. A
+ * condition such as `knob pool=kept` can hold only if the knob has that value, so it counts as setting the knob.
+ */
+const whyUnsupported = (
+  unsupportedInputs: UnsupportedInputs,
+  run: LegacyRunDefinition,
+  conditions: readonly (string | undefined)[],
+): string | undefined => {
+  const knobTests = [...conditions.join(' ').matchAll(/\bknob ([\w-]+=[\w-]+)/g)]
+  const setScript = knobTests.map(([, setting]) => `set(${setting})`).join(' ')
+  return (
+    whyLegacyRunIsUnsupported(unsupportedInputs, run.knobs ?? {}, parseLegacyScriptOrEmpty(run.do ?? '')) ??
+    whyLegacyRunIsUnsupported(unsupportedInputs, {}, parseLegacyScriptOrEmpty(setScript))
+  )
+}
+
+/**
+ * A claim's `over` repeats its run with several values of `name`, which is a knob or a `$name` in the script. This is
+ * the part of the run that one such value affects.
+ */
+const runWithValue = (
+  lab: LegacyLabDefinition,
+  run: LegacyRunDefinition,
+  name: string,
+  value: string,
+): LegacyRunDefinition =>
+  Object.hasOwn(lab.knobs, name) ? { knobs: { [name]: value } } : { ...run, do: run.do?.replaceAll(`$${name}`, value) }
+
+/**
+ * Builds the `predictions`, `goals` and `claims` of the new lab file. One that uses an unsupported knob value or key
+ * binding is dropped, and `dropReasons` says why.
  */
 export const migratePredictionsGoalsAndClaims = (
   lab: LegacyLabDefinition,
   log: MigrationLog,
-  unsupportedInputs: DroppedKnobValuesAndKeys,
-): { fields: object; dropReasons: DropReasons } => {
+  unsupportedInputs: UnsupportedInputs,
+): { predictions: object[]; goals: object[]; claims: object[]; dropReasons: DropReasons } => {
   const dropReasons: DropReasons = new Map()
-  const dropIfUnsupported = (
+  /** Returns whether `what` is unsupported, and if so records why. */
+  const reportIfUnsupported = (
     what: string,
     path: YamlKeyPath,
     run: LegacyRunDefinition,
     ...conditions: (string | undefined)[]
   ): boolean => {
-    const impliedCommands = [...conditions.join(' ').matchAll(/\bknob ([\w-]+=[\w-]+)/g)].map(
-      ([, setting]) => `set(${setting})`,
-    )
-    const why =
-      whyLegacyRunIsUnsupported(unsupportedInputs, run.knobs ?? {}, parseLegacyScriptOrEmpty(run.do ?? '')) ??
-      whyLegacyRunIsUnsupported(unsupportedInputs, {}, parseLegacyScriptOrEmpty(impliedCommands.join(' ')))
+    const why = whyUnsupported(unsupportedInputs, run, conditions)
     if (why === undefined) return false
     dropReasons.set(what, why)
     log.addNotice('dropped', path, `the ${what} cannot be run: ${why}`)
     return true
   }
-  const variant = (run: LegacyRunDefinition, name: string, value: string): LegacyRunDefinition =>
-    Object.hasOwn(lab.knobs, name)
-      ? { knobs: { [name]: value } }
-      : { ...run, do: run.do?.replaceAll(`$${name}`, value) }
 
   const predictions = log.migrateList(['predictions'], lab.predictions, ({ watch: _, ...prediction }, path) => {
     const options = prediction.options.map(option => ({
@@ -52,7 +73,7 @@ export const migratePredictionsGoalsAndClaims = (
       truth: optionalCondition(option.truth),
       misconceptions: migrateMisconceptions(option.misconceptions ?? [], log, path),
     }))
-    if (dropIfUnsupported(`prediction ${prediction.id}`, path, prediction.run, ...options.map(({ truth }) => truth)))
+    if (reportIfUnsupported(`prediction ${prediction.id}`, path, prediction.run, ...options.map(({ truth }) => truth)))
       return []
     return [{ ...prediction, run: migrateRun(prediction.run), options }]
   })
@@ -60,12 +81,13 @@ export const migratePredictionsGoalsAndClaims = (
   const goals = log.migrateList(['goals'], lab.goals, (goal, path, to) => {
     const when = migrateCondition(goal.when)
     const run = typeof goal.solution === 'string' ? { do: goal.solution } : goal.solution
-    if (dropIfUnsupported(`goal ${goal.id}`, path, { ...run, knobs: { ...goal.knobs, ...run.knobs } }, when)) return []
+    if (reportIfUnsupported(`goal ${goal.id}`, path, { ...run, knobs: { ...goal.knobs, ...run.knobs } }, when))
+      return []
     const wrong = log.migrateList(
       [...path, 'wrong'],
       goal.wrong ?? [],
       (attempt, at) =>
-        dropIfUnsupported(`wrong attempt at the goal ${goal.id}`, at, attempt) ? [] : [migrateRun(attempt)],
+        reportIfUnsupported(`wrong attempt at the goal ${goal.id}`, at, attempt) ? [] : [migrateRun(attempt)],
       [...to, 'wrong'],
     )
     return [{ ...goal, when, solution: migrateRun(run), wrong }]
@@ -73,15 +95,16 @@ export const migratePredictionsGoalsAndClaims = (
 
   const claims = log.migrateList(['claims'], lab.claims, ({ run, ...claim }, path) => {
     const expect = optionalCondition(claim.expect)
-    if (dropIfUnsupported(`claim ${claim.id}`, path, run, expect)) return []
+    if (reportIfUnsupported(`claim ${claim.id}`, path, run, expect)) return []
     const over = mapValues(run.over ?? {}, (values, name) =>
       values.filter(
-        value => !dropIfUnsupported(`claim ${claim.id} with ${name}=${value}`, path, variant(run, name, value)),
+        value =>
+          !reportIfUnsupported(`claim ${claim.id} with ${name}=${value}`, path, runWithValue(lab, run, name, value)),
       ),
     )
     if (Object.values(over).some(values => values.length === 0)) return []
     return [{ ...claim, expect, run: { ...migrateRun(run), over: mapValues(over, texts => texts.map(migrateScript)) } }]
   })
 
-  return { fields: { predictions, goals, claims }, dropReasons }
+  return { predictions, goals, claims, dropReasons }
 }

@@ -11,13 +11,11 @@ export interface KnobBeforeMigration {
 }
 
 /**
- * What the migration dropped from a legacy lab because it needs a removed feature. Stored in a `LabMigrationReport`.
+ * The inputs of a legacy lab that need a removed feature, and that the migration therefore dropped. An input is
+ * something that a learner can choose: a knob value, such as `pool=kept`, or a keyboard key, such as `k`.
  */
-export interface DroppedKnobValuesAndKeys {
-  /**
-   * The removed feature that each dropped input needed. An input is a knob value, such as `pool=kept`, or the letter of
-   * a key binding, such as `k`.
-   */
+export interface UnsupportedInputs {
+  /** The removed feature that each input needs, keyed as in `pool=kept` or `k`. */
   readonly removedFeatureByInput: Readonly<Record<string, string>>
   /**
    * The knobs that lost values in the migration, each with its full original list of values. Pressing a knob's key
@@ -39,7 +37,7 @@ const timeOf = ({ when }: ScheduledCommand): number =>
  * naming it.
  */
 export const whyLegacyRunIsUnsupported = (
-  { removedFeatureByInput, originalKnobs }: DroppedKnobValuesAndKeys,
+  { removedFeatureByInput, originalKnobs }: UnsupportedInputs,
   settings: KnobSettings,
   commands: readonly ScheduledCommand[],
 ): string | undefined => {
@@ -56,9 +54,8 @@ export const whyLegacyRunIsUnsupported = (
     for (const { name, initial, values } of originalKnobs.filter(({ key }) => key === command.key))
       setKnob(name, values[(values.indexOf(current.get(name) ?? initial) + 1) % values.length] ?? initial)
   }
-  const name = usedInputs.find(entry => Object.hasOwn(removedFeatureByInput, entry))
-  return (
-    name &&
-    removedFeatureMessage(`the ${name.includes('=') ? 'switch' : 'key'} ${name}`, removedFeatureByInput[name] ?? '')
-  )
+  const input = usedInputs.find(used => Object.hasOwn(removedFeatureByInput, used))
+  if (input === undefined) return undefined
+  const isKnobValue = input.includes('=')
+  return removedFeatureMessage(`the ${isKnobValue ? 'switch' : 'key'} ${input}`, removedFeatureByInput[input] ?? '')
 }

@@ -26,6 +26,7 @@ import { migratePages } from './pages.ts'
 
 const legacyFrontMatterSchema = frontMatterSchema
   .omit({ teaches: true })
+  // `covers` gives line ranges, such as `L85-119`, of the text on which the first release's course was based.
   .extend({ covers: z.array(z.string()).default([]) })
 
 const legacyQuestionSchema = z.looseObject({
@@ -58,11 +59,11 @@ const migrateQuestions = (
 
 /**
  * Moves the texts of a legacy lesson's predictions to where the current format keeps them:
- * - The text of a quiz question about a prediction (`stem`) replaces the prediction's own question (`ask`) if it asks
- *   something itself. Otherwise it is put before `ask`.
+ * - A quiz question about a prediction had a text of its own (`stem`). A stem with a question mark replaces the
+ *   prediction's question (`ask`). Any other stem is put before that question.
  * - The explanations of the options go into the expandable "More" section of the page that reveals the answer.
  *
- * It also clears the misconceptions of the correct option, because only a wrong answer can stem from a misconception.
+ * It also clears the misconceptions of the correct option, because only a wrong answer can come from a misconception.
  */
 const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuestion[]): Lesson => {
   const lab = resolveLabWithBuiltIns(lesson.lab)
@@ -85,8 +86,9 @@ const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuesti
 }
 
 /**
- * Replaces a figure's placeholder with "(not measured)" if its claim was dropped or has become false, so that the
- * lesson still loads. The `remarks` explain this to the learner. All other placeholders stay, mistyped ones included.
+ * Replaces a figure's placeholder with "(not measured)" if the lab's migration dropped its claim, or the claim has
+ * become false. The lesson then still loads, and the `remarks` explain the gap to the learner. All other placeholders
+ * stay, mistyped ones included.
  */
 const markUnmeasuredFigures = (
   body: string,
@@ -111,6 +113,7 @@ const markUnmeasuredFigures = (
   return { text: lines.join('\n'), remarks }
 }
 
+/** Turns a file's migration notices into remarks: sentences for the learner to read on the lesson's first page. */
 const remarksOn = (file: string, notices: readonly MigrationNotice[]): readonly string[] =>
   notices.map(({ line, message }) => `${file}:${line}: ${message}.`)
 

@@ -1,7 +1,8 @@
 import type { MigrationLog, YamlKeyPath } from '../migration-log.ts'
 
 /**
- * The current name of each misconception, keyed by its number in the legacy lesson format. Some numbers have no name.
+ * The current name of each misconception, keyed by its number in the legacy lesson format. A number that is missing
+ * here has no counterpart today, and is dropped with a notice.
  */
 const NAMES: Readonly<Record<string, string>> = {
   M1: 'pick-two-of-three',

@@ -54,7 +54,9 @@ const readPage = ([heading = '', ...lines]: readonly string[], file: string, lin
   }
 }
 
-/** The page id under which a learner's position was saved in legacy progress events. */
+/**
+ * The id that the first release gave the page. Learners' saved positions refer to it, so the formula must not change.
+ */
 const idOf = ({ kind, taskIds, title }: LegacyPage): string => {
   const slug = title.toLowerCase().replace(/[^a-z0-9]+/g, '-')
   return [kind, ...taskIds, slug.replace(/^-|-$/g, '').slice(0, 48)].join('-')
@@ -178,7 +180,7 @@ const keyboardKeysToOffer = (
   const letters = [...Object.keys(legacyLab.keys ?? {}).filter(works), ...knobKeys]
   const mentioned = page.text.match(/(?<=\*\*|`)\w(?=\*\*|`)/g) ?? []
   const wanted = [...new Set([...keyboardKeyCandidates, ...mentioned])].filter(key => letters.includes(key))
-  // A goal page with no `wanted` keys gets the lab's first five, the most that a page may offer.
+  // A goal needs some keys to try. If nothing points to any, offer the first five, the usual limit for a page.
   return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, 5) : wanted
 }
 

@@ -1,24 +1,40 @@
 import { sum } from '../../../kernel/sum.ts'
 import type { InlineText, ProseBlock } from '../../lesson/prose.ts'
 
-/** Legacy pages were written for the terminal's full width, so they must be split to fit a prose pane this narrow. */
+/**
+ * The width of the prose pane in an 80x24 terminal. Legacy pages were written for the terminal's full width, so they
+ * must be split to fit it. The number is copied from `tui/screen/layout.ts`, because `course/` cannot import `tui/`.
+ */
 export const PROSE_COLUMNS_AT_80X24 = 30
-/** Includes the page's title. */
+/**
+ * The height of the prose pane in an 80x24 terminal, which a page's title and text share: 24 rows, less 2 above the
+ * pane and 3 for the footer. The number is copied from `tui/screen/layout.ts`, because `course/` cannot import `tui/`.
+ */
 export const PROSE_ROWS_AT_80X24 = 19
 
 /** How many rows a text takes when it is wrapped to `PROSE_COLUMNS_AT_80X24` minus `indent` columns. */
-export const rowCountInProsePane = (text: string, indent = 0): number =>
-  text.match(
-    new RegExp(`\\S.{0,${PROSE_COLUMNS_AT_80X24 - indent - 1}}(?=\\s|$)|\\S{${PROSE_COLUMNS_AT_80X24 - indent}}`, 'g'),
-  )?.length ?? 1
+export const rowCountInProsePane = (text: string, indent = 0): number => {
+  const width = PROSE_COLUMNS_AT_80X24 - indent
+  const rowOfWholeWords = `\\S.{0,${width - 1}}(?=\\s|$)`
+  const rowOfOverlongWord = `\\S{${width}}`
+  return text.match(new RegExp(`${rowOfWholeWords}|${rowOfOverlongWord}`, 'g'))?.length ?? 1
+}
 
 const plainText = (inlines: readonly InlineText[]): string => inlines.map(({ text }) => text).join('')
 
-/** The rows that a block takes, including the blank row above it. */
+/** A rough allowance, in columns, for the indent of a line of code that wraps. */
+const CODE_INDENT = 2
+/** The columns that a list item's marker takes, such as `1. `. */
+const LIST_INDENT = 3
+/** The line under a table's headings. */
+const TABLE_RULE_ROWS = 1
+
+/** An estimate of the rows that a block takes, plus 1 for the blank row above it. */
 const rowsOf = (block: ProseBlock): number => {
-  if (block.kind === 'code') return 1 + sum(block.lines.map(line => rowCountInProsePane(line, 2)))
-  if (block.kind === 'list') return 1 + sum(block.items.map(item => rowCountInProsePane(plainText(item), 3)))
-  if (block.kind === 'table') return 2 + sum(block.rows.flat().map(cell => rowCountInProsePane(plainText(cell))))
+  if (block.kind === 'code') return 1 + sum(block.lines.map(line => rowCountInProsePane(line, CODE_INDENT)))
+  if (block.kind === 'list') return 1 + sum(block.items.map(item => rowCountInProsePane(plainText(item), LIST_INDENT)))
+  if (block.kind === 'table')
+    return 1 + TABLE_RULE_ROWS + sum(block.rows.flat().map(cell => rowCountInProsePane(plainText(cell))))
   return 1 + rowCountInProsePane(plainText(block.text), Math.min(block.margin?.length ?? 0, PROSE_COLUMNS_AT_80X24 / 2))
 }
 

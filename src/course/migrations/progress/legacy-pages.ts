@@ -1,10 +1,12 @@
 /**
- * Where to resume a lesson if the learner's saved position is a legacy page. The keys are a lesson's id and then a
- * current page's id. Each value lists legacy pages, separated by spaces, by the first words of their ids: `quiz`
- * matches `quiz-anything`.
+ * The pages of the first release that each current page replaces, by lesson id and then by current page id. A learner
+ * who stopped on one of those legacy pages resumes on the current one.
  *
- * Each legacy page is listed under the current page with the same task or subject, or else with the legacy page before
- * it. Those that resume at the start of the lesson are not listed.
+ * To keep the table short, a value is one string of space-separated prefixes. For example, `'recap reflect'` stands for
+ * every legacy page whose id starts with the word `recap` or `reflect`.
+ *
+ * A legacy page without a counterpart resumes at the same place as the page before it. Pages that resume at the start
+ * of the lesson are not listed.
  */
 export const LEGACY_PAGES_BY_CURRENT_PAGE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'cap/availability': {
