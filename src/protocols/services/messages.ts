@@ -13,13 +13,14 @@ type HealthCheck = { readonly t: 'check'; readonly round: number } | { readonly 
 export type ServiceMessage = Call | CallReply | HealthCheck
 
 /**
- * Appends a call's sequence number, if it has one, to its short label on the map, so that a retry can be told from a
- * new call. For example, a client's first call, with the input 30, shows as `30 #1`.
+ * Appends a call's sequence number, if it has one, to the short text that stands for the call on the map (`word`), so
+ * that a retry can be told from a new call. For example, a client's first call, with the input 30, shows as `30 #1`.
  */
-const withSequenceNumber = (info: MessageInfo, message: Call | CallReply): MessageInfo =>
-  message.t === 'call' && message.session !== null && info.word !== undefined
-    ? { ...info, word: `${info.word} #${message.session.seq}` }
-    : info
+const withSequenceNumber = (info: MessageInfo, message: Call | CallReply): MessageInfo => {
+  const idempotencyKey = message.t === 'call' ? message.session : null
+  if (idempotencyKey === null || info.word === undefined) return info
+  return { ...info, word: `${info.word} #${idempotencyKey.seq}` }
+}
 
 /** Describes a message for the simulated network and the screen: its label, category of traffic and size. */
 export const describeServiceMessage = (message: ServiceMessage): MessageInfo =>

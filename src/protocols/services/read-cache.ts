@@ -28,10 +28,11 @@ export const cachedResult = (
 }
 
 /**
- * The result with which to answer a failed read: the last value seen, however stale. Adds a note to the trace. Returns
- * null if there is no such value, if the `fallback` option is off, or if the call is a write.
+ * Falls back on the last value seen, however stale, for a read that has failed. Notes this in the trace, and returns
+ * the result to send. Returns null if there is no such value, if the `fallback` option is off, or if the call is a
+ * write.
  */
-export const fallbackResult = (
+export const tryStaleFallback = (
   { config, lastReadValues }: ServiceMemory,
   { op, kind, key }: Call,
   out: Pick<Outbox<never, never>, 'note'>,

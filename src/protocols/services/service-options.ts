@@ -2,7 +2,11 @@ import { booleanOption, type ConfigOf, defineOptions, nodeListOption, numberOpti
 import { retryOptions } from '../shared/retry-policy.ts'
 import { queueOptions } from '../shared/work-queue.ts'
 
-/** The options of a middle-tier service, which passes its callers' requests on to backends (`service.ts`). */
+/**
+ * The options of a middle-tier service. It passes each request on to one of its backends (`downstream`), which produces
+ * the result. For a read it also calls all its dependencies (`extras`), which add extra parts to the reply. Lab files
+ * use these keys, so they cannot be renamed.
+ */
 export const serviceOptions = defineOptions({
   downstream: nodeListOption({ doc: "The service's backends, in the order in which it asks them." }),
   version: textOption({
@@ -16,11 +20,11 @@ export const serviceOptions = defineOptions({
   cacheMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'How long the service caches the answer to a read, like a DNS resolver, which no write invalidates; 0 for no cache.',
+    doc: 'How long the service caches the answer to a read; 0 for no cache. As in DNS, a write does not invalidate the cache.',
   }),
   byKey: booleanOption({
     default: false,
-    doc: 'Each key belongs to one backend, as in a quorum store, and that one is asked first (Dynamo, section 4.5).',
+    doc: 'The service routes by key: it first asks the backend that owns the key, as in a quorum store (Dynamo, section 4.5).',
   }),
   extras: nodeListOption({
     doc: "The service's dependencies: other services that contribute part of each answer to a read, such as recommendations.",

@@ -13,36 +13,45 @@ import { type BreakersByDependency, dependencyBreakerFacts } from './dependency-
 import type { ServiceConfig } from './service-options.ts'
 
 /**
- * A worker's progress with one call. The worker passes the call on to a backend, which produces the result. For a read,
- * it also calls the dependencies: other services that each add a part to the reply, like the recommendations on a web
- * page.
+ * A worker's progress with one incoming call. The worker passes the call downstream to a backend, which produces the
+ * result. For a read, it also calls the dependencies: other services that each add a part to the reply, like the
+ * recommendations on a web page.
  */
 export type JobInProgress = {
   readonly job: WorkQueueJob
   /**
-   * The number of this job's first request to a backend. The numbers of different jobs for one operation do not
-   * overlap, so that a reply matches only one job. With `retries: 2`, a call's job uses 1 to 3, and the job for the
-   * caller's retry uses 4 to 6.
+   * The attempt number in this job's first request to a backend. The service's own retries count up from it.
+   *
+   * When the caller retries, the same operation arrives again and becomes another job. So that a backend's reply
+   * matches only one of these jobs, each gets its own block of numbers, which follows from the caller's attempt number.
+   * If the service makes up to three attempts, the caller's attempt 1 gets the numbers 1 to 3, and its attempt 2 gets 4
+   * to 6.
    */
   readonly firstAttemptNumber: number
+  /** How many requests this job has sent to backends. */
   downstreamAttemptCount: number
-  /** The latest request to a backend, answered or not. Null while the worker is processing or backing off. */
+  /**
+   * The request to a backend that the worker waits for. Null while the worker is processing or backing off. The reply
+   * does not clear it, so check `downstreamResult` too.
+   */
   inFlight: InFlightAttempt | null
   /** The dependencies that have been called and have not replied yet. */
   pendingDependencies: readonly NodeId[]
   /** The dependencies that were skipped or timed out. The reply is sent without their contribution. */
   omittedDependencies: readonly NodeId[]
   /**
-   * The successful result from the backend (a node in the option `downstream`), or null if there is none yet. It waits
-   * here until the dependencies (the option `extras`) have replied or timed out.
+   * The backend's successful result, or null if there is none yet. It waits here until the dependencies have replied or
+   * timed out.
    */
   downstreamResult: CallReply['result'] | null
 }
 
 /**
- * A service's record of the incoming calls that it has accepted or refused, by which it recognises a duplicate made by
- * the network. The record is on disk so that, even after a crash, the service neither executes a call that it refused
- * nor refuses one that may still succeed.
+ * The state of a middle-tier service that survives a crash: which incoming calls it has accepted or refused.
+ *
+ * A refusal promises the caller that the call never takes effect, and the network may deliver the call again after a
+ * crash. To keep that promise, the service must not execute the duplicate of a refused call, and must not refuse the
+ * duplicate of an accepted one.
  */
 export type ServiceDisk = { admissions: AdmissionRecord }
 /** The state that a middle-tier service loses in a crash. */
@@ -54,8 +63,8 @@ export type ServiceMemory = {
   retry: RetryState
   dependencyBreakers: BreakersByDependency
   /**
-   * The backend that gets the calls. After a timeout, the next backend takes its place. The option `byKey` picks a
-   * backend for each key instead, and this one is then only displayed.
+   * The backend that gets the calls. After a timeout, the next backend takes its place. If the option `byKey` is on,
+   * each call's key picks the backend instead, and `currentBackend` is only displayed.
    */
   currentBackend: NodeId | null
   // How many requests the service has sent to backends since it started, including retries.
@@ -65,8 +74,8 @@ export type ServiceMemory = {
   /** With `cacheMs`, when each of `lastReadValues` expires from the cache. */
   freshUntilUs: { [key: string]: number }
   /**
-   * The dependencies (nodes in the `extras` option) that the latest read did without, because they timed out or were
-   * blocked by a circuit breaker or the bulkhead. Kept only for display, and cleared by the next read.
+   * The dependencies that the latest read did without, because they timed out or were blocked by a circuit breaker or
+   * the bulkhead. Kept only for display, and cleared by the next read.
    */
   omittedDependencies: readonly NodeId[]
 }
@@ -76,30 +85,31 @@ export type ServiceState = ProtocolState<ServiceDisk, ServiceMemory>
  * What the map shows of a service: its current backend, cached values, queue and circuit breakers, and how many workers
  * wait for each dependency.
  */
-export const serviceView = ({ memory }: ServiceState): NodeView => ({
-  role: 'service',
-  values: {},
-  currentServer: memory.currentBackend,
-  facts: [
-    { label: 'asks', value: memory.currentBackend ?? 'nobody' },
-    numberFact('calls made', memory.backendRequestCount),
-    ...(memory.config.version === '' ? [] : [textFact('version', memory.config.version)]),
-    ...(memory.omittedDependencies.length === 0
-      ? []
-      : [{ label: 'left out', value: memory.omittedDependencies.join(' ') }]),
-    ...Object.keys(memory.freshUntilUs).map(key => textFact(key, String(memory.lastReadValues[key]))),
-    ...queueFacts(memory.queue, memory.config),
-    ...retryFacts(memory),
-    ...dependencyBreakerFacts(memory),
-    ...memory.config.extras.map(dependency =>
-      numberFact(
-        `waits for ${dependency}`,
-        Object.values(memory.queue.working).filter(progress => progress.pendingDependencies.includes(dependency))
-          .length,
+export const serviceView = ({ memory }: ServiceState): NodeView => {
+  const { extras: dependencies, version } = memory.config
+  const cachedKeys = Object.keys(memory.freshUntilUs)
+  const jobs = Object.values(memory.queue.working)
+  return {
+    role: 'service',
+    values: {},
+    currentServer: memory.currentBackend,
+    facts: [
+      { label: 'asks', value: memory.currentBackend ?? 'nobody' },
+      numberFact('calls made', memory.backendRequestCount),
+      ...(version === '' ? [] : [textFact('version', version)]),
+      ...(memory.omittedDependencies.length === 0
+        ? []
+        : [{ label: 'left out', value: memory.omittedDependencies.join(' ') }]),
+      ...cachedKeys.map(key => textFact(key, String(memory.lastReadValues[key]))),
+      ...queueFacts(memory.queue, memory.config),
+      ...retryFacts(memory),
+      ...dependencyBreakerFacts(memory),
+      ...dependencies.map(dependency =>
+        numberFact(`waits for ${dependency}`, jobs.filter(job => job.pendingDependencies.includes(dependency)).length),
       ),
-    ),
-  ],
-})
+    ],
+  }
+}
 
 /**
  * Describes the workers and their queue for the panel. An idle worker is null. A busy worker has its caller and the
@@ -135,9 +145,10 @@ const workerPoolOf = ({ config, queue }: ServiceMemory): WorkerPoolDetails => {
 /** A service's worker pool and circuit breakers, for the panels that draw them. */
 export const serviceDetails = ({ memory }: ServiceState): NodeDetails => {
   const { config, retry, dependencyBreakers } = memory
+  const { downstream: backends, extras: dependencies } = config
   const breakers = [
-    { targets: config.downstream, circuit: retry.circuit },
-    ...config.extras.map(dependency => ({
+    { targets: backends, circuit: retry.circuit },
+    ...dependencies.map(dependency => ({
       targets: [dependency],
       circuit: (lookup(dependencyBreakers, dependency) ?? createRetryState(config)).circuit,
     })),

@@ -58,7 +58,7 @@ import {
 } from '../shared/work-queue.ts'
 import { breakerNoteSentences, recordDependencyOutcome, tryAcquireDependencyPermit } from './dependency-breakers.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
-import { cachedResult, fallbackResult, rememberRead } from './read-cache.ts'
+import { cachedResult, rememberRead, tryStaleFallback } from './read-cache.ts'
 import type { ServiceConfig } from './service-options.ts'
 import {
   type JobInProgress,
@@ -87,7 +87,7 @@ const finishJob = (
 ): void => {
   const { from, call } = job
   if (jobResult?.outcome === 'ok') rememberRead(memory, call, jobResult.output, now)
-  const result = jobResult?.outcome === 'ok' ? jobResult : (fallbackResult(memory, call, out) ?? jobResult)
+  const result = jobResult?.outcome === 'ok' ? jobResult : (tryStaleFallback(memory, call, out) ?? jobResult)
   if (result?.outcome === 'fail') recordRefusedAttempt(memory.queue, call)
   if (result !== null) replyToCall(memory.self, out, from, call, result)
   else out.note(NOTE_TEXTS.gaveUp, { op: call.op, attempts: downstreamAttemptCount })
@@ -150,8 +150,8 @@ const receiveDependencyReply = (
 }
 
 /**
- * Finishes the job if the backend's result has arrived and no dependency's reply is pending. If only dependencies'
- * replies are missing, cancels the timers that would retry the backend.
+ * Finishes the job if the backend's result has arrived and no dependency's reply is pending. As soon as that result is
+ * there, the backend needs no retry, so its timers are cancelled even if the job has to wait on.
  */
 const finishIfComplete = (
   memory: ServiceMemory,
@@ -215,9 +215,11 @@ const backendForNextAttempt = (
 }
 
 /**
- * Sends the job's next attempt to a backend. The job ends at once if there is no backend, or if the bulkhead or the
- * circuit breaker blocks the attempt. It fails if this was its first attempt. Otherwise its outcome is unknown, because
- * an earlier attempt may have taken effect.
+ * Sends the job's next attempt to a backend.
+ *
+ * If there is no backend, or the bulkhead or the circuit breaker blocks the attempt, the job ends instead. A job that
+ * has sent nothing yet then fails. A job that has sent an earlier attempt ends with an unknown outcome, because that
+ * attempt may have taken effect.
  */
 const callBackend = (memory: ServiceMemory, worker: string, progress: JobInProgress, now: number, out: Out): void => {
   const target = backendForNextAttempt(memory, progress)
@@ -252,7 +254,8 @@ const finishProcessing = (
 ): void => {
   creditRetryBudget(memory)
   callDependencies(memory, worker, progress, now, out)
-  // If a breaker or the bulkhead blocked a dependency, the job may have failed already and freed its worker.
+  // `callDependencies` skips a dependency whose circuit is open or for which too many workers wait. Without
+  // `partialAnswers`, that fails the job and frees its worker.
   if (memory.queue.working[worker] === progress) callBackend(memory, worker, progress, now, out)
 }
 
@@ -285,8 +288,8 @@ const receiveCall = (memory: ServiceMemory, job: WorkQueueJob, out: Out): void =
     replyToCall(self, out, job.from, job.call, cached)
     return
   }
-  // Drop a duplicate made by the network. Replying to it with a failure would be wrong, because the original may
-  // succeed.
+  // The network has duplicated a call that was accepted, so drop the copy. As a job of its own it could be refused, say
+  // by an open circuit. The caller would then believe that the call had no effect, while the original may succeed.
   if (wasAttemptAccepted(queue.admissions, job.call)) {
     out.note('copy ignored', { op })
     return
@@ -397,8 +400,8 @@ const on = (
 }
 
 /**
- * The protocol `service`: a gateway or other middle tier that passes its callers' requests on to backends, with a pool
- * of workers, timeouts and retries. The top of this file has the details.
+ * The protocol that labs call `service`: a gateway or other middle tier that passes its callers' requests on to
+ * backends. It has a pool of workers, timeouts, retries, circuit breakers and an optional cache for reads.
  */
 export const middleTierService: Protocol<ServiceDisk, ServiceMemory, ServiceMessage, ServiceTimer, ServiceConfig> = {
   name: 'service',

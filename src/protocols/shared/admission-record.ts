@@ -10,6 +10,7 @@ import type { Call } from './call.ts'
  */
 export type AdmissionRecord = { readonly accepted: readonly string[]; readonly refused: readonly string[] }
 
+/** The record of a server that has not yet accepted or refused any call. */
 export const emptyAdmissionRecord: AdmissionRecord = { accepted: [], refused: [] }
 
 /**
@@ -45,7 +46,7 @@ export const withAcceptedAttempt = ({ accepted, refused }: AdmissionRecord, call
 
 /**
  * Returns a copy of the record that lists this attempt as refused, so that the server does not execute a later
- * duplicate. An accepted attempt may be refused later, once it is certain to have no effect. It is then in both lists.
+ * duplicate. An attempt can be in both lists: a service may accept it, and then refuse it because its backend did.
  */
 export const withRefusedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted,

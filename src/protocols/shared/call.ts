@@ -8,6 +8,9 @@ export type IdempotencyKey = { readonly client: NodeId; readonly seq: number }
 /**
  * The message that carries one attempt of a client's operation to a store. Every store accepts it, so that a lab can
  * swap the store and keep the clients (`protocols/clients/client.ts`).
+ *
+ * Nodes keep calls in their state, and users' scripts can name any field of that state, so these fields keep their
+ * names.
  */
 export interface Call {
   readonly t: 'call'
@@ -17,20 +20,26 @@ export interface Call {
   readonly kind: OperationKind
   readonly key: string
   readonly input: Json
-  /** The call's idempotency key, or null if the client uses none. This field is named after Raft's client sessions. */
+  /**
+   * The client's session, as in Raft: who the client is, and which of its operations this is. A store uses the pair as
+   * the idempotency key. Null if the client does not number its operations.
+   */
   readonly session: IdempotencyKey | null
   /**
    * The causal context from the last reply that the client got for this key. The client passes it back unchanged, as in
-   * Dynamo's `put` (section 4.3).
+   * Dynamo's `put(key, context, object)` (section 4.1).
    */
   readonly context?: Json
-  /** The quorum size for this call, as with Cassandra's consistency levels. By default, the store's R or W. */
+  /**
+   * How many copies of the data this call must read or write, as with Cassandra's consistency levels. By default, the
+   * store's R or W.
+   */
   readonly copies?: number
 }
 
 /**
- * Converts a request to a `Call`: a first attempt, without an idempotency key. A server uses this when it gets a
- * request straight from the lab, which a lab's commands allow only if the server's node is marked `kind: client`.
+ * Wraps a request in a `Call`, as a first attempt that belongs to no client session. A lab can start an operation on a
+ * server itself, with no client in between. The server uses this to handle that request like any other call.
  */
 export const clientRequestToCall = ({ id, kind, key, input }: ClientRequest): Call => ({
   t: 'call',

@@ -1,7 +1,9 @@
 /**
  * The id of a write, unique among the writes to one key: the `n`-th write to that key made by `node` (Preguiça,
- * Baquero, Almeida, Fonte and Gonçalves, "Dotted Version Vectors: Logical Clocks for Optimistic Replication", 2010). A
- * replica that may have lost its counters takes a new name for `node`, so that no dot is reused.
+ * Baquero, Almeida, Fonte and Gonçalves, "Dotted Version Vectors: Logical Clocks for Optimistic Replication", 2010).
+ *
+ * `node` is the name under which a replica writes, which need not be its `NodeId`. A replica that may have lost its
+ * counters takes a new name, so that no dot is reused.
  */
 export type Dot = { readonly node: string; readonly n: number }
 /**
@@ -10,8 +12,8 @@ export type Dot = { readonly node: string; readonly n: number }
  * and Baquero, "Delta State Replicated Data Types", 2018, section 4). For example, writes 1, 2 and 5 of n1 give the
  * vector `{n1: 2}` and a cloud with the dot `n1.5`. Contexts are replaced, never mutated.
  *
- * A plain version vector, as in the Dynamo paper, claims "all up to n" when only the n-th write was seen. A store that
- * relies on such a vector drops writes that nobody overwrote, or keeps writes that were overwritten.
+ * A plain version vector, as in the Dynamo paper, cannot express that gap. With `{n1: 5}` a store would drop writes 3
+ * and 4, which nobody overwrote. With `{n1: 2}` it would keep write 5, which was overwritten.
  */
 export type CausalContext = { readonly vector: { readonly [node: string]: number }; readonly cloud: readonly Dot[] }
 
@@ -30,7 +32,10 @@ const vectorEntry = (context: CausalContext, node: string): number =>
 export const containsDot = (context: CausalContext, dot: Dot): boolean =>
   dot.n <= vectorEntry(context, dot.node) || context.cloud.some(cloudDot => isSameDot(cloudDot, dot))
 
-/** How many of the writes made by `node` the context has seen. */
+/**
+ * How many of the writes (dots) of `node` the context has seen: those that its version vector covers, plus those beyond
+ * a gap, which `cloud` lists one by one.
+ */
 export const countDotsOfWriter = (context: CausalContext, node: string): number =>
   vectorEntry(context, node) + context.cloud.filter(dot => dot.node === node).length
 
@@ -56,7 +61,10 @@ export const mergeCausalContexts = (a: CausalContext, b: CausalContext): CausalC
 export const withDot = (context: CausalContext, dot: Dot): CausalContext =>
   mergeCausalContexts(context, { vector: {}, cloud: [dot] })
 
-/** The canonical text of a context: equal contexts give equal strings. */
+/**
+ * The canonical text of a context: equal contexts give equal strings. The version vector comes first, and then the dots
+ * beyond it (`cloud`), which `mergeCausalContexts` keeps sorted. An example is `n1:2 n2:1 n1.5`.
+ */
 export const formatCausalContext = ({ vector, cloud }: CausalContext): string =>
   [
     ...Object.keys(vector)

@@ -2,7 +2,8 @@ import { canonicalJson, type Json } from '../../kernel/json.ts'
 
 /**
  * A digest of a JSON value in twelve hexadecimal digits, standing in for a cryptographic hash. Equal values have equal
- * digests. No node in a run searches for collisions, so a fast hash is enough.
+ * digests. No node in a run searches for collisions, so a fast hash is enough. This one is a variant of the string hash
+ * cyrb53, from which its constants come.
  */
 export const digestOf = (value: Json): string => {
   const text = canonicalJson(value)

@@ -3,12 +3,15 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import { booleanOption } from '../options.ts'
 
 /**
- * The option `awaitSync`. If it is off, a node neither requests a sync nor waits for one, which is safe only if its
- * disk has no latency. A lab turns the option on for every node with a slow disk, unless the lab's author has set it.
+ * The option `awaitSync`: whether a node syncs its disk and waits for that before it answers.
+ *
+ * The default declared here suits a disk without latency, on which every write is durable at once. For a node with a
+ * slow disk (`syncMs`), `lab-spec.ts` changes the default to true. A lab's author can still turn it off, to show what a
+ * crash does to data that was never synced.
  */
 export const awaitSyncOption = booleanOption({
   default: false,
-  doc: 'Answer only after the disk has synced. On a node with `syncMs` the default is true, and with false that node never syncs, so a crash empties its disk.',
+  doc: 'The node syncs its disk before it answers. On a slow disk (`syncMs`) this is on by default; if it is turned off there, nothing is ever synced, and a crash empties the disk.',
 })
 
 /**
@@ -55,7 +58,12 @@ export const createDiskSyncState = <Message, LogPosition>(
   awaitingNextSync: [],
 })
 
-/** Sends a message once the disk's current contents are durable. If the `awaitSync` option is off, sends it at once. */
+/**
+ * Sends a message once the disk's current contents are durable. If the `awaitSync` option is off, sends it at once.
+ *
+ * A held message always waits for the next sync, even if the running one covers every change so far. When the running
+ * sync ends, `handleSyncCompleted` sees the waiting message and asks for that next sync.
+ */
 export const sendWhenDurable = <Message>(
   { config, diskSync }: SyncingNode<Message, unknown>,
   out: Sender<Message>,
@@ -70,8 +78,8 @@ export const sendWhenDurable = <Message>(
  * Starts a sync that makes the log durable up to `logEnd`, if the disk has changed and no sync is running. Call it at
  * the end of every event.
  *
- * If the `awaitSync` option is off, no sync is ever started. That setting is meant for a simulated disk without
- * latency, on which every write is durable at once.
+ * A node with the `awaitSync` option off skips the sync itself, not just the wait. That is harmless on a disk without
+ * latency, where every write is durable at once. On a slow disk, a crash then loses everything.
  */
 export const syncIfDirty = <Message, LogPosition>(
   { config, diskSync }: SyncingNode<Message, LogPosition>,
@@ -89,8 +97,8 @@ export const syncIfDirty = <Message, LogPosition>(
 }
 
 /**
- * Handles the `synced` event: advances the durable position, and sends the messages that waited for it. If others wait
- * for a later sync, sets `dirty` so that `syncIfDirty` starts one.
+ * Handles the `synced` event: advances the durable position, and sends the messages that waited for this sync. If more
+ * messages wait for the next sync, sets `dirty` so that `syncIfDirty` starts it.
  */
 export const handleSyncCompleted = <Message, LogPosition>(
   { diskSync }: SyncingNode<Message, LogPosition>,

@@ -9,8 +9,8 @@ export const displayedValuesOf = (
   values: KvMachineState['values'],
   formatVersion: (stored: ValueWithOrigin) => string,
 ): { readonly [key: string]: ReplicaValue } => {
-  const copies: { [key: string]: ReplicaValue } = {}
+  const displayed: { [key: string]: ReplicaValue } = {}
   for (const [key, stored] of Object.entries(values))
-    copies[key] = { value: stored.value, op: stored.op, version: formatVersion(stored) }
-  return copies
+    displayed[key] = { value: stored.value, op: stored.op, version: formatVersion(stored) }
+  return displayed
 }

@@ -16,6 +16,7 @@ type Server = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   readonly config: { readonly forward: boolean }
+  /** The calls that this server has forwarded, or will forward once it knows the leader. */
   forwarded: ForwardedCall[]
 }
 
@@ -34,6 +35,8 @@ export const redirectOrForward = (server: Server, leader: NodeId | null, from: N
   // A call that another server has forwarded is not forwarded again, because it could loop.
   const shouldForward = (config.forward || from === self) && !peers.includes(from)
   if (!shouldForward) {
+    // A server can count as the leader and yet be unable to serve, like an isolated primary. It does not send the
+    // caller back to itself: null means "try any other node".
     replyToCall(self, out, from, call, { outcome: 'redirect', to: leader === self ? null : leader })
     return
   }
@@ -46,9 +49,9 @@ export const redirectOrForward = (server: Server, leader: NodeId | null, from: N
  * Sends `leader` the queued calls that are not yet on their way. Does nothing if the leader is unknown or is this
  * server. A call whose reply is lost is not sent again, just as if the client had called the leader directly.
  */
-export const forwardCalls = ({ self, forwarded }: Server, leader: NodeId | null, out: Out): void => {
+export const forwardCalls = ({ self, forwarded: queuedCalls }: Server, leader: NodeId | null, out: Out): void => {
   if (leader === null || leader === self) return
-  for (const waiting of forwarded) {
+  for (const waiting of queuedCalls) {
     if (waiting.sentTo !== null) continue
     out.send(leader, waiting.call)
     waiting.sentTo = leader

@@ -7,13 +7,14 @@ import type { Call, IdempotencyKey } from './call.ts'
  * command from taking effect twice (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.3). It is
  * deterministic: equal logs give equal states and equal outputs on every server.
  *
- * A key holds null until it is written. `write` and `put` set it and return null. `cas` returns true if it swapped, and
- * false if the value did not match. `append` adds text and returns null. `add` adds a number to a counter (1 if the
- * input is null), or anything else to a set, which is kept as a list in order of arrival, and returns null. `txn`
- * returns its list of steps with the values read filled in.
+ * A key holds null until it is written. These commands change it:
+ * - `write` and `put` set the value, `append` adds text, and `add` adds to a counter or a set. They all return null.
+ * - `cas` returns true if it swapped, and false if the value did not match.
+ * - `txn` returns its list of steps with the values read filled in.
  */
 export type KvMachineState = {
   values: { [key: string]: ValueWithOrigin }
+  /** Each client's session, which consists of the cached responses to that client. */
   sessions: { [client: string]: ResponseCache }
 }
 
@@ -31,7 +32,10 @@ export type ValueWithOrigin = {
  * because a client may have several operations in flight. Each is found by the `seq` of its `IdempotencyKey`.
  */
 export type ResponseCache = {
-  /** Evicted through: the highest `seq` whose response has been evicted to make room, or 0 if none has. */
+  /**
+   * The responses from `seq` 1 through this `seq` count as evicted; 0 if none has been. Users' scripts can name the
+   * field, as any part of a node's state, so it keeps this short name.
+   */
   through: number
   responses: Response[]
 }
@@ -89,9 +93,9 @@ export const findCachedResult = (
   idempotencyKey: IdempotencyKey | null,
 ): AtMostOnceResult | undefined => {
   if (idempotencyKey === null) return undefined
-  const clientSession = responseCacheOf(machine, idempotencyKey.client)
-  if (clientSession === undefined) return undefined
-  const { through: lastEvictedSeq, responses } = clientSession
+  const cache = responseCacheOf(machine, idempotencyKey.client)
+  if (cache === undefined) return undefined
+  const { through: lastEvictedSeq, responses } = cache
   if (idempotencyKey.seq <= lastEvictedSeq) return { is: 'expired' }
   for (let i = responses.length - 1; i >= 0; i -= 1) {
     const response = responses[i] as Response
@@ -101,8 +105,8 @@ export const findCachedResult = (
 }
 
 /**
- * Stores an operation's output in the session table. If the client then has more than `maxResponses` outputs there, the
- * oldest are evicted.
+ * Adds an operation's output to its client's response cache. If the cache then has more than `maxResponses` outputs,
+ * the oldest are evicted.
  */
 export const cacheResponse = (
   machine: KvMachineState,
@@ -110,21 +114,23 @@ export const cacheResponse = (
   output: Json,
   maxResponses = DEFAULT_MAX_CACHED_RESPONSES,
 ): void => {
-  let session = responseCacheOf(machine, client)
-  if (session === undefined) {
+  let cache = responseCacheOf(machine, client)
+  if (cache === undefined) {
     machine.sessions[client] = { through: 0, responses: [] }
-    session = machine.sessions[client] as ResponseCache
+    cache = machine.sessions[client] as ResponseCache
   }
-  session.responses.push({ seq, output })
-  while (session.responses.length > maxResponses) {
-    const evicted = session.responses.shift() as Response
-    session.through = Math.max(session.through, evicted.seq)
+  cache.responses.push({ seq, output })
+  while (cache.responses.length > maxResponses) {
+    const evicted = cache.responses.shift() as Response
+    // `through` is the highest evicted `seq`. Operations can run out of order, so this one may be lower.
+    cache.through = Math.max(cache.through, evicted.seq)
   }
 }
 
 /**
  * The value of a key after an `add`. A numeric input is added to a counter, and a null input adds 1. Any other input is
- * added to a set. If the old value is a set already, every input is added to that set.
+ * added to a set, which is kept as a list in order of arrival. If the old value is a set already, every input is added
+ * to that set.
  */
 const valueAfterAdd = (old: Json, input: Json): Json => {
   const amount = input ?? 1
@@ -187,7 +193,13 @@ export const executeKvCommandWithoutDedup = (
   }
 }
 
-/** Executes a command, unless it may have run before. A command without an idempotency key always runs. */
+/**
+ * Executes a command and caches its output, so that a retry does not run again but gets that output (`repeated`). A
+ * command that is too old for the cache to tell whether it has run is not executed either (`expired`).
+ *
+ * A retry is recognised by `command.session`, the client's id and sequence number. If that is null, the command always
+ * runs.
+ */
 export const executeAtMostOnce = (
   machine: KvMachineState,
   command: KvCommand,

@@ -3,9 +3,11 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from './call.ts'
 
 /**
- * Replies to a call. If the lab started the operation directly on this node (`to` is `self`), completes it without a
- * message. A redirect then has no client to follow it, and leaves the operation unfinished; `redirectOrForward`
- * forwards such operations instead.
+ * Sends the result of a call to the caller, `to`.
+ *
+ * If the lab started the operation on this node itself, `to` is `self`, and the operation is completed without a
+ * message. A redirect cannot complete an operation, and there is no client to follow it. So a redirect to `self` is
+ * dropped on purpose, and the operation's outcome stays unknown.
  */
 export const replyToCall = (
   self: NodeId,

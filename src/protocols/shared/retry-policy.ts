@@ -3,8 +3,8 @@
  * only on the caller's own state.
  *
  * - Backoff and jitter: Marc Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015. Full jitter
- *   samples the delay before retry k from [0, min(max, base * 2^k)]. The simulator does the sampling, because a timer
- *   takes a range.
+ *   samples the delay before retry k from [0, min(max, base * 2^k)]. The caller sets a timer with these bounds, and
+ *   the simulator picks the random delay.
  * - Retry budget: Beyer et al. (eds.), "Site Reliability Engineering", 2016, chapter 21, "Deciding to Retry": retries
  *   are limited to a fraction of requests. Here it is a token bucket: each request adds `retryBudget` tokens, and each
  *   retry takes one.
@@ -62,10 +62,13 @@ const MAX_BACKOFF_US = 2_000_000
 
 /** The cost of a retry, one token. The budget is counted in thousandths of a token so that sums stay exact. */
 const RETRY_COST_MILLITOKENS = 1000
-/** The initial and maximum budget: three retries. */
+/** The initial and maximum budget, which limits a burst of retries. Three is a rough choice. */
 const FULL_BUDGET_MILLITOKENS = 3 * RETRY_COST_MILLITOKENS
 
-/** A caller's retry budget (a retry costs 1000 millitokens), circuit breaker and round-trip estimate. */
+/**
+ * A caller's retry budget, circuit breaker and round-trip estimate. A retry costs one token. The budget counts
+ * thousandths of a token, because a request earns only a fraction of one and sums must stay exact.
+ */
 export type RetryState = { budgetMillitokens: number; circuit: CircuitState; rtt: RttEstimator }
 
 /** The state of a caller that has sent nothing yet: a full retry budget and a closed circuit. */
@@ -103,18 +106,17 @@ export type InFlightAttempt = {
  * the colon identifies the request.
  */
 export type RetryTimer = `timeout:${string}` | `pause:${string}`
-type Timers = Pick<Outbox<never, RetryTimer>, 'setTimer'>
+type TimerOutbox = Pick<Outbox<never, RetryTimer>, 'setTimer'>
 
 /**
- * Adds `config.retryBudget` tokens to the caller's retry budget, up to its capacity (`FULL_BUDGET_MILLITOKENS`), which
- * limits a burst of retries. Call it for each new request, but not for a retry. A retry costs one token, so a
- * `retryBudget` of 0.1 allows one retry for every ten requests.
+ * Adds what one request earns to the caller's retry budget, up to its capacity. Call it for each new request, but not
+ * for a retry. The option `retryBudget` is the number of retries that a request earns: 0.1 allows one retry for every
+ * ten requests.
  */
 export const creditRetryBudget = ({ config, retry }: Caller): void => {
-  retry.budgetMillitokens = Math.min(
-    FULL_BUDGET_MILLITOKENS,
-    retry.budgetMillitokens + Math.round(config.retryBudget * RETRY_COST_MILLITOKENS),
-  )
+  const { retryBudget: retriesPerRequest } = config
+  const earnedMillitokens = Math.round(retriesPerRequest * RETRY_COST_MILLITOKENS)
+  retry.budgetMillitokens = Math.min(FULL_BUDGET_MILLITOKENS, retry.budgetMillitokens + earnedMillitokens)
 }
 
 /**
@@ -130,19 +132,19 @@ export const tryAcquireBreakerPermit = ({ config, retry }: Caller, now: number):
 }
 
 /**
- * Starts the timeout of an attempt that has just been sent, and returns the record of the attempt. `name` identifies
- * the request, and the timer is called `timeout:<name>`.
+ * Starts the timer `timeout:<requestId>` for an attempt that has just been sent. Returns the attempt with its timing,
+ * for the caller to keep until the reply or the timeout.
  */
 export const startAttemptTimer = (
   { config, retry }: Caller,
-  name: string,
-  { number, to }: Pick<InFlightAttempt, 'number' | 'to'>,
+  requestId: string,
+  attempt: Pick<InFlightAttempt, 'number' | 'to'>,
   now: number,
-  out: Timers,
+  out: TimerOutbox,
 ): InFlightAttempt => {
   const timeoutUs = config.timeout === 'adaptive' ? retry.rtt.rtoUs : msToUs(config.timeoutMs)
-  out.setTimer(`timeout:${name}`, usToDelay(timeoutUs))
-  return { number, to, sentUs: now, timeoutUs }
+  out.setTimer(`timeout:${requestId}`, usToDelay(timeoutUs))
+  return { number: attempt.number, to: attempt.to, sentUs: now, timeoutUs }
 }
 
 /** The circuit opens after `breakerFailures` failed calls in a row, or after a failed probe. */
@@ -164,34 +166,45 @@ export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAtte
 }
 
 /**
- * Updates the circuit breaker and the adaptive timeout after a reply. `attempt` is the attempt in flight, and
- * `repliedTo` is the attempt number in the reply. If the two match, the circuit closes whatever the result, because the
- * other side is alive.
+ * Tells the circuit breaker that the outcome of the attempt in flight may never be recorded. A half-open circuit blocks
+ * all calls until it learns the outcome of its probe, and would wait for ever. So it opens again, and probes later.
  */
-export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, repliedTo: number, now: number): void => {
-  const { config, retry } = caller
-  if (repliedTo !== attempt.number) {
-    // This is a late reply to an earlier attempt, and it may end the operation. If the attempt in flight is a half-open
-    // circuit's probe, its outcome would then never be recorded. So count the probe as failed, or the circuit could
-    // stay half-open for ever.
-    if (retry.circuit.is === 'half-open') recordFailureInBreaker(caller, now)
-    return
-  }
-  retry.circuit = { is: 'closed', failures: 0 }
-  if (config.timeout === 'adaptive') recordRoundTrip(retry.rtt, Math.max(0, now - attempt.sentUs))
+export const abandonProbe = (caller: Caller, now: number): void => {
+  if (caller.retry.circuit.is === 'half-open') recordFailureInBreaker(caller, now)
 }
 
 /**
- * Decides whether and when to retry the request `name`, and charges the retry to the budget. Returns:
+ * Updates the circuit breaker and the adaptive timeout after a reply. A reply to the attempt in flight closes the
+ * circuit whatever its result, because the other side is alive and answers in time.
+ */
+export const recordAttemptReply = (
+  caller: Caller,
+  inFlight: InFlightAttempt,
+  attemptNumberInReply: number,
+  now: number,
+): void => {
+  const { config, retry } = caller
+  if (attemptNumberInReply !== inFlight.number) {
+    // A late reply to an earlier attempt does not show that the other side answers in time, so the circuit does not
+    // close. But the reply may end the operation, and then nobody waits for the attempt in flight.
+    abandonProbe(caller, now)
+    return
+  }
+  retry.circuit = { is: 'closed', failures: 0 }
+  if (config.timeout === 'adaptive') recordRoundTrip(retry.rtt, Math.max(0, now - inFlight.sentUs))
+}
+
+/**
+ * Schedules a retry of a request, if the policy allows one, and charges it to the budget. Returns:
  * - `now`: the caller must send the retry at once.
- * - `after a pause`: the caller must send it when the timer `pause:<name>`, which is set here, fires.
- * - anything else: there is no retry.
+ * - `after a pause`: the caller must send it when the timer `pause:<requestId>`, which is set here, fires.
+ * - `retries used up` or `budget spent`: there is no retry, for that reason.
  */
 export const prepareRetry = (
   { config, retry }: Caller,
-  name: string,
+  requestId: string,
   retriesSoFar: number,
-  out: Timers,
+  out: TimerOutbox,
 ): 'now' | 'after a pause' | 'retries used up' | 'budget spent' => {
   if (retriesSoFar >= config.retries) return 'retries used up'
   if (config.retryBudget > 0) {
@@ -199,9 +212,8 @@ export const prepareRetry = (
     retry.budgetMillitokens -= RETRY_COST_MILLITOKENS
   }
   if (config.backoff === 'none') return 'now'
-  // Five doublings already exceed the maximum backoff.
-  const backoffUs = Math.min(MAX_BACKOFF_US, BASE_BACKOFF_US * (1 << Math.min(retriesSoFar, 5)))
-  out.setTimer(`pause:${name}`, { minUs: config.jitter === 'full' ? 0 : backoffUs, maxUs: backoffUs })
+  const backoffUs = Math.min(MAX_BACKOFF_US, BASE_BACKOFF_US * 2 ** retriesSoFar)
+  out.setTimer(`pause:${requestId}`, { minUs: config.jitter === 'full' ? 0 : backoffUs, maxUs: backoffUs })
   return 'after a pause'
 }
 

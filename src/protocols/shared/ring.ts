@@ -1,8 +1,9 @@
 import { fnv1a32 } from '../../kernel/fnv32.ts'
 
 /**
- * The nodes in ring order, starting at the key's position (DeCandia et al., "Dynamo", SOSP 2007, section 4.2). The
- * position is simply the key's hash modulo the number of nodes, so this is not consistent hashing.
+ * The order in which nodes are asked for a key, like a preference list in Dynamo. The nodes form a ring, and the list
+ * goes once round it, from the position given by the key's hash modulo the number of nodes. That is a simple stand-in
+ * for consistent hashing (DeCandia et al., "Dynamo", SOSP 2007, section 4.2).
  */
 export const ringOrderForKey = <Node>(nodes: readonly Node[], key: string): readonly Node[] => {
   const start = nodes.length === 0 ? 0 : fnv1a32(key) % nodes.length

@@ -17,7 +17,10 @@ export type RttEstimator = {
   rtoUs: number
 }
 
-/** The bounds of the timeout. RFC 6298, section 2.4, requires at least a second, but data centres set it far lower. */
+/**
+ * The bounds of the timeout, both rough choices. RFC 6298, section 2.4, asks for a minimum of one second, but data
+ * centres set it far lower.
+ */
 const [MIN_RTO_US, MAX_RTO_US] = [10_000, 5_000_000]
 
 const clampRto = (us: number): number => Math.min(MAX_RTO_US, Math.max(MIN_RTO_US, us))

@@ -8,10 +8,12 @@ import type { Signed } from '../../kernel/signature.ts'
 export type IdentityProofPayload = { readonly name: string; readonly nonce: number; readonly session: string }
 
 /**
- * Checks a server's signed name and nonce against the expected service (RFC 9525). Returns null if the proof is valid.
+ * Checks a server's signed name and nonce against the expected service (RFC 9525). Returns the reason to show to the
+ * learner, or null if the proof is valid. The simulator keeps all keys, so signatures are verified through `out`.
  *
- * `trustedSigners` lists the nodes that may sign for the service, and takes the place of a certificate authority. If it
- * is null, any name and signer pass, as long as the signature and the nonce are valid.
+ * `trustedSigners` lists the nodes that may sign for the service, and takes the place of a certificate authority. Null
+ * models a client that has turned certificate checks off: any name and signer pass, as long as the signature and the
+ * nonce are valid.
  */
 export const whyIdentityProofIsInvalid = (
   proof: Signed<IdentityProofPayload>,
@@ -19,7 +21,8 @@ export const whyIdentityProofIsInvalid = (
   out: Pick<Outbox<never, never>, 'verify'>,
 ): string | null => {
   const { signer, payload } = proof
-  if (!out.verify(proof) || payload.nonce !== expected.nonce) return 'the proof of the key does not fit'
+  const isForgedOrReplayed = !out.verify(proof) || payload.nonce !== expected.nonce
+  if (isForgedOrReplayed) return 'the proof of the key does not fit'
   if (expected.trustedSigners === null) return null
   if (payload.name !== expected.name) return `the certificate is for ${payload.name}`
   return expected.trustedSigners.includes(signer) ? null : `${signer} is not ${expected.name}`

@@ -1,11 +1,17 @@
 import type { TimerRange } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
 
-/** A timer delay of exactly `us` microseconds on the node's own clock, as a range with equal bounds. */
-export const usToDelay = (us: number): TimerRange => ({ minUs: us, maxUs: us })
+/**
+ * A fixed delay for `setTimer`, given in microseconds on the node's own clock. `setTimer` takes a range from which the
+ * simulator picks the delay, so both bounds are the same here.
+ */
+export const usToDelay = (delayUs: number): TimerRange => ({ minUs: delayUs, maxUs: delayUs })
 
-/** A timer delay of exactly `ms` milliseconds on the node's own clock, as a range with equal bounds. */
-export const msToDelay = (ms: number): TimerRange => usToDelay(msToUs(ms))
+/**
+ * A fixed delay for `setTimer`, given in milliseconds on the node's own clock. `setTimer` takes a range from which the
+ * simulator picks the delay, so both bounds are the same here.
+ */
+export const msToDelay = (delayMs: number): TimerRange => usToDelay(msToUs(delayMs))
 
 /**
  * Which request, key or peer a timer named `kind:subject` is for: `alice#3` for `timeout:alice#3`. A name without a

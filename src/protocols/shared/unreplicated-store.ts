@@ -22,9 +22,10 @@ export const executeOnUnreplicatedStore = (
   out: Pick<Outbox<never, never>, 'note'>,
 ): Json => {
   if (!isRead(command)) store.applied += 1
-  // There is no log and no election, so the count of writes serves as the index, and the term is always 0.
+  // The state machine is shared with replicated stores, and stamps each value with a log position. This store has no
+  // log and no election, so the count of writes serves as the index, and the term is always 0.
   const index = store.applied
-  return executeKvCommandWithoutDedup(store, command, { term: 0, index }, (key, op, over) =>
-    out.note(NOTE_TEXTS.applied, { key, op, over, index }),
+  return executeKvCommandWithoutDedup(store, command, { term: 0, index }, (key, op, overwrittenOp) =>
+    out.note(NOTE_TEXTS.applied, { key, op, over: overwrittenOp, index }),
   )
 }

@@ -78,8 +78,8 @@ export const createWorkQueue = <JobState>(admissions: AdmissionRecord = emptyAdm
 })
 
 /**
- * Records that the server has refused this attempt of a call, for any reason, so that `enqueueJob` refuses duplicates
- * too.
+ * Records that the server has refused this attempt of a call, so that `enqueueJob` refuses its duplicates too. A
+ * refusal promises the client that the attempt never takes effect, and executing a duplicate would break that promise.
  */
 export const recordRefusedAttempt = (queue: WorkQueue<unknown>, call: Call): void => {
   queue.admissions = withRefusedAttempt(queue.admissions, call)
@@ -113,15 +113,15 @@ export const enqueueJob = (
 }
 
 /**
- * Finds the first worker number that is not a key of `working`, or undefined if all workers are busy. `workers` is the
- * size of the pool, or 0 for no limit.
+ * Finds the first idle worker, or undefined if all are busy. Workers are numbered from 0, and a worker's id is its
+ * number as a string, because ids are the keys of `jobsByWorker`. A `poolSize` of 0 means no limit.
  */
 export const findIdleWorker = (
-  working: { readonly [worker: string]: unknown },
-  workers: number,
+  jobsByWorker: { readonly [worker: string]: unknown },
+  poolSize: number,
 ): string | undefined => {
-  for (let worker = 0; workers === 0 || worker < workers; worker += 1)
-    if (working[worker] === undefined) return String(worker)
+  for (let worker = 0; poolSize === 0 || worker < poolSize; worker += 1)
+    if (jobsByWorker[worker] === undefined) return String(worker)
   return undefined
 }
 

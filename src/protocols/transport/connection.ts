@@ -60,7 +60,7 @@ type ConnectionMessage =
       readonly item: AppMessage
       readonly again: boolean
     }
-  /** A cumulative acknowledgement: all segments before `next` have been delivered. */
+  /** A cumulative acknowledgement: on connection number `c`, all segments before `next` have been delivered. */
   | { readonly t: 'ack'; readonly c: number; readonly next: number }
 
 /** The receiver's side of a connection: the next expected sequence number, and the segments that came early. */

@@ -1,5 +1,7 @@
 /**
- * An overlay beneath a protocol: if two nodes cannot reach each other, a third that reaches both relays their messages.
+ * An overlay network that carries another protocol's messages. If two nodes cannot reach each other, a third that
+ * reaches both relays their messages.
+ *
  * It follows Nifty (Alfatafta, Alkhatib, Alquraan and Al-Kiswany, "Toward a Generic Fault Tolerance Technique for
  * Partial Network Partitioning", OSDI 2020): nodes exchange hellos, report which nodes they reach, and route around
  * broken links, unnoticed by the system above.
@@ -26,8 +28,8 @@ import { msToDelay } from '../shared/timer.ts'
  */
 const HELLO_INTERVAL_MS = 40
 /**
- * The link from a peer counts as down after this long without a message from it. This tolerates one lost hello, but not
- * two in a row.
+ * The link from a peer counts as down after this long without a message from it. Hellos come every 40 ms, so this
+ * tolerates one lost hello (a gap of 80 ms), but not two in a row (120 ms).
  */
 const DEAD_INTERVAL_US = 110_000
 
@@ -35,11 +37,12 @@ const DEAD_INTERVAL_US = 110_000
 type LinkAnnouncement = { readonly number: number; readonly hears: readonly NodeId[] }
 type AnnouncementsByNode = { readonly [node: string]: LinkAnnouncement }
 
-/**
- * The periodic hello, as in OSPF. `hearings` is the sender's link-state database. It holds the latest known
- * announcement of each node, and each announcement lists the peers that its author hears directly.
- */
-type LinkStateHello = { readonly t: 'relay-hello'; readonly hearings: AnnouncementsByNode }
+/** The periodic hello, as in OSPF. */
+type LinkStateHello = {
+  readonly t: 'relay-hello'
+  /** Who hears whom, as far as the sender knows: the latest announcement that it has from each node. */
+  readonly hearings: AnnouncementsByNode
+}
 type Relayed<Message> = {
   readonly t: 'relayed'
   readonly origin: NodeId
@@ -55,19 +58,23 @@ type RoutingState = {
   announcements: { [node: string]: LinkAnnouncement }
 }
 
-/** Whether `receiver` has announced that it hears `sender`. Null if it has announced nothing yet. */
-const hears = (announcements: AnnouncementsByNode, receiver: NodeId, sender: NodeId): boolean | null =>
-  announcements[receiver]?.hears.includes(sender) ?? null
+/**
+ * Whether the link works, which it does if `to` has announced that it hears `from`. Null if `to` has announced nothing
+ * yet.
+ */
+const isLinkUp = (announcements: AnnouncementsByNode, { from, to }: { from: NodeId; to: NodeId }): boolean | null =>
+  announcements[to]?.hears.includes(from) ?? null
 
 /**
  * Chooses the node to which a message for `target` is sent first. That is normally the target itself. If the direct
  * link is known to be down, a peer with working links from this node and to the target is preferred.
  */
-const firstHop = ({ self, peers, announcements }: RoutingState, target: NodeId): NodeId =>
-  hears(announcements, target, self) !== false
-    ? target
-    : (peers.find(via => via !== target && hears(announcements, via, self) && hears(announcements, target, via)) ??
-      target)
+const firstHop = ({ self, peers, announcements }: RoutingState, target: NodeId): NodeId => {
+  if (isLinkUp(announcements, { from: self, to: target }) !== false) return target
+  const canRelay = (via: NodeId) =>
+    isLinkUp(announcements, { from: self, to: via }) && isLinkUp(announcements, { from: via, to: target })
+  return peers.find(via => via !== target && canRelay(via)) ?? target
+}
 
 /**
  * Replaces this node's announcement with one that has the next sequence number. The new announcement lists the peers
@@ -110,7 +117,7 @@ const mergeAnnouncements = (routing: RoutingState, from: NodeId, received: Annou
     // - If the received announcement is this node's own and has a higher number, this node continues from that number,
     //   as in OSPF.
     // - An announcement that comes directly from its author (`node === from`) is accepted even if its number has
-    //   dropped.
+    //   dropped. A delayed hello can thus bring back an old announcement, until the author's next hello corrects it.
     if (node === self) {
       if (known !== undefined && number > known.number) announcements[self] = { number, hears: [...known.hears] }
     } else if (number > (known?.number ?? 0) || (node === from && number !== known?.number)) {
@@ -138,8 +145,8 @@ const detourFacts = (routing: RoutingState): readonly Fact[] => {
   return detours.length === 0 ? [] : [{ label: 'detour', value: detours.join(', ') }]
 }
 
-const describeHello = ({ hearings }: LinkStateHello): MessageInfo => {
-  const rows = Object.values(hearings)
+const describeHello = ({ hearings: announcements }: LinkStateHello): MessageInfo => {
+  const rows = Object.values(announcements)
   const bytes = rows.reduce((sum, row) => sum + 8 + 4 * row.hears.length, 0)
   return messageInfo(`hello of ${rows.length}`, 'heartbeat', bytes)
 }

@@ -32,7 +32,7 @@ export const middleboxOptions = defineOptions({
   }),
   tells: booleanOption({
     default: false,
-    doc: 'The middlebox answers a packet from an unknown flow with a reset, instead of dropping it silently.',
+    doc: 'The middlebox tells the sender of a packet that its flow is unknown, with a reset, instead of dropping the packet silently.',
   }),
   filtersTooBig: booleanOption({
     default: false,
@@ -40,7 +40,7 @@ export const middleboxOptions = defineOptions({
   }),
   narrowTo: nodeOption({
     default: '',
-    doc: 'The neighbour at the other end of a link with a small MTU; empty for none. The lab must set the `mtu` of that link to `linkMtu`.',
+    doc: 'The neighbour to which the link is narrow, with a small MTU; empty for none. The middlebox only reports oversized packets and the link drops them, so the lab must also set the `mtu` of that link to `linkMtu`.',
   }),
   linkMtu: numberOption({
     integer: true,

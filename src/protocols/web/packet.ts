@@ -3,12 +3,13 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo, MessagePurpose } from '../../kernel/protocol.ts'
 import type { TextEncoding } from './text-encoding.ts'
 
-/** The body is raw bytes, and only the optional `charset` says how to decode them. */
+/** A web client's request to read (GET) or write (PUT) a key. The tag `is` tells it from a response. */
 export type HttpRequest = {
   readonly is: 'request'
   readonly op: RequestId
   readonly method: 'GET' | 'PUT'
   readonly key: string
+  /** Raw bytes. Only `charset` says how to decode them. */
   readonly body: readonly number[] | null
   /**
    * The encoding of `body`, as in `Content-Type: text/plain; charset=utf-8`. Null if the request does not declare one.
@@ -20,23 +21,24 @@ export type HttpRequest = {
    */
   readonly accepts: readonly TextEncoding[] | null
   /**
-   * Whether the request has the field that API version 2 adds. In the lessons, a PUT is an order in a shop, and the
-   * field asks for gift wrapping.
+   * Whether the request carries the field that is new in version 2 of the API, and that old servers do not know. The
+   * client's option `newField` sets it. The lessons present the field as a wish for gift wrapping.
    */
   readonly newField: boolean
 }
 
-/** The status codes are those of RFC 9110, section 15. */
+/** A web server's response to an `HttpRequest`. The status codes are those of RFC 9110, section 15. */
 export type HttpResponse = {
   readonly is: 'response'
   readonly op: RequestId
   readonly status: 200 | 400 | 406 | 415
   readonly reason: string
+  /** Raw bytes. Only `charset` says how to decode them. */
   readonly body: readonly number[] | null
   readonly charset: TextEncoding | null
   /**
-   * The encodings that the server accepts in a request, from its option `reads`. Null unless the status is 415, which
-   * rejects the request's encoding (RFC 9110, section 12.5.1).
+   * The encodings that the server can read, as listed in its option `reads`. It sends them with status 415, which
+   * rejects the request's encoding (RFC 9110, section 12.5.1), so that the client can choose another. Otherwise null.
    */
   readonly reads: readonly TextEncoding[] | null
   /** The simulated size of the body in bytes. A large response may have a size but no `body`. */
@@ -46,15 +48,20 @@ export type HttpResponse = {
 /** Travels in the `data` segments of packets. To the simulator, only an `IpPacket` is a message. */
 export type HttpMessage = HttpRequest | HttpResponse
 
-/** A TCP segment (RFC 9293) or an ICMP message (RFC 792, 1191). The tag `k` stands for kind. */
+/**
+ * What a packet carries: a TCP segment (RFC 9293) or an ICMP message (RFC 792, 1191). `k` is its kind.
+ *
+ * Real TCP numbers the bytes of one endless stream. Here a position in the stream has two parts: the number of an HTTP
+ * message, `m`, and a byte offset within that message.
+ */
 export type IpPayload =
   | { readonly k: 'syn'; readonly mss: number }
   | { readonly k: 'syn-ack'; readonly mss: number }
   | {
       readonly k: 'data'
-      /** `m` for message: the number of the HTTP message. Each end of a connection numbers its own. */
+      /** This is part of the m-th HTTP message that the sender has sent on this connection. */
       readonly m: number
-      /** A byte offset, not a sender: the segment holds the HTTP message's bytes from here on, `length` of them. */
+      /** The segment covers the message's bytes from offset `from` up to, but not including, `from + length`. */
       readonly from: number
       readonly length: number
       /** The size of the whole message in bytes. */
@@ -64,12 +71,13 @@ export type IpPayload =
     }
   | {
       readonly k: 'ack'
-      /** The number of the HTTP message. */
+      /** This acknowledges part of the m-th HTTP message that the other end has sent on this connection. */
       readonly m: number
       /** The offset of the message's first missing byte. */
       readonly next: number
     }
   | { readonly k: 'rst' | 'fin' }
+  /** ICMP: a ping and its reply. `op` is the client's operation that sent the ping. */
   | { readonly k: 'echo' | 'echo-reply'; readonly op: RequestId }
   /** ICMP: a packet of this flow was too big for the next link, whose MTU is `mtu` bytes. */
   | { readonly k: 'too-big'; readonly mtu: number }
@@ -86,9 +94,9 @@ export type IpPacket = {
   readonly client: NodeId
   readonly via: readonly NodeId[]
   readonly server: NodeId | null
-  /** The packet's direction: true for upstream, from the client towards the server. */
+  /** True if the packet travels up the path, from the client towards the server, and false on the way back. */
   readonly up: boolean
-  /** A TCP segment or, despite the field's name, an ICMP message. */
+  /** What the packet carries. Most packets carry a TCP segment, but pings and `too-big` reports are ICMP messages. */
   readonly segment: IpPayload
 }
 
@@ -155,9 +163,9 @@ const describePayload = (
   }
 }
 
-/** A packet's label, purpose and size, for the network and the stage. */
-export const describeIpPacket = ({ segment }: IpPacket): MessageInfo => ({
-  ...describePayload(segment),
-  bytes: ipPacketSizeBytes(segment),
+/** A packet's label, purpose and size, for the network and the stage. Handling a packet costs no CPU time. */
+export const describeIpPacket = ({ segment: payload }: IpPacket): MessageInfo => ({
+  ...describePayload(payload),
+  bytes: ipPacketSizeBytes(payload),
   costUs: 0,
 })
