@@ -34,6 +34,7 @@ import { emptyAdmissionRecord, wasAttemptAccepted } from '../shared/admission-re
 import { type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import {
+  abandonProbe,
   createRetryState,
   creditRetryBudget,
   type InFlightAttempt,
@@ -196,6 +197,7 @@ const giveUpOnDependencies = (
     finishIfComplete(memory, worker, progress, now, out)
   } else {
     out.note('incomplete', { op, missing })
+    if (progress.inFlight !== null && progress.downstreamResult === null) abandonProbe(memory, now)
     finishJob(memory, worker, progress, { outcome: 'fail', reason: SILENT_NODES_REASON_PREFIX + missing }, now, out)
   }
 }
@@ -405,7 +407,7 @@ const on = (
  */
 export const middleTierService: Protocol<ServiceDisk, ServiceMemory, ServiceMessage, ServiceTimer, ServiceConfig> = {
   name: 'service',
-  revision: 3,
+  revision: 4,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { admissions: emptyAdmissionRecord },
     memory: {

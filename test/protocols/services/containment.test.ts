@@ -66,6 +66,14 @@ test('a probe whose read is refused for another reason does not leave the breake
   expect(run.notes('circuit open')).toHaveLength(2)
 })
 
+test("a read that fails for lack of an extra does not leave the store's breaker half-open", () => {
+  const run = shop({ breakerFailures: 1, partialAnswers: false }).crash('store')
+  run.ask('alice', 'write', 'x', 1)
+  // This read is the probe, and its wait for the reviews times out just before its wait for the store.
+  reads(run.run(2500).crash('reviews'), 1)
+  expect(reads(run.run(500).restart('store').restart('reviews').run(2500), 1)).toEqual(['ok'])
+})
+
 test('a service shows how many workers wait for an extra', () => {
   const run = shop({ bulkhead: 2 }).crash('reviews')
   reads(run, 3)
