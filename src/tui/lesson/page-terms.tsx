@@ -19,10 +19,7 @@ interface Props {
   readonly takenRows: number
 }
 
-/**
- * The height assumed for a page with a task, such as a goal, instead of measuring it. No page is taller, because every
- * page must fit at 80x24.
- */
+/** No page is taller than this, because every page must fit a terminal of 80x24. */
 const { rows: MAX_PAGE_ROWS } = layoutOf({ columns: 80, rows: 24 })
 
 /**
@@ -30,12 +27,13 @@ const { rows: MAX_PAGE_ROWS } = layoutOf({ columns: 80, rows: 24 })
  * tall screen without a screen reader. Pages with a prediction or questions show none, because a definition could give
  * away the answer.
  */
-export const PageGlossaryTerms = memo(({ page, glossary, size, takenRows }: Props): ReactNode => {
+export const PageGlossaryTerms = memo(({ page, glossary, size, takenRows: feedbackRows }: Props): ReactNode => {
   const theme = useTheme()
   const { isTall, rows, proseColumns: width } = layoutOf(size)
   const { kind } = page.task
   if (!isTall || theme.screenReader || kind === 'predict' || kind === 'questions') return null
-  const used =
+  // A page that is only read is measured. A task adds rows that `maxProseRows` does not count, so assume the worst.
+  const pageRows =
     kind === 'read' ? wrapText(page.title, width).length + 1 + maxProseRows(page.blocks, width) : MAX_PAGE_ROWS
   const lines = [blankLine]
   for (const { term, says } of proseLinkTargetsOf(page.blocks).flatMap(
@@ -43,7 +41,7 @@ export const PageGlossaryTerms = memo(({ page, glossary, size, takenRows }: Prop
   )) {
     const entry = wrapText([...line(sanitizeLine(term), 'accent'), ...line(`: ${sanitizeLine(says)}`, 'dim')], width)
     const above = lines.length === 1 ? drawPanelHeading('glossary', '', width, theme) : blankLine
-    if (used + takenRows + lines.length + 1 + entry.length <= rows) lines.push(above, ...entry)
+    if (pageRows + feedbackRows + lines.length + 1 + entry.length <= rows) lines.push(above, ...entry)
   }
   return <PaintedRows rows={paintLines(lines, theme)} width={width} height={lines.length} />
 })

@@ -9,7 +9,7 @@ const TICK_MS = 100
  * A person's assumed reaction time, in real time. `isSolvableByHand` delays the solution's key presses by this much.
  */
 const REACTION_MS = 500
-/** The most real time that `isSolvableByHand` allows for playback to reach the next key press or the end. */
+/** The most real time for which `isSolvableByHand` watches the run before each key press, and after the last. */
 const MAX_WATCH_MS = 60_000
 
 /**

@@ -13,9 +13,11 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 const PREVIEWED_FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
 
 /**
- * The faults with which `commands` begin, and the time (`atUs`) at which they are all scheduled. A page can pause its
- * run at that time, to show the faults without giving away their effect. Only `PREVIEWED_FAULT_VERBS` count. Null if
- * there are none, or if the first command has no fixed time.
+ * The faults that a page shows before the learner predicts, and their time (`atUs`). They are those due at the earliest
+ * fixed time in `commands`, so a run that is paused there shows them without giving away their effect. Later faults
+ * appear only when the run is played.
+ *
+ * Null if none of `PREVIEWED_FAULT_VERBS` is due at that time.
  */
 export const faultsToPreview = (
   lab: Lab,
@@ -25,12 +27,13 @@ export const faultsToPreview = (
     command.verb === 'key'
       ? (labKeyBindingOf(lab, command)?.commands.some(isFault) ?? false)
       : PREVIEWED_FAULT_VERBS.includes(command.verb)
+  // If the first listed command has no fixed time, it may come before the faults, so nothing is previewed.
   if (commands[0]?.when.type !== 'at') return null
   const atUs = Math.min(...commands.flatMap(({ when }) => (when.type === 'at' ? when.atUs : [])))
-  const first = commands.filter(
+  const earliestFaults = commands.filter(
     scheduled => scheduled.when.type === 'at' && scheduled.when.atUs === atUs && isFault(scheduled),
   )
-  return first.length === 0 ? null : { commands: first, atUs }
+  return earliestFaults.length === 0 ? null : { commands: earliestFaults, atUs }
 }
 
 /** The knob's value after solving the goals on `earlierPages`. Undefined if no solution sets it. */
@@ -44,8 +47,8 @@ const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlierPages: readonl
  * Describes the knob settings that the learner needs to know to make a prediction, or returns null if there are none.
  * Only knobs that have a keyboard key and affect this run are considered.
  *
- * A knob is listed if it is not at its default. It is also listed if a goal on one of `earlierPages` had the learner
- * set it to a value that would change the answer.
+ * A knob is listed if it is not at its default. But a learner who changed a knob for a goal on `earlierPages` may think
+ * that it is still changed. So a knob at its default is listed too, if that belief would lead to a wrong answer.
  */
 export const describeRelevantKnobs = (
   lab: Lab,
@@ -57,7 +60,7 @@ export const describeRelevantKnobs = (
   const withValue = ({ name }: Knob, value: string): KnobSettings => ({ ...run.settings, [name]: value })
   const hasEffect = (knob: Knob): boolean =>
     knob.values.some(({ name }) => !isDeepStrictEqual(spec, buildSimSpec(lab, withValue(knob, name), run.seed)))
-  const changesAnswer = (knob: Knob): boolean => {
+  const wouldEarlierValueMislead = (knob: Knob): boolean => {
     const value = valueInEarlierSolutions(lab, knob, earlierPages) ?? knob.initial
     if (value === knob.initial) return false
     const variant = { ...prediction, run: { ...run, settings: withValue(knob, value) } }
@@ -66,7 +69,7 @@ export const describeRelevantKnobs = (
   const descriptions = lab.knobs.flatMap(knob => {
     const { key, name, initial, label, values } = knob
     const value = run.settings[name] ?? initial
-    const matters = key !== null && hasEffect(knob) && (value !== initial || changesAnswer(knob))
+    const matters = key !== null && hasEffect(knob) && (value !== initial || wouldEarlierValueMislead(knob))
     return matters ? `${label}: ${values.find(option => option.name === value)?.label}` : []
   })
   return descriptions.length === 0 ? null : `Settings for this run · ${descriptions.join(' · ')}`

@@ -11,6 +11,12 @@ interface Props {
   readonly isSideBySide: boolean
 }
 
+/** The rows that the prose has at least: beside the stage, and on a screen that shows one pane at a time. */
+const MIN_PROSE_ROWS = {
+  sideBySide: layoutOf({ columns: 80, rows: 24 }).rows,
+  singlePane: layoutOf(MIN_TERMINAL_SIZE).rows,
+}
+
 /** The explanation that replaces a puzzle's prose once the puzzle is solved or its solution is shown. */
 export const PuzzleExplanationProse = ({ why, isSideBySide }: Props): ReactNode => {
   const columns = useContext(ProseColumnsContext)
@@ -21,9 +27,10 @@ export const PuzzleExplanationProse = ({ why, isSideBySide }: Props): ReactNode 
   ] as const
   const rowsWithGaps =
     paragraphs.flatMap(paragraph => wrapText(paragraph.join(''), columns)).length + paragraphs.length - 1
-  const { rows: rowsInSmallestTerminal } = layoutOf(isSideBySide ? { columns: 80, rows: 24 } : MIN_TERMINAL_SIZE)
+  // This component is not told the terminal's height, so it adds blank rows only if they are sure to fit.
+  const hasRoomForGaps = rowsWithGaps <= (isSideBySide ? MIN_PROSE_ROWS.sideBySide : MIN_PROSE_ROWS.singlePane)
   return (
-    <Box flexDirection="column" rowGap={rowsWithGaps <= rowsInSmallestTerminal ? 1 : 0} flexShrink={0}>
+    <Box flexDirection="column" rowGap={hasRoomForGaps ? 1 : 0} flexShrink={0}>
       {paragraphs.map(([label, text]) => (
         <WrappedText key={label}>
           <StyledText style="title">{label}</StyledText>

@@ -21,14 +21,15 @@ import {
   isAutoPaused,
   pauseStageRun,
   playStageRun,
+  type StageRun,
   stageRunWithSession,
   tickStageRun,
 } from '../stage/stage-run.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import {
   createPuzzleRun,
-  FRESH_PUZZLE_ATTEMPT,
   isScenarioOver,
+  NEW_ATTEMPT_FIELDS,
   type PuzzleTaskState,
   simulateScenariosAndSelectOne,
 } from './puzzle-state.ts'
@@ -102,14 +103,18 @@ const showExplanation = (state: PuzzleLessonState): PuzzleLessonState => {
   return { ...state, task: { ...task, isShowingExplanation: true }, run: stageRunWithSession(run, moment ?? session) }
 }
 
-const isAtDecisiveMoment = ({ pendingDecisiveMoment }: PuzzleTaskState, run: RunView): boolean =>
-  pendingDecisiveMoment !== null && conditionHolds(pendingDecisiveMoment, run)
+const isPauseDue = ({ pauseCondition }: PuzzleTaskState, run: RunView): boolean =>
+  pauseCondition !== null && conditionHolds(pauseCondition, run)
 
+/** Whether the learner has no move left to make: the run has ended, or the goal is reached or unreachable. */
 const isAttemptOver = ({ puzzle }: PuzzleTaskState, run: RunView): boolean =>
   run.ended || isGoalReached(puzzle, run) || whyGoalIsUnreachable(puzzle, run) !== null
 
-/** Checks an attempt to break the system, and stops the run once the puzzle's goal is reached or unreachable. */
-const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
+/**
+ * Checks the run of a "break it" puzzle. Once the attempt is over, stops the run and tells the learner whether they
+ * succeeded.
+ */
+const checkBreakPuzzle = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, run } = state
   const { session } = run
   const mistake =
@@ -131,13 +136,16 @@ const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
   }
 }
 
-/** Stops playback and reports the result at the scenario's end, or where the puzzle's explanation asks to pause. */
-const checkScenarioPlayback = (state: PuzzleLessonState): PuzzleTransition => {
+/**
+ * Checks the scenario that is playing in a "make it hold" puzzle. Once the scenario is over, or the task's
+ * `pauseCondition` holds, stops playback and tells the learner the result.
+ */
+const checkHoldPuzzle = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, run } = state
-  if (!isScenarioOver(task, run) && !isAtDecisiveMoment(task, run.session)) return { state }
+  if (!isScenarioOver(task, run) && !isPauseDue(task, run.session)) return { state }
   const stoppedState: PuzzleLessonState = {
     ...state,
-    task: { ...task, pendingDecisiveMoment: null },
+    task: { ...task, pauseCondition: null },
     run: pauseStageRun(run),
   }
   const failedIndex = task.scenarioResults.findIndex(({ isReached }) => !isReached)
@@ -154,14 +162,16 @@ const checkScenarioPlayback = (state: PuzzleLessonState): PuzzleTransition => {
   }
 }
 
-const checkPuzzleRun = (state: PuzzleLessonState, { run, notice }: RunAfterKeyPress): PuzzleTransition => ({
+/** Puts the changed run on the stage, and checks it in the way that suits the kind of puzzle. */
+const onPuzzleRunChanged = (state: PuzzleLessonState, { run, notice }: RunAfterKeyPress): PuzzleTransition => ({
   ...(notice !== undefined && { notice }),
-  ...(state.task.puzzle.kind === 'hold' ? checkScenarioPlayback : checkBreakAttempt)({ ...state, run }),
+  ...(state.task.puzzle.kind === 'hold' ? checkHoldPuzzle : checkBreakPuzzle)({ ...state, run }),
 })
 
 /**
  * Tests the knob settings against all scenarios, records them as a solution if they pass, and plays one scenario.
- * `requestedIndex` is the scenario that the learner has picked, if any.
+ * `requestedIndex` is the scenario that the learner has picked, if any. By default a fresh test plays the first
+ * scenario that fails or, if all pass, the one that the puzzle's explanation refers to.
  */
 const testSettingsAndPlay = (
   state: PuzzleLessonState,
@@ -177,7 +187,7 @@ const testSettingsAndPlay = (
     ...taskWithResults,
     scenarioIndex: explanation?.scenarioIndex ?? requestedIndex ?? taskWithResults.scenarioIndex,
     isShowingExplanation: explanation !== null,
-    pendingDecisiveMoment: explanation?.decisiveMoment ?? null,
+    pauseCondition: explanation?.decisiveMoment ?? null,
   }
   const next: PuzzleLessonState = {
     ...state,
@@ -189,7 +199,7 @@ const testSettingsAndPlay = (
 
 /** Starts a new attempt. It keeps the knob settings, unless they come from the solution that was shown. */
 const restartAttempt = (state: PuzzleLessonState): PuzzleLessonState => {
-  const task = { ...state.task, ...FRESH_PUZZLE_ATTEMPT }
+  const task = { ...state.task, ...NEW_ATTEMPT_FIELDS }
   return {
     ...state,
     task,
@@ -202,7 +212,7 @@ const restartAttempt = (state: PuzzleLessonState): PuzzleLessonState => {
 }
 
 const showSolution = (state: PuzzleLessonState): PuzzleLessonState => {
-  const task = { ...state.task, ...FRESH_PUZZLE_ATTEMPT, isShowingSolution: true, hasSeenSolution: true }
+  const task = { ...state.task, ...NEW_ATTEMPT_FIELDS, isShowingSolution: true, hasSeenSolution: true }
   const { settings, commands } = task.puzzle.solution
   if (task.puzzle.kind === 'hold') return testSettingsAndPlay({ ...state, task }, settings).state
   const inputs = {
@@ -222,7 +232,7 @@ const showNextTip = (state: PuzzleLessonState): PuzzleTransition => {
   }
 }
 
-/** Handles one of the keymap's actions, such as run, undo or tip, on a puzzle's page. */
+/** Handles one of the keymap's actions, such as `toggle-playback`, `undo` or `tip`, on a puzzle's page. */
 export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): PuzzleTransition => {
   const { task, run } = state
   const { session } = run
@@ -230,10 +240,15 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
   if (action === 'restart') return { state: restartAttempt(state) }
   const movesForward = action === 'toggle-playback' || action === 'right'
   if (task.puzzle.kind === 'hold') {
-    const starts =
-      task.scenarioResults.length === 0 ? movesForward : action === 'toggle-playback' && isScenarioOver(task, run)
-    if (starts) return testSettingsAndPlay(state, learnerSettingsOf(state))
-  } else if (movesForward && isAttemptOver(task, session)) return checkBreakAttempt(state)
+    // With untested settings, both space and the right arrow start the test. After that the arrow steps through the
+    // scenario, so only space plays a finished scenario again.
+    const startsTest = movesForward && task.scenarioResults.length === 0
+    const replaysScenario = action === 'toggle-playback' && isScenarioOver(task, run)
+    if (startsTest || replaysScenario) return testSettingsAndPlay(state, learnerSettingsOf(state))
+  } else if (movesForward && isAttemptOver(task, session)) {
+    // A finished attempt goes no further, so the learner is only told its result again.
+    return checkBreakPuzzle(state)
+  }
   if (action === 'undo' && session.canUndo) {
     // Undo also rewinds to just before the last key press, so that another move can replace it.
     const us = (timedKeyPressesIn(session.commands).at(-1)?.atUs ?? session.nowUs) - 1
@@ -245,7 +260,7 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
       },
     }
   }
-  return checkPuzzleRun(state, applyRunControlAction(run, action))
+  return onPuzzleRunChanged(state, applyRunControlAction(run, action))
 }
 
 /**
@@ -256,41 +271,44 @@ export const onPuzzleLabKeyOrDigit = (state: PuzzleLessonState, keyId: string): 
   const { task, run } = state
   const scenarioIndex = Number(keyId) - 1
   if (!currentPageOf(state).offeredKeys.includes(keyId))
-    return scenarioIndex in task.puzzle.scenarios
+    return task.puzzle.scenarios[scenarioIndex] !== undefined
       ? testSettingsAndPlay(state, learnerSettingsOf(state), scenarioIndex)
       : { state }
+  // The solution or its explanation is on the stage, so the key becomes the first move of a new attempt.
   if (task.isShowingSolution || task.isShowingExplanation) return onPuzzleLabKeyOrDigit(restartAttempt(state), keyId)
   if (task.lab.knobs.some(({ key }) => key === keyId))
     return { state: restartAttempt({ ...state, run: onLabKey(run, keyId).run }) }
-  return isAttemptOver(task, run.session) ? checkBreakAttempt(state) : checkPuzzleRun(state, onLabKey(run, keyId))
+  // A finished attempt takes no more moves, so the learner is only told its result again.
+  if (isAttemptOver(task, run.session)) return checkBreakPuzzle(state)
+  return onPuzzleRunChanged(state, onLabKey(run, keyId))
 }
 
 /**
- * Advances playback by `elapsedMs` of real time. Playback stops once the attempt has succeeded or failed, or at the
- * task's `pendingDecisiveMoment`.
+ * Advances the playback of a test scenario. `testRun` is the same scenario, simulated beforehand until it passed or
+ * failed, so it tells playback where to stop.
+ */
+const tickScenario = ({ task, run: before }: PuzzleLessonState, testRun: RunView, elapsedMs: number): StageRun => {
+  // A test may be decided before its run ends, for example at the first stale read.
+  const isDecidedEarly = !testRun.ended
+  const shouldStop = (view: RunView): boolean =>
+    isPauseDue(task, view) || (isDecidedEarly && view.eventCount >= testRun.eventCount)
+  const run = tickStageRun(before, elapsedMs, shouldStop)
+  const hasPausedTooSoon = isAutoPaused(run) && !isScenarioOver(task, run) && !isPauseDue(task, run.session)
+  if (!hasPausedTooSoon) return run
+  // Playback found nothing more to show before the scenario's end, so jump ahead to the result.
+  return stageRunWithSession(run, run.session.advanceTo(testRun.nowUs, { isAt: (_, view) => shouldStop(view) }))
+}
+
+/**
+ * Advances playback by `elapsedMs` of real time. Playback stops once the learner's attempt, or the test scenario that
+ * is playing, has succeeded or failed. It also pauses at the moment that illustrates the puzzle's explanation.
  */
 export const tickPuzzle = (state: PuzzleLessonState, elapsedMs: number): PuzzleTransition => {
   const { task } = state
   if (!state.run.playing) return { state }
-  const finishedScenarioRun = task.scenarioResults[task.scenarioIndex]?.run
-  const isOver = (view: RunView): boolean =>
-    finishedScenarioRun === undefined
-      ? isAttemptOver(task, view)
-      : isAtDecisiveMoment(task, view) ||
-        (!finishedScenarioRun.ended && view.eventCount >= finishedScenarioRun.eventCount)
-  const run = tickStageRun(state.run, elapsedMs, isOver)
-  if (
-    finishedScenarioRun === undefined ||
-    !isAutoPaused(run) ||
-    isScenarioOver(task, run) ||
-    isAtDecisiveMoment(task, run.session)
-  )
-    return checkPuzzleRun(state, { run })
-  // Playback found nothing more to show and stopped before the scenario's end, so jump ahead to the result.
-  return checkPuzzleRun(state, {
-    run: stageRunWithSession(
-      run,
-      run.session.advanceTo(finishedScenarioRun.nowUs, { isAt: (_, view) => isOver(view) }),
-    ),
-  })
+  const scenarioResult = task.scenarioResults[task.scenarioIndex]
+  const run = scenarioResult
+    ? tickScenario(state, scenarioResult.run, elapsedMs)
+    : tickStageRun(state.run, elapsedMs, view => isAttemptOver(task, view))
+  return onPuzzleRunChanged(state, { run })
 }

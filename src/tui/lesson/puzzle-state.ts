@@ -27,8 +27,11 @@ export interface PuzzleTaskState {
   /** Whether the learner has had the solution shown, on this visit or an earlier one. */
   readonly hasSeenSolution: boolean
   readonly isShowingExplanation: boolean
-  /** The explanation's `decisiveMoment`, if playback has yet to pause there. */
-  readonly pendingDecisiveMoment: Condition | null
+  /**
+   * Playback pauses when this condition holds, to show the moment that illustrates why the solution works. It pauses
+   * only once, and this is then null. Also null if the author names no such moment.
+   */
+  readonly pauseCondition: Condition | null
   /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
   readonly scenarioResults: readonly GoalAttemptResult[]
   /** The index of the test scenario that is on the stage. It stays 0 in a "break it" puzzle, which has no scenarios. */
@@ -36,24 +39,29 @@ export interface PuzzleTaskState {
 }
 
 /** The fields of a `PuzzleTaskState` that are reset whenever the learner starts a new attempt. */
-export const FRESH_PUZZLE_ATTEMPT = {
+export const NEW_ATTEMPT_FIELDS = {
   isShowingSolution: false,
   isShowingExplanation: false,
-  pendingDecisiveMoment: null,
+  pauseCondition: null,
   scenarioResults: [],
   scenarioIndex: 0,
 } as const
 
-/** The task's state when the puzzle's page opens, with the learner's best score from earlier visits. */
-export const initialPuzzleTaskState = (
-  lab: Lab,
-  { puzzleMoves: best, tipsOpened }: LessonProgress,
-): PuzzleTaskState => {
+/** The task's state when the puzzle's page opens. It includes the fewest moves in which the learner has solved it. */
+export const initialPuzzleTaskState = (lab: Lab, { puzzleMoves, tipsOpened }: LessonProgress): PuzzleTaskState => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
-  // The journal records viewing the solution as opening tip number `tips.length + 1`, so `hasSeenSolution` can be wrong
-  // if the author has since changed the number of tips.
+  // The tip key shows the solution once the tips have run out, so the journal records that as one more tip. The journal
+  // does not say how many tips there were, so this can be wrong if the author has since changed their number.
   const hasSeenSolution = (tipsOpened.get(lab.puzzle.id) ?? 0) > lab.puzzle.tips.length
-  return { kind: 'puzzle', lab, puzzle: lab.puzzle, best, hasSeenSolution, tipsShown: 0, ...FRESH_PUZZLE_ATTEMPT }
+  return {
+    kind: 'puzzle',
+    lab,
+    puzzle: lab.puzzle,
+    best: puzzleMoves,
+    hasSeenSolution,
+    tipsShown: 0,
+    ...NEW_ATTEMPT_FIELDS,
+  }
 }
 
 /**
@@ -74,8 +82,9 @@ export const createPuzzleRun = (
 }
 
 /**
- * Simulates all of the puzzle's test scenarios with these knob settings, and selects the first scenario that fails. If
- * all pass, it selects the scenario that the puzzle's explanation refers to, or else the last one.
+ * Simulates all of the puzzle's test scenarios with these knob settings, and returns the task with their results. Its
+ * `scenarioIndex`, the scenario to show, becomes the first that fails. If all pass, it becomes the scenario that the
+ * puzzle's explanation refers to, or else the last.
  */
 export const simulateScenariosAndSelectOne = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
   const scenarioResults = task.puzzle.scenarios.map(scenario =>
@@ -92,9 +101,12 @@ export const simulateScenariosAndSelectOne = (task: PuzzleTaskState, settings: K
 
 /**
  * Whether playback has reached the point at which the puzzle's current test scenario passed or failed. False until
- * `simulateScenariosAndSelectOne` has found that point.
+ * `withScenarioResults` has found that point.
  */
 export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTaskState, { session }: StageRun): boolean => {
-  const run = scenarioResults[scenarioIndex]?.run
-  return run !== undefined && (run.ended ? session.ended : session.eventCount >= run.eventCount)
+  const testRun = scenarioResults[scenarioIndex]?.run
+  if (testRun === undefined) return false
+  // A test that lasted to the run's end is over only then, which can be long after its last event. Any other test
+  // stopped at the event that decided it.
+  return testRun.ended ? session.ended : session.eventCount >= testRun.eventCount
 }

@@ -63,22 +63,22 @@ const Goals = ({ task, state }: { readonly task: Task<'goal'>; readonly state: L
 
 /** The goal and the move count of a `break` puzzle, in which the learner has to make the system fail. */
 const BreakPuzzleBox = ({ task, state }: { readonly task: Task<'puzzle'>; readonly state: LessonState }): ReactNode => {
-  const { lab, puzzle, best, isShowingSolution } = task
+  const { lab, puzzle, isShowingSolution } = task
   const moves = `Moves: ${countPuzzleMoves(lab, currentPuzzleMoves({ ...state, task }))}`
   const bestKnown = countPuzzleMoves(lab, puzzle.solution)
   return (
     <Box flexDirection="column" rowGap={1}>
-      <GoalBox goal={puzzle} isReached={best !== null} state={state} />
+      <GoalBox goal={puzzle} isReached={task.best !== null} state={state} />
       <Box columnGap={2} flexWrap="wrap">
         <StyledText style="strong">{isShowingSolution ? 'The solution' : moves}</StyledText>
         <StyledText style="dim">{`best known: ${bestKnown}`}</StyledText>
-        {best === null ? null : <StyledText style="dim">{`your best: ${best}`}</StyledText>}
+        {task.best === null ? null : <StyledText style="dim">{`your best: ${task.best}`}</StyledText>}
       </Box>
     </Box>
   )
 }
 
-/** Lists the page's incidents. The learner opens one by pressing its number. */
+/** Lists the page's incidents. An incident's id is a digit, which the learner presses to open it. */
 const Incidents = ({ task }: { readonly task: Task<'incidents'> }): ReactNode => (
   <Box flexDirection="column">
     {task.incidents.map(id => (

@@ -10,8 +10,8 @@ import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 
 /**
- * Whether a text mentions a keyboard key, as in `Press p.` The article "a" does not count as a mention, and neither
- * does the letter s in "n1's" or "2 s".
+ * Whether a text mentions a keyboard key, as in `Press p.` The letter s in "n1's" or "2 s" is not a mention. To tell
+ * the key "a" from the article, it counts only before a comma, a full stop or a word such as "then".
  */
 const mentionsKey = (text: string, key: string): boolean =>
   new RegExp(
@@ -39,16 +39,17 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
 /**
- * The phrases with which a `GoalAdvice` tells its reader to play the run. Learners and instructors get different ones.
+ * The phrases with which advice on a goal asks its reader to play the run. A learner reads "Let it run". An instructor
+ * at the projector is told which key to press instead.
  */
 export interface LetItRunWording {
-  /** Such as "Let it run". */
+  /** Asks the reader to play the run, as in "Let it run". */
   readonly play: string
-  /** Such as "Let it run until". The line of the story to wait for is appended. */
+  /** Asks the reader to play the run up to a line of the story: the start of `Let it run until you read "…"`. */
   readonly playUntil: string
 }
 
-const LEARNER_WORDING: LetItRunWording = { play: 'Let it run', playUntil: 'Let it run until' }
+const LEARNER_PHRASES: LetItRunWording = { play: 'Let it run', playUntil: 'Let it run until' }
 
 const formatAdvice = (advice: GoalAdvice, { play, playUntil }: LetItRunWording): string => {
   switch (advice.do) {
@@ -71,7 +72,8 @@ const serialiseCommands = (commands: readonly ScheduledCommand[]): string =>
 
 /**
  * The author's explanation of why this run did not reach the goal. The run is compared with the known mistakes in
- * `goal.wrongAttempts`, by knob settings and commands but not by timing. Null unless exactly one of them matches.
+ * `goal.wrongAttempts`, by knob settings and commands but not by timing. Null if none matches, or if several do,
+ * because it is then unclear which explanation applies.
  */
 const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => {
   const { lab, initialSettings: settings, commands } = session
@@ -83,24 +85,24 @@ const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => 
     )
   })
   if (knownMistake === undefined || others.length > 0) return null
-  // The learner may have given the mistake's commands with better timing. Its explanation would mislead if the goal is
-  // still reachable in their run, but not in the author's.
+  // With several commands, the time between them can change the outcome. The known mistake may make the goal
+  // unreachable, while the learner, with other timing, can still reach it. The explanation would then be untrue.
   const rulesOutGoal = (run: RunView): boolean => whyGoalIsUnreachable(goal, run) !== null
-  const wouldMislead =
+  const hasAvoidedDeadEnd =
     commands.length > 1 && !rulesOutGoal(session) && rulesOutGoal(attemptGoal(lab, goal, knownMistake).run)
-  return wouldMislead ? null : knownMistake.because
+  return hasAvoidedDeadEnd ? null : knownMistake.because
 }
 
 /**
- * Key presses that are at most this far apart in simulated time count as simultaneous. Even while the run is paused,
- * each press comes a microsecond after the previous one.
+ * Key presses at most this far apart in simulated time count as simultaneous. It is not 0, because each press advances
+ * the clock by 1 µs even while the run is paused. The value is a rough choice.
  */
-const SAME_MOMENT_US = 100
+const SIMULTANEOUS_US = 100
 
 /**
  * The advice for a learner whose only mistake is not to have waited. They have the right knob settings and have just
- * pressed the solution's keys in order, but pressed two keys at once where the solution lets time pass. Null in any
- * other case.
+ * pressed the solution's keys in order. But the solution lets simulated time pass between two of the keys, and they did
+ * not, for example because the run was paused. Null in any other case.
  */
 export const explainKeysPressedTooSoon = ({ solution }: Goal, { commands, settings }: LabSession): string | null => {
   if (Object.entries(solution.settings).some(([knob, value]) => settings[knob] !== value)) return null
@@ -108,7 +110,7 @@ export const explainKeysPressedTooSoon = ({ solution }: Goal, { commands, settin
   const pressed = timedKeyPressesIn(commands).slice(-wanted.length)
   if (wanted.length < 2 || wanted.some(({ key }, index) => pressed[index]?.key !== key)) return null
   const waitsBefore = (keys: typeof wanted, index: number): boolean =>
-    (keys[index]?.atUs ?? 0) - (keys[index - 1]?.atUs ?? Number.POSITIVE_INFINITY) > SAME_MOMENT_US
+    (keys[index]?.atUs ?? 0) - (keys[index - 1]?.atUs ?? Number.POSITIVE_INFINITY) > SIMULTANEOUS_US
   return wanted.some((_, index) => waitsBefore(wanted, index) && !waitsBefore(pressed, index))
     ? 'Those are the right moves, but they came at the same moment. Let time run (space) between them.'
     : null
@@ -122,13 +124,19 @@ export const unreachedGoalNotice = (goal: Goal, session: LabSession, offeredKeys
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
   const reason = explainWrongAttempt(goal, session) ?? explainKeysPressedTooSoon(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
-  const goalNeedsNoKeyPress = timedKeyPressesIn(goal.solution.commands).length === 0
-  const hasTried = reason !== null || session.commands.length > 0 || goalNeedsNoKeyPress
-  const adviceRestartsRun =
+  // If the solution presses no keys, watching the run with the current knob settings is already a try.
+  const needsOnlyWatching = timedKeyPressesIn(goal.solution.commands).length === 0
+  const hasTried = reason !== null || session.commands.length > 0 || needsOnlyWatching
+  const needsKnobThatRestarts =
     advice?.do === 'set-knob' && session.lab.knobs.some(knob => knob.key === advice.key && restartsRunWhenPressed(knob))
-  if (hasTried && adviceRestartsRun) return `${reason ?? 'Not there yet.'} Try another setting, or press t for a tip.`
-  if (reason !== null)
-    return `${reason} ${whyUnreachable !== null || session.canUndo ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
+  // Changing that knob starts the run again anyway, so this notice does not offer the restart key.
+  if (hasTried && needsKnobThatRestarts)
+    return `${reason ?? 'Not there yet.'} Try another setting, or press t for a tip.`
+  if (reason !== null) {
+    const mayRestartHelp = whyUnreachable !== null || session.canUndo
+    return `${reason} ${mayRestartHelp ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
+  }
+  // Nothing is known to have gone wrong, so the learner is only prompted to act.
   return advice?.do === 'restart'
     ? 'Not there yet. Keep going, press ! to start again, or t for a tip.'
     : 'Your turn. Press t if you want a tip.'
@@ -153,23 +161,26 @@ export const goalTipText = (
   )
   const areKnobsSet =
     knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
-  // An earlier tip may hint at a knob without naming its key, so setting the knobs counts as following it. The last tip
-  // names its keys by convention, so only pressing one of those counts.
-  const isLastTip = tipNumber >= goal.tips.length
-  const hasFollowedTip = hasUsedKeyFromTip(tip, goal, session) || (!isLastTip && areKnobsSet)
-  return hasFollowedTip ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip
+  // Authors name the keys to press in a goal's last tip. The tips before it may only hint at a knob, so they also count
+  // as done once the knobs are right.
+  const mayOnlyHint = tipNumber < goal.tips.length
+  const isTipDone = hasUsedKeyFromTip(tip, goal, session) || (mayOnlyHint && areKnobsSet)
+  return isTipDone ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip
 }
 
 /**
- * Describes what to do next to reach the goal, such as "Press p twice." Null if the goal's solution gives no usable
- * advice. `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
+ * Describes what to do next to reach the goal, such as "Press p twice." Unlike a tip, which the author writes, this
+ * advice is worked out from the goal's solution and the run so far. Null if the solution gives no usable advice.
+ *
+ * `offeredKeys` are the lab's keyboard keys that work on this page. `playbackPhrases` are the words for "play the run",
+ * which differ on an instructor's screen.
  */
 export const describeGoalAdvice = (
   goal: Goal,
   session: LabSession,
   offeredKeys: readonly string[],
-  prompts: LetItRunWording = LEARNER_WORDING,
+  playbackPhrases: LetItRunWording = LEARNER_PHRASES,
 ): string | null => {
   const advice = adviceForGoal(goal, session, offeredKeys)
-  return advice === null ? null : formatAdvice(advice, prompts)
+  return advice === null ? null : formatAdvice(advice, playbackPhrases)
 }

@@ -27,15 +27,16 @@ const predictionTruthEvents = ({ lesson, task }: LessonState, progress: Progress
   const saved = lessonProgress(progress, lesson.id).predictions.get(id)
   const truth = options[task.correctIndex]?.id
   if (saved === undefined || saved.truth !== null || truth === undefined) return []
-  // The journal's format requires an `option` field, so `truth` serves as a placeholder.
+  // Nothing uses `option`, but released versions ignore an event that lacks it, so it gets a copy of `truth`.
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
 }
 
 /**
- * Leaving a group of optional pages at either end returns a learner to the main path, if they have yet to finish it.
- * Returns the index of its first unread page, or else of its last page. Null for an ordinary page turn.
+ * The index of the page to jump to when the learner turns out of a series of optional pages. It is the first page of
+ * the main path that they have not read, or else the main path's last page. Null if the turn needs no jump: it does not
+ * leave such a series, or the lesson is finished.
  */
-const exitPageOfOptionalGroup = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
+const pageToRejoinMainPath = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
   const { status, pagesRead } = lessonProgress(progress, id)
   const [page, next] = [currentPageOf(state), pages[state.page + direction]]
@@ -45,7 +46,7 @@ const exitPageOfOptionalGroup = (state: LessonState, direction: 1 | -1, progress
   return unread < 0 ? main.length - 1 : unread
 }
 
-/** Saves which page the learner is on, so that the lesson can resume there. */
+/** Builds the event that says which page the learner is on. Once the caller saves it, the lesson resumes there. */
 export const progressEventForCurrentPage = (state: LessonState): NewProgressEvent => ({
   kind: 'position',
   lesson: state.lesson.id,
@@ -56,22 +57,26 @@ export const progressEventForCurrentPage = (state: LessonState): NewProgressEven
 
 /**
  * Moves to the next or previous page, and returns the progress events to save. Pages that are left out, as in a short
- * workshop, are passed over. At either end of the lesson, and at the end of its main path, the page does not change,
- * and `goesForwardFromLastPage` or `goesBackFromFirstPage` is set.
+ * workshop, are passed over. A learner who turns out of the optional pages of an unfinished lesson rejoins its main
+ * path.
+ *
+ * If there is no page to turn to, the page stays, and `goesForwardFromLastPage` or `goesBackFromFirstPage` tells the
+ * caller that the learner wants to leave the lesson. The end of the main path counts as a last page.
  */
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTurnResult => {
   const { lesson, lab } = state
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
-  const jumpTarget = exitPageOfOptionalGroup(state, direction, progress)
+  const jumpTarget = pageToRejoinMainPath(state, direction, progress)
   const finish: readonly NewProgressEvent[] = lesson.isExcerpt ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
   if (direction === 1 && jumpTarget === null && isAtEndOfMainPathOrLesson(state))
     return { state, events: [read, ...finish], goesForwardFromLastPage: true }
   let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction
   if (to < 0) return { state, goesBackFromFirstPage: true }
-  const bypassesPreviousPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
-  // An earlier page cannot continue the current run, which shows a later page's events.
+  // A turn backwards drops the current run, which already shows the events of a later page.
   const currentRun = direction === 1 ? state.run : null
+  // The new page may continue the run of the page before it. If the learner jumps over that page, its run is rebuilt.
+  const bypassesPreviousPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
   const runToContinue = bypassesPreviousPage ? inheritedRunWithGoalsSolved(lesson, lab, to) : currentRun
   const turned = initialLessonStateAt(lesson, lab, to, progress, runToContinue)
   const savedQuestions = state.task.kind === 'questions' ? state.task : state.savedQuestions

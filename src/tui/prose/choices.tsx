@@ -19,7 +19,7 @@ interface ChoicesProps {
 }
 
 /** Lists the options that the learner chose. They are not numbered, because the digit keys no longer select them. */
-export const ChosenOptions = ({ options }: Pick<ChoicesProps, 'options'>): ReactNode => {
+export const ChosenOptionList = ({ options }: Pick<ChoicesProps, 'options'>): ReactNode => {
   const { glyph } = useTheme()
   return (
     <Box flexDirection="column" rowGap={1}>

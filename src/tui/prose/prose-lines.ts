@@ -23,6 +23,7 @@ export const withNoBreakSpaces = (text: string): string =>
 export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
   inlines.map(({ text, style, hue }) => ({
     text: withNoBreakSpaces(sanitizeLine(text)),
+    // Only a link to the stage has a `hue`. The link is highlighted in that colour, to match its target.
     ...(style && { style: hue === undefined ? STYLES[style] : (['highlight', hue] as const) }),
   }))
 

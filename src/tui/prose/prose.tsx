@@ -2,6 +2,7 @@ import { Box, Text, Transform } from 'ink'
 import { createContext, memo, type ReactNode, useContext } from 'react'
 import type { InlineText, ProseBlock } from '../../course/lesson/prose.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
+import { sum } from '../../kernel/sum.ts'
 import { paintLines, type TextSpan } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import { PaintedRows } from '../terminal/rows.tsx'
@@ -13,7 +14,10 @@ import { StyledText, useTheme } from './styled-text.tsx'
 // biome-ignore lint/suspicious/noControlCharactersInRegex: styles are escape sequences
 const LEADING_BLANK = /^((?:\x1b\[[0-9;]*m)*) /
 
-/** Removes the space that Ink leaves at the start of a wrapped line, and turns no-break spaces into ordinary ones. */
+/**
+ * Tidies a line that Ink has wrapped, by removing the space that Ink leaves at its start. No-break spaces were needed
+ * only for the wrapping, so they become ordinary again.
+ */
 const tidyLine = (line: string): string => line.replace(LEADING_BLANK, '$1').replaceAll('\u00a0', ' ')
 
 /** Text that wraps like Ink's `Text`, but without the space that Ink leaves at the start of a wrapped line. */
@@ -117,7 +121,8 @@ export const maxProseRows = (blocks: readonly ProseBlock[], columns: number): nu
     if (block.kind === 'list') return block.items.map((item, index) => rowsOf(item, listMarkerOf(block, index).length))
     return rowsOf(block.text, block.margin?.length ?? 0)
   })
-  return rows.reduce((sum, count) => sum + count, blocks.length - 1)
+  const blankRowsBetweenBlocks = blocks.length - 1
+  return sum(rows) + blankRowsBetweenBlocks
 }
 
 /** The text of a page. Memoised, so that it does not render again while only the stage changes. */

@@ -19,10 +19,10 @@ export interface AnswerInput {
   readonly phase: 'answer' | 'submitted'
 }
 
-/** The result of a key press in a question. `answered` is null unless that key submitted the answer. */
+/** The result of a key press in a question. `submission` is null unless that key submitted the answer. */
 export interface AnswerInputUpdate {
   readonly input: AnswerInput
-  readonly answered: { readonly answer: QuizAnswer; readonly certainty: Certainty } | null
+  readonly submission: { readonly answer: QuizAnswer; readonly certainty: Certainty } | null
 }
 
 export const createAnswerInput = (format: AnswerFormat, displayOrder: readonly number[]): AnswerInput => ({
@@ -45,12 +45,12 @@ const answerOf = ({ format, displayOrder, picked, typed }: AnswerInput): QuizAns
   return picked.length === 0 ? null : { kind: 'choices', choices: picked.toSorted((a, b) => a - b) }
 }
 
-const withoutAnswer = (input: AnswerInput): AnswerInputUpdate => ({ input, answered: null })
+const withoutSubmitting = (input: AnswerInput): AnswerInputUpdate => ({ input, submission: null })
 
 const submit = (input: AnswerInput): AnswerInputUpdate => {
   const answer = answerOf(input)
-  if (answer === null) return withoutAnswer(input)
-  return { input: { ...input, phase: 'submitted' }, answered: { answer, certainty: input.certainty } }
+  if (answer === null) return withoutSubmitting(input)
+  return { input: { ...input, phase: 'submitted' }, submission: { answer, certainty: input.certainty } }
 }
 
 /** The keys that mark how certain an answer is. A second press removes the mark. */
@@ -62,17 +62,19 @@ export const CERTAINTY_KEYS = [
 const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {
   const { format, displayOrder, picked } = input
   const option = displayOrder[digit - 1]
-  if (option === undefined) return withoutAnswer(input)
+  if (option === undefined) return withoutSubmitting(input)
   if (format === 'single') return submit({ ...input, picked: [option] })
   if (format === 'multiple') {
     const others = picked.filter(candidate => candidate !== option)
-    return withoutAnswer({ ...input, picked: others.length < picked.length ? others : [...picked, option] })
+    return withoutSubmitting({ ...input, picked: others.length < picked.length ? others : [...picked, option] })
   }
   const next = picked.includes(option) ? input : { ...input, picked: [...picked, option] }
-  return next.picked.length === displayOrder.length ? submit(next) : withoutAnswer(next)
+  return next.picked.length === displayOrder.length ? submit(next) : withoutSubmitting(next)
 }
 
 const NUMBER_KEY = /^[0-9.-]$/
+/** The longest number that the learner can type. It is a rough choice. */
+const MAX_TYPED_CHARACTERS = 12
 
 /** Whether the key marks certainty or is part of a typed number. */
 export const answerInputBindsKey = ({ format }: AnswerInput, key: string): boolean =>
@@ -84,16 +86,18 @@ export const answerInputBindsKey = ({ format }: AnswerInput, key: string): boole
  */
 export const onAnswerInputKey = (input: AnswerInput, key: string): AnswerInputUpdate => {
   const { phase, format } = input
-  if (phase === 'submitted') return withoutAnswer(input)
-  const mark = CERTAINTY_KEYS.find(entry => entry.key === key)?.certainty
-  if (mark !== undefined)
-    return withoutAnswer({ ...input, certainty: mark === input.certainty ? CERTAINTY_FAIRLY_SURE : mark })
+  if (phase === 'submitted') return withoutSubmitting(input)
+  const certainty = CERTAINTY_KEYS.find(entry => entry.key === key)?.certainty
+  if (certainty !== undefined)
+    return withoutSubmitting({ ...input, certainty: certainty === input.certainty ? CERTAINTY_FAIRLY_SURE : certainty })
   if (key === 'enter') return submit(input)
   if (key === 'backspace')
-    return withoutAnswer({ ...input, typed: input.typed.slice(0, -1), picked: input.picked.slice(0, -1) })
+    return withoutSubmitting({ ...input, typed: input.typed.slice(0, -1), picked: input.picked.slice(0, -1) })
   if (format === 'number')
-    return withoutAnswer(
-      NUMBER_KEY.test(key) && input.typed.length < 12 ? { ...input, typed: input.typed + key } : input,
+    return withoutSubmitting(
+      NUMBER_KEY.test(key) && input.typed.length < MAX_TYPED_CHARACTERS
+        ? { ...input, typed: input.typed + key }
+        : input,
     )
-  return /^[1-9]$/.test(key) ? pickOption(input, Number(key)) : withoutAnswer(input)
+  return /^[1-9]$/.test(key) ? pickOption(input, Number(key)) : withoutSubmitting(input)
 }

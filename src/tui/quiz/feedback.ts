@@ -59,8 +59,8 @@ const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[]
   })
 
 /**
- * An option's explanation. If the learner got the option wrong, it starts with a phrase such as "Not quite.", because a
- * ✗ directly before the explanation would seem to mark the explanation as false.
+ * An option's explanation. If the learner got the option wrong, it starts with a phrase such as "Not quite." Callers
+ * may draw the option's ✗ directly before it, and without the phrase the ✗ would seem to mark the explanation as false.
  */
 const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizState): Line => {
   const lead = !right ? 'Not quite. ' : input.format === 'multiple' && !chosen ? 'You left this out. ' : ''
@@ -77,7 +77,8 @@ const drawReviewNotice = (quiz: QuizState, columns: number): LineBlock =>
     : []
 
 /**
- * One block for each explained option: its number, its tick or cross, and the explanation. Wrong choices come first.
+ * One block for each explained option: its number, its tick or cross, and the explanation. The options that the learner
+ * wrongly chose come first.
  */
 const explanationBlocks = (quiz: QuizState, columns: number, theme: Theme): readonly LineBlock[] =>
   gradedOptionsOf(quiz, theme)

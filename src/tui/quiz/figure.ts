@@ -60,7 +60,8 @@ const drawLines = (lines: readonly string[], width: number): readonly Line[] => 
 export const figurePanel = (figure: QuestionFigure, width: number): Panel => {
   if (figure.kind === 'history') return historyPanel(figure.history)
   if (figure.kind === 'lines') return rowsPanel(drawLines(figure.lines, width))
-  // The learner cannot scroll the diagram during a question, so the panel makes room for all its events.
+  // The learner cannot scroll the diagram during a question, so the panel has a row for every event. Two more rows hold
+  // the nodes' names and the messages that are still in flight.
   const rows = figure.events.length + 2
   return { ...spaceTimePanel(figure), heightRange: () => ({ min: rows, max: rows }) }
 }

@@ -6,15 +6,19 @@ import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 
 /**
- * A quiz question whose right answer is known, so that it can be graded. A question of the kind `run` ("what happens in
- * this run?") has become a single-choice question, whose right option was found by simulation.
+ * A quiz question that states its right answer, with the extras that the screen needs to show it. Most questions are
+ * written that way. A question that asks what happens in a run is not, so `toGradableQuestion` first simulates the run
+ * to find the answer.
  */
 export type GradableQuestion = SelfContainedQuestion & {
   readonly figure?: QuestionFigure
   readonly isGenerated?: boolean
-  /** The prediction that this question was made from. Both have their options in the same order. */
+  /**
+   * For a question about a run: the lab's prediction ("what will happen?") from which it was made. Both have their
+   * options in the same order.
+   */
   readonly sourcePrediction?: PredictionQuestion
-  /** Whether to show the options without blank rows between them, to save room. */
+  /** Whether to leave out the blank rows between options. Set for a question that shares the screen with its run. */
   readonly isCompact?: boolean
 }
 

@@ -21,8 +21,8 @@ export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState => 
 }
 
 /**
- * Advances the prediction's run. Playback may stop by itself before the run's end. The run then jumps to the end,
- * because the prediction is about the final state.
+ * Advances the prediction's run. Playback pauses by itself once there is nothing more to see, which may be before the
+ * run's end. The run then jumps to its end, because the prediction is about the final state.
  */
 export const tickQuizPredictionRun = (state: TopicQuizState, elapsedMs: number): TopicQuizState => {
   const { predictionPage } = state

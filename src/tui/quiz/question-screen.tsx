@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import { type ReactNode, useContext } from 'react'
 import { optionTexts } from '../../course/quiz/grade.ts'
 import { type Line, line, paintLines } from '../line.ts'
-import { Choices, ChosenOptions } from '../prose/choices.tsx'
+import { Choices, ChosenOptionList } from '../prose/choices.tsx'
 import { ProseColumnsContext, WrappedText } from '../prose/prose.tsx'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
@@ -64,16 +64,18 @@ const codeOf = (question: GradableQuestion): readonly string[] =>
 
 const needsStage = (question: GradableQuestion): boolean => question.figure !== undefined || codeOf(question).length > 0
 
-/** The greatest width of a question's prose, because longer lines are hard to read. */
-const MAX_COLUMNS = 100
+/** The greatest width of a question and its options. Long lines are hard to read; the number is a rough choice. */
+const MAX_QUESTION_COLUMNS = 100
+/** The blank columns at the screen's edges: one on the left and one on the right. */
+const BOTH_MARGINS_COLUMNS = 2
 
 /**
  * The width of a question's prose. Where the panes are side by side, a question without code or a figure also takes the
- * stage's columns, up to `MAX_COLUMNS`.
+ * stage's columns, up to `MAX_QUESTION_COLUMNS`.
  */
 export const questionProseWidth = (quiz: QuizState, layout: Layout): number =>
   layout.isSideBySide && !needsStage(currentQuizQuestion(quiz))
-    ? Math.min(MAX_COLUMNS, stageStartColumn(layout) + layout.stageColumns - 2)
+    ? Math.min(MAX_QUESTION_COLUMNS, stageStartColumn(layout) + layout.stageColumns - BOTH_MARGINS_COLUMNS)
     : layout.proseColumns
 
 const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
@@ -83,12 +85,12 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
   const textsOf = (options: readonly number[]): readonly string[] => options.map(index => texts[index] ?? '')
   if (question.kind === 'line') return null
   if (question.kind === 'estimate') return <TypedNumber quiz={quiz} question={question} />
-  if (input.phase !== 'answer') return <ChosenOptions options={textsOf(input.picked)} />
+  if (input.phase !== 'answer') return <ChosenOptionList options={textsOf(input.picked)} />
   const chosen = input.picked.map(option => input.displayOrder.indexOf(option))
   const isOrder = input.format === 'order'
   return (
     <>
-      {isOrder && chosen.length > 0 ? <ChosenOptions options={textsOf(input.picked)} /> : null}
+      {isOrder && chosen.length > 0 ? <ChosenOptionList options={textsOf(input.picked)} /> : null}
       <Choices
         options={textsOf(input.displayOrder)}
         chosen={isOrder ? [] : chosen}
@@ -101,15 +103,16 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
 }
 
 /**
- * The default rows for a question, at any screen size: what is left below a lesson's heading at 80x24 (side by side)
- * and at 60x18 (single pane).
+ * The rows that a question on a lesson's page can count on, below the page's title. They are measured at 80x24 for
+ * panes side by side, and at 60x18 for a single pane.
  */
-const LESSON_PROSE_ROWS = { sideBySide: 17, singlePane: 12 }
+const ROWS_BELOW_PAGE_TITLE = { sideBySide: 17, singlePane: 12 }
 
 interface QuestionProseProps {
   readonly quiz: QuizState
   readonly isSideBySide: boolean
   readonly isRunOnStage?: boolean
+  /** The rows that an answered question may fill (default: what it can count on in a lesson). */
   readonly rows?: number
 }
 
@@ -123,7 +126,7 @@ export const QuestionProse = ({
   quiz,
   isSideBySide,
   isRunOnStage = false,
-  rows = isSideBySide ? LESSON_PROSE_ROWS.sideBySide : LESSON_PROSE_ROWS.singlePane,
+  rows = isSideBySide ? ROWS_BELOW_PAGE_TITLE.sideBySide : ROWS_BELOW_PAGE_TITLE.singlePane,
 }: QuestionProseProps): ReactNode => {
   const theme = useTheme()
   const columns = useContext(ProseColumnsContext)

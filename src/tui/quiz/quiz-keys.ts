@@ -29,7 +29,10 @@ import { paginateWeakLessons } from './topic-result.ts'
 
 /**
  * Passes a key press to the current question's input. If the key submits the answer, `events` has the progress event
- * that saves it under `ownerId` (see `ownerIdOfQuestion`). Keys are ignored while an answer is being saved.
+ * for the caller to save. Keys are ignored while an answer is being saved.
+ *
+ * `ownerId` names the lesson, track or generator that the question comes from. The event calls it `lesson` in every
+ * case.
  */
 export const onCurrentQuestionKey = (
   quiz: QuizState,
@@ -38,11 +41,11 @@ export const onCurrentQuestionKey = (
   progress: Progress,
 ): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
   if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
-  const { input, answered } = onAnswerInputKey(quiz.input, key)
-  const next: QuizState = { ...quiz, input, answerBeingSaved: answered }
-  if (answered === null) return { quiz: next, events: [] }
+  const { input, submission } = onAnswerInputKey(quiz.input, key)
+  const next: QuizState = { ...quiz, input, answerBeingSaved: submission }
+  if (submission === null) return { quiz: next, events: [] }
   const question = currentQuizQuestion(quiz)
-  const { right } = gradeAnswer(question, answered.answer)
+  const { right } = gradeAnswer(question, submission.answer)
   const attempt = countQuestionAttempts(progress, ownerId, question) + 1
   return {
     quiz: next,
@@ -51,7 +54,7 @@ export const onCurrentQuestionKey = (
         kind: 'answered',
         lesson: ownerId,
         item: question.id,
-        ...answered,
+        ...submission,
         right,
         attempt,
         ...(quiz.id && { quiz: quiz.id }),
@@ -65,10 +68,8 @@ export const QUIZ_ROUND_KEY = 'r'
 /** The key that asks the wrongly answered questions again once a quiz is over. */
 export const QUIZ_RETRY_KEY = '!'
 
-export const topicQuizBindsKey = ({ currentQuestion }: TopicQuizState, id: string): boolean =>
-  id === QUIZ_ROUND_KEY ||
-  id === QUIZ_RETRY_KEY ||
-  (currentQuestion !== null && answerInputBindsKey(currentQuestion.input, id))
+export const topicQuizBindsKey = ({ currentQuestion: quiz }: TopicQuizState, id: string): boolean =>
+  id === QUIZ_ROUND_KEY || id === QUIZ_RETRY_KEY || (quiz !== null && answerInputBindsKey(quiz.input, id))
 
 const withQuestionLoading = (state: TopicQuizState): ScreenTransition<TopicQuizState> => ({
   state,
@@ -103,21 +104,20 @@ export const onTopicQuizKey = (
   const { course, progress } = context
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
     return withQuestionLoading(startOrResumeQuizRound(state.topic, course, progress))
-  if (state.currentRef === null) return onResultKey(state, key, context)
+  const { currentRef, currentQuestion: quiz } = state
+  const isOnResultScreen = currentRef === null
+  if (isOnResultScreen) return onResultKey(state, key, context)
   if (action === 'leave') {
     // If anything has been answered, the learner sees their score before they leave.
     const stopped = stopTopicQuiz(state, progress)
     return firstTryResults(stopped).length > 0 ? { state: stopped } : { state, leaves: 'back' }
   }
-  if (state.currentQuestion === null) return { state }
-  if (state.currentQuestion.feedback === null) {
-    const { quiz, events } = onCurrentQuestionKey(
-      state.currentQuestion,
-      id,
-      ownerIdOfQuestion(state.currentRef),
-      progress,
-    )
-    return { state: { ...state, currentQuestion: quiz }, events }
+  const isQuestionLoading = quiz === null
+  if (isQuestionLoading) return { state }
+  const isUnanswered = quiz.feedback === null
+  if (isUnanswered) {
+    const next = onCurrentQuestionKey(quiz, id, ownerIdOfQuestion(currentRef), progress)
+    return { state: { ...state, currentQuestion: next.quiz }, events: next.events }
   }
   if (id === 'space') return { state: playQuizPredictionRun(state) }
   if (action !== 'next') return { state }

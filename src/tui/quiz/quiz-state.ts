@@ -66,10 +66,11 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
   const count = optionTexts(question).length
   if (question.kind === 'line')
     return question.options.toSorted((a, b) => a.line - b.line).map(option => question.options.indexOf(option))
-  const orderOnLessonPage =
-    question.sourcePrediction && question.id === predictionQuestionId(question.sourcePrediction.id)
-      ? shuffledOrder(count, question.sourcePrediction.id)
-      : []
+  // The review asks a lesson's predictions again as questions. The learner has then seen the options once already, in
+  // the order of the page on which they predicted.
+  const { sourcePrediction: prediction } = question
+  const isRepeatedPrediction = prediction !== undefined && question.id === predictionQuestionId(prediction.id)
+  const orderOnLessonPage = isRepeatedPrediction ? shuffledOrder(count, prediction.id) : []
   const previousOrder = timesAsked === 0 ? orderOnLessonPage : optionOrderOf(question, timesAsked - 1)
   // Whether an ordering question would start out nearly sorted: more than half of the steps that have a successor are
   // directly followed by it.
@@ -77,6 +78,7 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
     question.kind === 'order' &&
     2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1
   const shuffled = shuffledOrder(count, timesAsked === 0 ? question.id : `${timesAsked} ${question.id}`)
+  // The shuffle may happen to be unsuitable, so a few simple rearrangements of it serve as fallbacks.
   const rotated = [...shuffled.slice(1), ...shuffled.slice(0, 1)]
   const candidates = [shuffled, shuffled.toReversed(), rotated, rotated.toReversed()]
   return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, previousOrder)) ?? shuffled

@@ -27,16 +27,20 @@ import { drawTopicQuizResult, paginateWeakLessons } from './topic-result.ts'
  * result screen.
  */
 const titleOf = ({ topic, currentRef, resultsBeforeRetry }: TopicQuizState): string => {
-  if (currentRef !== null && resultsBeforeRetry !== undefined) return 'Your mistakes again'
-  return currentRef !== null && topic.handWrittenSets.length === 1 ? 'Quiz' : topic.title
+  const isOnResultScreen = currentRef === null
+  if (isOnResultScreen) return topic.title
+  if (resultsBeforeRetry !== undefined) return 'Your mistakes again'
+  // Each lesson contributes one set of questions.
+  const isOnOneLesson = topic.handWrittenSets.length === 1
+  return isOnOneLesson ? 'Quiz' : topic.title
 }
 
 /** Names the lesson that teaches the current question, if any. Null until the question is answered. */
 const describeTeachingLesson = (
-  { currentRef, currentQuestion }: TopicQuizState,
+  { currentRef, currentQuestion: quiz }: TopicQuizState,
   { course }: ScreenContext,
 ): string | null => {
-  if (currentRef === null || !currentQuestion?.feedback) return null
+  if (currentRef === null || !quiz?.feedback) return null
   const { title, page } = whereQuestionIsTaught(course, currentRef)
   // If no page teaches the question, `title` only names the lesson or track whose quiz holds it.
   return page === undefined ? null : `From the lesson "${sanitizeLine(title)}"`
@@ -53,13 +57,13 @@ const resultKeyHints = (state: TopicQuizState, context: ScreenContext): readonly
 }
 
 const commonKeyHintsOf = (state: TopicQuizState): readonly KeyHint[] => {
-  const { currentQuestion, currentRef, predictionPage } = state
+  const { currentQuestion: quiz, currentRef, predictionPage } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   if (currentRef === null) return [...round, { key: 'enter', label: 'leave the quiz' }]
   const stop = { key: 'esc', label: 'stop for now' }
-  if (currentQuestion === null) return [stop]
-  return currentQuestion.feedback === null
-    ? [...keyHintsForSubmitting(currentQuestion), ...round, stop]
+  if (quiz === null) return [stop]
+  return quiz.feedback === null
+    ? [...keyHintsForSubmitting(quiz), ...round, stop]
     : [{ key: 'enter', label: predictionPage ? 'explain' : 'next' }, stop]
 }
 
@@ -73,7 +77,7 @@ const roundLabel = (state: TopicQuizState): string => {
  * come from, such as a track, a lesson, a route or the spaced-repetition review.
  */
 export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQuizState>): ReactNode => {
-  const { currentQuestion, currentRef, questionRefs, topic, predictionPage, questionIndex } = state
+  const { currentQuestion: quiz, currentRef, questionRefs, topic, predictionPage, questionIndex } = state
   const { size, theme } = context
   const layout = layoutOf(size)
   const position = `question ${questionIndex + 1}${questionRefs.length > 0 ? ` of ${questionRefs.length}` : ''}`
@@ -95,20 +99,20 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
         keys={resultKeyHints(state, context)}
       />
     )
-  if (currentQuestion === null)
+  if (quiz === null)
     return <Screen {...common} prose={<StyledText style="dim">Preparing the run.</StyledText>} keys={[]} />
   return (
     <Screen
       {...common}
       prose={
         <QuestionProse
-          quiz={currentQuestion}
+          quiz={quiz}
           isSideBySide={layout.isSideBySide}
           rows={layout.rows}
           isRunOnStage={predictionPage !== undefined}
         />
       }
-      proseColumns={predictionPage ? layout.proseColumns : questionProseWidth(currentQuestion, layout)}
+      proseColumns={predictionPage ? layout.proseColumns : questionProseWidth(quiz, layout)}
       aside={
         predictionPage?.task.kind === 'predict'
           ? predictionPage.task.knobSummary
@@ -117,13 +121,9 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
       stage={
         predictionPage
           ? drawLessonStage(predictionPage, currentPageOf(predictionPage), size, theme)
-          : drawQuestionStage(currentQuestion, layout, theme)
+          : drawQuestionStage(quiz, layout, theme)
       }
-      keys={
-        predictionPage && currentQuestion.feedback
-          ? [{ key: 'space', label: 'play the run again' }]
-          : questionKeyHints(currentQuestion)
-      }
+      keys={predictionPage && quiz.feedback ? [{ key: 'space', label: 'play the run again' }] : questionKeyHints(quiz)}
     />
   )
 }

@@ -18,9 +18,9 @@ import type { GradableQuestion } from './gradable-question.ts'
 import { countQuestionAttempts, currentQuizQuestion, type QuizState, startQuiz } from './quiz-state.ts'
 
 /**
- * What the `load-question` effect yields: a question with what is needed to show it. For a prediction, `predictionPage`
- * is the lesson opened at the page that asks it, or at a made-up page if none does, so that the run can be played
- * beside the question.
+ * What the `load-question` effect yields: a question with what is needed to show it. A prediction also needs its run on
+ * the stage, and only a lesson can draw that. So `predictionPage` is the state of its lesson, opened at a page that
+ * asks the prediction. If the lesson has no such page, one is added.
  */
 export type LoadedQuestion = GradableQuestion & { readonly predictionPage?: LessonState }
 
@@ -30,7 +30,10 @@ export type LoadedQuestion = GradableQuestion & { readonly predictionPage?: Less
  */
 export interface TopicQuizState {
   readonly topic: QuizTopic
-  /** Names this quiz in saved answers, such as `cap` (the topic's full quiz), `cap#2` (a round) or `retry`. */
+  /**
+   * Names this quiz in saved answers. For the topic `cap`, it is `cap` in a quiz of all the questions, `cap#2` in the
+   * second short round of a few of them, and `retry` in a second try at the mistakes.
+   */
   readonly id: string
   /** Identifies the questions to ask, in order. Empty in an endless quiz of generated questions. */
   readonly questionRefs: readonly QuestionRef[]
@@ -42,7 +45,7 @@ export interface TopicQuizState {
    * Null while that question is loading, and on the result screen.
    */
   readonly currentQuestion: QuizState | null
-  /** For a prediction, the lesson page whose stage is shown beside the question. */
+  /** For a prediction: its lesson, opened at the page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
   /**
    * The results of the questions that the learner has moved past. The list is emptied when a retry of the mistakes
@@ -51,7 +54,7 @@ export interface TopicQuizState {
   readonly results: readonly TopicAnswerResult[]
   /** The results from before the learner retried their mistakes. Absent until they start a retry. */
   readonly resultsBeforeRetry?: readonly TopicAnswerResult[]
-  /** Which page of the result screen's "Weak topics" list is shown, counting from 0. */
+  /** The result screen lists the lessons with a mistake, a page at a time. This is the page shown, counting from 0. */
   readonly weakLessonsPage: number
 }
 
@@ -80,8 +83,8 @@ const questionRefAt = (
   (questionRefs.length > 0 ? questionRefs[index] : generatedQuestionRefAt(topic, index, progress)) ?? null
 
 /**
- * The initial state of a quiz of the questions that `questionRefs` identifies or, if there are none, of an endless quiz
- * of the topic's generated questions. The first question still has to be loaded, with `effectsToLoadQuestion`.
+ * The initial state of a quiz that asks `questionRefs`. An empty list makes it an endless quiz of the topic's generated
+ * questions. The first question still has to be loaded, with `effectsToLoadQuestion`.
  */
 export const initialTopicQuizState = (
   topic: QuizTopic,
@@ -117,9 +120,10 @@ export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): Top
     progress,
     latestAnswers.map(answer => toScorableAnswer(answer).questionRef),
   )
-  return remaining.length === 0
-    ? initialTopicQuizState(topic, progress, remainingTopicQuestions(topic, progress))
-    : resumeWithAnswers(topic, progress, latestAnswers, remaining)
+  if (remaining.length > 0) return resumeWithAnswers(topic, progress, latestAnswers, remaining)
+  // Nothing is left to resume, so the quiz starts over.
+  const allQuestions = remainingTopicQuestions(topic, progress)
+  return initialTopicQuizState(topic, progress, allQuestions)
 }
 
 /** Starts or resumes a round: a short quiz of `QUESTIONS_PER_ROUND` of a large topic's questions. */
@@ -144,12 +148,14 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
 }
 
 /**
- * Whether the learner can start a round now, that is, a short quiz of a few questions. Only a large topic has rounds.
+ * Whether the learner can start a round, that is, a short quiz of `QUESTIONS_PER_ROUND` questions. Only a topic with
+ * more questions than that has rounds. One can start from the result screen, or replace the full quiz as long as no
+ * half-entered answer would be lost.
  */
-export const canStartQuizRound = ({ topic, id, currentRef, currentQuestion }: TopicQuizState): boolean => {
+export const canStartQuizRound = ({ topic, id, currentRef, currentQuestion: quiz }: TopicQuizState): boolean => {
   const isOnResultScreen = currentRef === null
   const isFullQuiz = id === topic.id
-  const isQuestionUntouched = currentQuestion !== null && isAnswerInputEmpty(currentQuestion.input)
+  const isQuestionUntouched = quiz !== null && isAnswerInputEmpty(quiz.input)
   return topic.hasRounds === true && (isOnResultScreen || (isFullQuiz && isQuestionUntouched))
 }
 
@@ -168,24 +174,23 @@ export const withLoadedQuestion = (
   progress: Progress,
 ): TopicQuizState => {
   if (!isLoadingQuestion(state, ref)) return state
-  const timesAsked = [countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)]
-  return {
-    ...state,
-    currentQuestion:
-      startQuiz([{ ...question, isGenerated: ref.kind === 'generated' }], { id: state.id, timesAsked }) ?? null,
-    predictionPage: question.predictionPage,
-  }
+  const asked = { ...question, isGenerated: ref.kind === 'generated' }
+  const attempts = countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)
+  // The code that asks and grades questions works on a quiz, so this question becomes a quiz of its own.
+  const quiz = startQuiz([asked], { id: state.id, timesAsked: [attempts] }) ?? null
+  return { ...state, currentQuestion: quiz, predictionPage: question.predictionPage }
 }
 
 /** Moves from an answered question to the next one, or to the result screen. */
 export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => {
-  const { topic, questionRefs, currentRef, currentQuestion } = state
-  if (currentRef === null || currentQuestion === null) return state
+  const { topic, questionRefs, currentRef, currentQuestion: quiz } = state
+  if (currentRef === null || quiz === null) return state
   const questionIndex = state.questionIndex + 1
-  const results = currentQuestion.results.map(result => ({
+  // This list has one entry, since the inner quiz has one question.
+  const results = quiz.results.map(result => ({
     ...result,
     questionRef: currentRef,
-    misconceptions: result.right ? [] : misconceptionsOf(currentQuestion),
+    misconceptions: result.right ? [] : misconceptionsOf(quiz),
   }))
   return {
     ...state,
@@ -205,8 +210,8 @@ export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQ
 })
 
 /**
- * The id of the lesson or track that holds the question, or a made-up id for a generated question. The journal saves
- * all three in an answer's `lesson` field.
+ * The id under which answers to the question are saved, in their `lesson` field. It names the lesson or track that
+ * holds the question. A generated question has neither, and gets a stand-in such as `runs/linearizable`.
  */
 export const ownerIdOfQuestion = (ref: QuestionRef): string =>
   ref.kind === 'hand-written' ? ref.ownerId : pseudoLessonIdFor(ref.generatedKind)

@@ -21,6 +21,9 @@ import { headingWithBlocksThatFit, joinWithBlankRows, type LineBlock, takeBlocks
 import { drawCorrectlyAnsweredQuestions, formatScore } from './result.tsx'
 import { firstTryResults, rankedMisconceptions, type TopicQuizState } from './topic-quiz.ts'
 
+/** The smallest screen that lists nine lessons at a time. It is what tmux leaves of an 80x24 terminal. */
+const MIN_SIZE_FOR_NINE_LESSONS: Size = { columns: 80, rows: 23 }
+
 /**
  * Splits the lessons with a mistake, the weakest first, into pages for the result screen. A page has nine lessons, one
  * for each digit key, or three on a small screen. `current` is the index of the page that is shown.
@@ -30,7 +33,8 @@ export const paginateWeakLessons = (
   { course, size }: ScreenContext,
 ): { readonly pages: readonly (readonly LessonOrTrackScore[])[]; readonly current: number } => {
   const weak = weakLessonScores(lessonScores(course, firstTryResults(state)))
-  const pageSize = size.columns >= 80 && size.rows >= 23 ? 9 : 3
+  const isSmall = size.columns < MIN_SIZE_FOR_NINE_LESSONS.columns || size.rows < MIN_SIZE_FOR_NINE_LESSONS.rows
+  const pageSize = isSmall ? 3 : 9
   const pages = weak.flatMap((_, index) => (index % pageSize === 0 ? [weak.slice(index, index + pageSize)] : []))
   return { pages, current: Math.min(state.weakLessonsPage, Math.max(0, pages.length - 1)) }
 }
@@ -54,11 +58,10 @@ const formatScoresByCertainty = (answers: readonly ScorableAnswer[]): readonly s
  */
 const endsRoute = ({ topic }: TopicQuizState, { course, progress }: ScreenContext): boolean => {
   const route = findRoute(course, topic.id)
-  return (
-    route !== undefined &&
-    routePageToContinue(route, progress) === null &&
-    statusOfRoute(route, progress) === 'finished'
-  )
+  if (route === undefined) return false
+  const hasReadLastPage = routePageToContinue(route, progress) === null
+  const hasCompletedQuiz = statusOfRoute(route, progress) === 'finished'
+  return hasReadLastPage && hasCompletedQuiz
 }
 
 const drawScore = (state: TopicQuizState, columns: number): LineBlock => {
@@ -112,8 +115,12 @@ const drawWeakLessons = (state: TopicQuizState, context: ScreenContext, table: T
 }
 
 /**
- * Lists the lessons on which every answer in this quiz (`scores`) was right, and marks those that seem safe to skip.
- * Only `skipCandidates`, which come from `perfectScoresOfUnstartedLessons`, can be marked.
+ * Lists the lessons on which every answer in this quiz (`scores`) was right, and marks those that the learner might
+ * skip.
+ *
+ * `skipCandidates` are the lessons that they have not started, and on which they have never missed or guessed a
+ * question. Those scores also count earlier quizzes. A candidate is marked once it has
+ * `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` right answers.
  */
 const drawFlawlessLessons = (
   scores: readonly LessonOrTrackScore[],

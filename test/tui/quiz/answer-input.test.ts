@@ -4,7 +4,7 @@ import { type AnswerInput, createAnswerInput, onAnswerInputKey } from '../../../
 const pressed = (input: AnswerInput, keys: string): ReturnType<typeof onAnswerInputKey> =>
   keys
     .split(' ')
-    .reduce((asked, key) => onAnswerInputKey(asked.input, key), { input, answered: null } as ReturnType<
+    .reduce((asked, key) => onAnswerInputKey(asked.input, key), { input, submission: null } as ReturnType<
       typeof onAnswerInputKey
     >)
 
@@ -16,7 +16,7 @@ describe('a question', () => {
     ['s g 1', 1],
     ['s s 1', 2],
   ])('is answered by the keys %s with the certainty %i', (keys, certainty) => {
-    expect(pressed(createAnswerInput('single', [2, 0, 1]), keys).answered).toEqual({
+    expect(pressed(createAnswerInput('single', [2, 0, 1]), keys).submission).toEqual({
       answer: { kind: 'choices', choices: [2] },
       certainty,
     })
@@ -25,19 +25,19 @@ describe('a question', () => {
   it('takes nothing that was not chosen, and no second answer', () => {
     expect(pressed(createAnswerInput('single', [0, 1, 2]), 's down 4 enter').input.phase).toBe('answer')
     const afterSecondAnswer = pressed(createAnswerInput('single', [0, 1, 2]), '1 2')
-    expect(afterSecondAnswer.answered).toBeNull()
+    expect(afterSecondAnswer.submission).toBeNull()
     expect(afterSecondAnswer.input.picked).toEqual([0])
   })
 
   it('with several answers is done with enter', () => {
-    expect(pressed(createAnswerInput('multiple', [0, 1, 2]), '3 1 2 1 enter').answered?.answer).toEqual({
+    expect(pressed(createAnswerInput('multiple', [0, 1, 2]), '3 1 2 1 enter').submission?.answer).toEqual({
       kind: 'choices',
       choices: [1, 2],
     })
   })
 
   it('about an order is complete when every step has its place', () => {
-    expect(pressed(createAnswerInput('order', [1, 0, 2]), '2 2 1 3').answered?.answer).toEqual({
+    expect(pressed(createAnswerInput('order', [1, 0, 2]), '2 2 1 3').submission?.answer).toEqual({
       kind: 'order',
       order: [0, 1, 2],
     })
@@ -45,7 +45,7 @@ describe('a question', () => {
 
   it('about a number takes one', () => {
     expect(pressed(createAnswerInput('number', []), 'enter').input.phase).toBe('answer')
-    expect(pressed(createAnswerInput('number', []), '1 2 backspace 5 enter').answered?.answer).toEqual({
+    expect(pressed(createAnswerInput('number', []), '1 2 backspace 5 enter').submission?.answer).toEqual({
       kind: 'number',
       value: 15,
     })
