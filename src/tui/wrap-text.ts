@@ -39,8 +39,9 @@ const splitLongWord = (word: Word, width: number): Word[] => {
     const parts: Word[] = []
     let rest = span.text
     while (rest !== '') {
-      // If not even one character fits, two code units are taken anyway, so that the loop advances.
-      const text = takeColumns(rest, width) || rest.slice(0, 2)
+      // A wide character does not fit in a row of one column. It is taken anyway, so that the loop advances.
+      const [firstCharacter = rest] = rest
+      const text = takeColumns(rest, width) || firstCharacter
       parts.push({ spans: [{ ...span, text }], width: stringWidth(text) })
       rest = rest.slice(text.length)
     }
@@ -95,10 +96,14 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
 const spaceBetween = (before: TextSpan | undefined, after: TextSpan | undefined): TextSpan =>
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
 
+/** Wraps text to fill the rest of each row after the indent, even beyond `MAX_PROSE_COLUMNS`. */
+const wrapBesideIndent = (text: Line, columns: number, indent: number): Line[] =>
+  wrapText(text, columns - indent, Number.POSITIVE_INFINITY)
+
 /** Wraps text after `prefix`, which keeps its own styles. Later rows are indented by the prefix's width. */
 export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line[] => {
   const indent = lineWidth(prefix)
-  return wrapText(text, columns - indent, columns).map((row, index) => [
+  return wrapBesideIndent(text, columns, indent).map((row, index) => [
     ...(index === 0 ? prefix : line(' '.repeat(indent))),
     ...row,
   ])
@@ -106,7 +111,7 @@ export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line
 
 /** Wraps text with a dim `marker`, such as a bullet or a time, before its first row. Later rows are indented. */
 export const wrapWithHangingMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
-  wrapText(text, columns - indent, columns).map((row, at) => [
+  wrapBesideIndent(text, columns, indent).map((row, at) => [
     { text: at === 0 ? marker : ' '.repeat(indent), style: 'dim' },
     ...row,
   ])

@@ -23,6 +23,10 @@ describe('wrap', () => {
     expect(texts(wrapText('abcdefgh ij', 3))).toEqual(['abc', 'def', 'gh', 'ij'])
   })
 
+  it('gives each wide character a row of its own if only one column is left', () => {
+    expect(texts(wrapText('日本語😀', 1))).toEqual(['日', '本', '語', '😀'])
+  })
+
   it('keeps the styles of words, and words that change style inside', () => {
     const prose = [{ text: 'a ' }, { text: 'bold', style: 'strong' }, { text: '. end' }] as const
     expect(wrapText(prose, 20)).toEqual([
