@@ -3,7 +3,8 @@ import { ASCII_GLYPHS, type Glyphs, toAscii, UNICODE_GLYPHS } from './glyphs.ts'
 import { stringWidth } from './width.ts'
 
 /**
- * The meaning of a piece of text. The theme decides how it looks.
+ * A named way to draw text. Most tones say what the text means, and the theme picks a colour or weight for that.
+ *
  * - `ok`, `unknown`, `bad`: outcomes and verdicts
  * - `fresh`: just changed (bold)
  * - `dim`: past or secondary, such as a caption
@@ -13,10 +14,8 @@ import { stringWidth } from './width.ts'
  * - `strong`: emphasised in prose
  * - `message`: a message between nodes
  * - `highlight`: mentioned by the page's text
- * - `filled`: turns the colour of the tone that it is combined with into the background
+ * - `filled`: on a coloured background, so `['ok', 'filled']` is black text on green
  * - a `CategoricalColour`: a colour that tells one value, term or version from another
- *
- * A lab's panels may use only some of these tones (`Tint` in lab/panels/label.ts).
  */
 export type Tone =
   | 'plain'
@@ -101,6 +100,7 @@ export interface Theme {
   paint(style: Style, text: string): string
 }
 
+/** A style is one tone, such as `'dim'`, or a list of tones. This returns it as a list in either case. */
 export const tonesOfStyle = (style: Style): readonly Tone[] => (typeof style === 'string' ? [style] : style)
 
 /**
@@ -117,7 +117,7 @@ export const prominenceOf = (style: Style): number => {
 
 const isIntensity = (code: number): boolean => code === 1 || code === 2
 const isColour = (code: number): boolean => code >= 30
-/** Text colours are 30 to 37 and 90 to 97, and the matching bright backgrounds are 100 to 107. */
+/** Converts the SGR code of a text colour (30 to 37, or 90 to 97) to that of its bright background (100 to 107). */
 const brightBackgroundOf = (colour: number): number => 100 + (colour % 10)
 
 /**

@@ -39,8 +39,10 @@ export const endOfControlSequence = (text: string, start: number): number => {
   if (text.charCodeAt(start) !== ESC || text.charCodeAt(start + 1) !== BRACKET) return -1
   for (let i = start + 2; i < text.length; i++) {
     const unit = text.charCodeAt(i)
-    if (unit >= 0x40 && unit <= 0x7e) return i + 1
-    if (unit < 0x20 || unit > 0x3f) return -1
+    const isFinalByte = unit >= 0x40 && unit <= 0x7e
+    if (isFinalByte) return i + 1
+    const isParameterOrIntermediateByte = unit >= 0x20 && unit <= 0x3f
+    if (!isParameterOrIntermediateByte) return -1
   }
   return -1
 }

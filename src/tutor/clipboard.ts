@@ -36,7 +36,7 @@ const writeInBackground = (text: string): Promise<boolean> =>
   new Promise<boolean>(resolve => {
     const writer = spawn(process.execPath, [fileURLToPath(import.meta.url), '--write-clipboard'], {
       stdio: ['pipe', 'ignore', 'ignore'],
-      // On Windows, the PowerShell that a detached process starts would open a window.
+      // On Windows tinyclip runs PowerShell, which would open a window if the writer were detached.
       detached: process.platform !== 'win32',
       windowsHide: true,
     })

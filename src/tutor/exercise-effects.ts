@@ -33,10 +33,12 @@ export interface ExerciseEffectContext {
 
 const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence: text && sanitizeLine(text) })
 
+/** A solution file states the task in its header comment. This notice warns if that comment is out of date. */
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedInstructions(exercise, text)) return null
-  // If the file is untouched, the screen already shows the task, so suggest a reset, which loses nothing.
+  // `!` resets the file to the current starter, which loses nothing if the learner has not edited the file. `r` only
+  // shows the current task, which an exercise with an unedited file does anyway when it opens.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }

@@ -10,17 +10,17 @@ import { DEFAULT_WORKSPACE_NAME } from '../exercise/judging-setup.ts'
 import { learnerSolutionPath } from '../exercise/workspace.ts'
 import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
 
-/** The folder for an exercise's files, and whether the learner last worked on the exercise somewhere else. */
+/** The folder in which an exercise would open, and what to do if the learner last worked on it in another folder. */
 export interface ExerciseLocation {
   readonly folder: string
   /**
-   * The path of the learner's most recently edited solution, or null if that is in `folder` or there is none. The
-   * search covers the recently used folders, and `netsplit-exercises` in or above the current folder.
+   * The path of the learner's most recently edited solution, if it is in another folder than `folder`. Otherwise null.
+   * The search covers the recently used folders, and `netsplit-exercises` in or above the current folder.
    */
   readonly newerFileElsewhere: string | null
   /**
-   * Whether to ask the learner, before anything is written, to choose between `folder` and `newerFileElsewhere`. They
-   * are not asked if they have already edited a solution in `folder`, or have already chosen `folder`.
+   * Whether the learner has to choose between `folder` and `newerFileElsewhere` before the exercise can open. False if
+   * they have already edited a solution in `folder`, or have already chosen `folder`.
    */
   readonly needsChoice: boolean
 }
@@ -37,10 +37,10 @@ interface LocationOptions {
   readonly interactive: boolean
 }
 
-/** Searches upwards, starting with `folder` itself. */
-const findEnclosingSolutionsFolder = (folder: string): string | null => {
+/** The nearest folder named `netsplit-exercises`, searching upwards from `folder` itself. */
+const findEnclosingExerciseFolder = (folder: string): string | null => {
   if (basename(folder) === DEFAULT_WORKSPACE_NAME) return folder
-  return dirname(folder) === folder ? null : findEnclosingSolutionsFolder(dirname(folder))
+  return dirname(folder) === folder ? null : findEnclosingExerciseFolder(dirname(folder))
 }
 
 /** An absolute path as the learner would type it: relative if it is in or below the current folder. */
@@ -52,25 +52,30 @@ const shortPath = (path: string): string => {
 /**
  * Decides in which folder an exercise opens, without writing anything. The default is `netsplit-exercises` in the
  * current folder. An interactive user who is already inside a folder of that name gets that folder instead.
+ *
+ * Unless a folder is `chosen`, it also looks for a more recently edited solution in the learner's other exercise
+ * folders. The caller can then ask whether to continue that one.
  */
 export const resolveExerciseLocation = (
   exercise: Exercise,
   { chosen, configDir, interactive }: LocationOptions,
 ): ExerciseLocation => {
   if (chosen !== undefined) return { folder: chosen, newerFileElsewhere: null, needsChoice: false }
-  const enclosingWorkspace = findEnclosingSolutionsFolder(resolve())
+  const enclosingFolder = findEnclosingExerciseFolder(resolve())
   // A non-interactive caller, such as a shell script, expects the files below its current folder. So a
   // `netsplit-exercises` folder further up is used only for an interactive user.
-  const folder = interactive && enclosingWorkspace !== null ? shortPath(enclosingWorkspace) : DEFAULT_WORKSPACE_NAME
+  const folder = interactive && enclosingFolder !== null ? shortPath(enclosingFolder) : DEFAULT_WORKSPACE_NAME
   const recentFolders = configDir === null ? [] : readRecentExerciseFolders(configDir)
   const newerFileElsewhere = findNewerSolutionElsewhere(exercise, folder, [
     ...recentFolders,
     DEFAULT_WORKSPACE_NAME,
-    ...(enclosingWorkspace === null ? [] : [enclosingWorkspace]),
+    ...(enclosingFolder === null ? [] : [enclosingFolder]),
   ])
   if (newerFileElsewhere === null) return { folder, newerFileElsewhere, needsChoice: false }
+  // If the learner last opened an exercise in `folder`, and this exercise has a file there, that counts as a choice.
+  const [lastOpenedFolder] = recentFolders
   const hasChosenHere =
-    recentFolders[0] === canonicalFolderPath(folder) && existsSync(learnerSolutionPath(exercise, folder))
+    lastOpenedFolder === canonicalFolderPath(folder) && existsSync(learnerSolutionPath(exercise, folder))
   const needsChoice = interactive && !hasChosenHere && findEditedSolution(exercise, folder) === null
   return { folder, newerFileElsewhere: shortPath(newerFileElsewhere), needsChoice }
 }

@@ -7,13 +7,16 @@ import { noticeAfterCopy } from '../tui/share/copy-notice.ts'
 import { exportRunForSharing } from '../tui/share/share-run.ts'
 
 /**
- * Exports the run that the run code `code` describes to a new, numbered file in `folder`. Returns a notice that gives
- * the file's name, or says why it failed. The format `summary` is plain text, and also goes to the clipboard.
+ * Exports the run that the run code `code` describes to a new, numbered file in the current folder. Returns a notice
+ * that gives the file's name, or says why it failed. Only tests pass `currentFolder`.
+ *
+ * The format `summary` is the run's main sentences in plain text, which also go to the clipboard. `showList` names the
+ * parts of the stage that an animated format shows, such as `map` and `story`.
  */
 export const exportRunToFile = async (
   { lab, code, format, showList }: Extract<AppEffect, { readonly type: 'export-run' }>,
   copy: (text: string) => Promise<boolean>,
-  folder = '.',
+  currentFolder = '.',
 ): Promise<string> => {
   const text = exportRunForSharing(lab, parseRunCode(code), format, showList)
   const isText = format === 'summary'
@@ -21,7 +24,7 @@ export const exportRunToFile = async (
   for (let number = 1; ; number++) {
     const name = `netsplit-${parse(lab.id).name.replace(/[^\p{L}\p{N}_]+/gu, '-')}-${number}.${isText ? 'txt' : format}`
     try {
-      await writeFileDurably(join(folder, name), text)
+      await writeFileDurably(join(currentFolder, name), text)
       const saved = `Saved as ${name} in the current folder.`
       return copying === null ? saved : `${noticeAfterCopy(await copying)} ${saved}`
     } catch (error) {

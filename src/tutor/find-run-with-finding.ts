@@ -15,6 +15,11 @@ import { sweepLabInParallel, type WorkerPoolOptions } from './parallel-sweep.ts'
 /** How long the search runs before it yields to the event loop, so that keys are handled. */
 const TIME_SLICE_MS = 15
 const PROGRESS_INTERVAL_MS = 250
+/**
+ * The most faults in one run of the exhaustive search. It is low to keep the state space down. The text "at most two
+ * faults" below has to match it.
+ */
+const MAX_FAULTS = 2
 /** The most states that the exhaustive search may store. More would not fit in memory alongside the app. */
 const MAX_EXHAUSTIVE_SEARCH_STATES = 3_000_000
 
@@ -31,10 +36,12 @@ const found = (run: RunInputs): FindingSearchProgress => ({ kind: 'found', run }
 const notFound = (reason: string): FindingSearchProgress => ({ kind: 'not-found', reason })
 
 /**
- * Looks for a run that shows `job.finding`, and yields its progress and then the result.
+ * Looks for a run that shows `job.finding`, and yields its progress and then the result. Each of the two phases has a
+ * time limit.
  *
- * It first repeats the run of `job.seedSweep` with many seeds, on the worker threads of `pool`. It then searches the
- * lab's runs with at most two faults, unless a workload is active. Both phases have a time limit.
+ * First it repeats the sandbox's run with other seeds, on the worker threads of `pool`. If that fails, it searches the
+ * lab's possible runs exhaustively. The second phase is skipped if the lab has a workload (clients that never stop
+ * sending requests), because there is then no end to the runs.
  */
 export async function* findRunWithFinding(
   job: FindingSearchJob,
@@ -43,6 +50,7 @@ export async function* findRunWithFinding(
   pool?: WorkerPoolOptions,
 ): AsyncGenerator<FindingSearchProgress, void, void> {
   const { lab, inputs, count } = job.seedSweep
+  // If the learner has sent no requests, the job has made-up ones: a press of each of the lab's request keys.
   const label = job.usesSyntheticRequests ? 'Runs with all clients active' : 'This run with other seeds'
   yield inProgress(`${label}: 0 of ${count}`)
   // This avoids AbortSignal.any() with AbortSignal.timeout(), because nothing else would reference the timeout signal,
@@ -55,6 +63,7 @@ export async function* findRunWithFinding(
     const occurrence = runs.findings[job.finding]
     if (occurrence !== undefined) {
       const run = { ...inputs, seed: occurrence.seed }
+      // The learner's own run stays as it is. A made-up run is cut down to the commands that the finding needs.
       const commands = job.usesSyntheticRequests
         ? await shrinkCommands(lab, run, job.finding, sweepAbort.signal)
         : (inputs.commands ?? [])
@@ -95,8 +104,8 @@ const shrinkCommands = async (
 }
 
 /**
- * Searches for the finding in all of the lab's runs that have at most two faults, a bound that keeps the state space
- * down. It works in short time slices, and gives up after `searchMs` or at its limits on depth and states.
+ * Searches for the finding by trying every order of events with up to `MAX_FAULTS` faults. It works in short time
+ * slices. There may be too many orders to finish, so it gives up after `searchMs` or at its limits on depth and states.
  */
 async function* searchExhaustively(
   { seedSweep: { lab, inputs }, settings, requests, finding }: FindingSearchJob,
@@ -110,7 +119,7 @@ async function* searchExhaustively(
     finding,
     requests: requestsToInterleave(lab, requests) ?? [],
     faults: ['cut', 'crash', 'drop'],
-    maxFaults: 2,
+    maxFaults: MAX_FAULTS,
     deliversBeforeTimers: false,
     limits: { depth: 100, states: MAX_EXHAUSTIVE_SEARCH_STATES },
   })

@@ -33,18 +33,19 @@ const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion
 }
 
 /**
- * Loads or generates the question that `ref` identifies. It may be a lesson's question or prediction, a
- * question from a track's own quiz (`ref.ownerId` is then the track's id), or a question generated from a new run.
- * Throws if the lesson has no such question.
+ * Loads or generates the question that `ref` identifies. A generated question is made from `ref.seed`. A hand-written
+ * one belongs to `ref.ownerId`, which is the id of a track or a lesson. A lesson's predictions count as questions too.
+ * Throws if there is no such question.
  */
 export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion => {
   if (ref.kind === 'generated') return generateQuizQuestion(ref.generatedKind, ref.seed)
-  const standalone = course.trackQuizzes()[ref.ownerId]?.find(({ id }) => id === ref.questionId)
-  if (standalone) return standalone
+  const trackQuestion = course.trackQuizzes()[ref.ownerId]?.find(({ id }) => id === ref.questionId)
+  if (trackQuestion) return trackQuestion
   const lesson = course.lesson(ref.ownerId)
   const prediction = resolveLabWithBuiltIns(lesson.lab).predictions.find(
     ({ id }) => predictionQuestionId(id) === ref.questionId,
   )
+  // `run` is the kind of question that asks the learner to predict a run.
   if (prediction)
     return prepareQuestion(lesson, { kind: 'run', id: ref.questionId, prediction: prediction.id, misconceptions: [] })
   const question = lesson.quiz.find(({ id }) => id === ref.questionId)
@@ -53,8 +54,8 @@ export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion =
 }
 
 /**
- * Loads "Looking back", the screen after a track that goes over the learner's first-attempt mistakes. It is unrelated
- * to a lesson's `recap` sentence, and to the scheduled review. `next` is the lesson to open afterwards, if any.
+ * Loads "Looking back", the screen that follows a finished track. It goes over the questions that the learner got wrong
+ * at the first attempt. `next` is the lesson to open afterwards, if any.
  */
 export const loadTrackRecap = (
   course: Course,

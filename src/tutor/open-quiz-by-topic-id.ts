@@ -7,8 +7,9 @@ import type { AppModel } from '../tui/app/model.ts'
 import { openFullQuiz, openQuiz } from '../tui/app/open.ts'
 
 /**
- * Opens a quiz on the topic with this id, or on the whole course if `id` is null. For a large topic, the quiz normally
- * has only one round of questions. With `all`, it has every question. Throws ContentError for an unknown topic.
+ * Opens a quiz on the topic with this id, or on the whole course if `id` is null. A quiz on a track or on the whole
+ * course asks at most `QUESTIONS_PER_ROUND` questions at a time. With `all`, it asks every question. Throws
+ * ContentError for an unknown topic.
  */
 export const openQuizByTopicId = (
   model: AppModel,
@@ -17,6 +18,7 @@ export const openQuizByTopicId = (
   all = false,
 ): AppUpdateResult => {
   const topic = findTopic(course, id ?? 'everything')
+  // The error's message starts with its `file`. Here no file is at fault, so the id takes that place.
   if (!topic)
     throw new ContentError(
       { file: id ?? '' },

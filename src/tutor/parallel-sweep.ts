@@ -38,8 +38,8 @@ export const defaultWorkerPoolOptions = (): WorkerPoolOptions => ({
   program: fileURLToPath(new URL('../bin/netsplit.js', import.meta.url)),
 })
 
-/** A whole sweep, which simulates `job` a total of `count` times with different random numbers. */
-interface BatchedWork<Result> {
+/** A sweep that repeats `job` `count` times with different random numbers, in batches of `batchSize`. */
+interface BatchedSweep<Result> {
   readonly job: SweepWorkerJob
   readonly count: number
   readonly batchSize: number
@@ -48,7 +48,7 @@ interface BatchedWork<Result> {
 
 /** Runs the batches on worker threads, and yields the merged result after each. Ends early if `signal` aborts. */
 async function* runBatches<Result>(
-  { job, count, batchSize, merge }: BatchedWork<Result>,
+  { job, count, batchSize, merge }: BatchedSweep<Result>,
   signal: AbortSignal,
   { threads, program }: WorkerPoolOptions,
 ): AsyncGenerator<Result> {
@@ -103,9 +103,12 @@ export const estimateStalenessInParallel = (
     pool,
   )
 
+/** A rough choice. It is small because results are reported only when a batch ends. */
+const LAB_RUNS_PER_BATCH = 5
+
 /**
- * Runs a lab with `count` seeds on all cores, and yields the cumulative result after each batch. Ends early, without an
- * error, if `signal` aborts.
+ * Runs a lab with `count` seeds on the worker threads of `pool`, and yields the cumulative result after each batch.
+ * Ends early, without an error, if `signal` aborts.
  */
 export const sweepLabInParallel = (
   { lab, inputs, count }: LabSweepRequest,
@@ -113,7 +116,12 @@ export const sweepLabInParallel = (
   pool = defaultWorkerPoolOptions(),
 ): AsyncGenerator<LabSweepResults> =>
   runBatches(
-    { job: { kind: 'lab-runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeLabSweepResults },
+    {
+      job: { kind: 'lab-runs', lab: lab.definition, inputs },
+      count,
+      batchSize: LAB_RUNS_PER_BATCH,
+      merge: mergeLabSweepResults,
+    },
     signal,
     pool,
   )

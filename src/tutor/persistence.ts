@@ -7,11 +7,14 @@ import type { AppPorts } from '../tui/app/run-app.tsx'
 
 type Persistence = Pick<AppPorts, 'record' | 'saveSettings'>
 
-/** Saves progress to the `ProgressStore`, and the user's settings to `directory`. */
+/**
+ * Saves progress to the `ProgressStore`, and the user's settings to `directory`. While the disk keeps failing in the
+ * same way, nothing is saved, and the learner is told only the first time.
+ */
 export const diskPersistence = (openStore: () => Promise<ProgressStore>, directory: string): Persistence => {
   let lastFailure: string | null = null
-  /** Reports a failure of the disk only once, not after every answer. */
-  const takeNotice = (status: SaveStatus): string | null => {
+  /** The message of a failed save. Null if the save worked, or failed in the same way as the one before. */
+  const noticeOfNewFailure = (status: SaveStatus): string | null => {
     const failure = status.saved ? null : status.message
     const isNew = failure !== lastFailure
     lastFailure = failure
@@ -20,15 +23,15 @@ export const diskPersistence = (openStore: () => Promise<ProgressStore>, directo
   return {
     record: async newEvents => {
       const store = await openStore()
-      const notice = takeNotice(await store.append(newEvents))
+      const notice = noticeOfNewFailure(await store.append(newEvents))
       return { progress: store.progress, notice }
     },
     saveSettings: async settings => {
       // The `conf` package, which stores the settings, writes synchronously and would freeze the screen if the disk
-      // hung. Syncing the progress has a timeout, so it goes first to show that the disk responds.
+      // hung. So the disk is tested first with `sync`, which has a timeout. If that fails, the settings are not saved.
       const diskStatus = await (await openStore()).sync()
-      const problem = diskStatus.saved ? await saveUserSettings(directory, settings) : takeNotice(diskStatus)
-      // The app shows the message of a failed effect as a notice.
+      const problem = diskStatus.saved ? await saveUserSettings(directory, settings) : noticeOfNewFailure(diskStatus)
+      // The app catches this error, and shows its message as a notice.
       if (problem !== null) throw new Error(problem)
     },
   }

@@ -145,8 +145,8 @@ const flushProgress = async (store: ProgressStore | undefined): Promise<void> =>
   const status = await store?.flush()
   if (status === undefined || status.saved) return
   process.stderr.write(`netsplit: ${status.message}\n`)
-  // The timer is unreferenced, so this message appears only if a pending write to an unresponsive disk keeps Node
-  // alive. Waiting is worthwhile, because that write may still save the latest progress.
+  // Because of `unref`, the timer fires only if something else keeps Node alive: a write that is stuck on an
+  // unresponsive disk. Waiting is worthwhile, because that write may still save the latest progress.
   setTimeout(() => process.stderr.write('netsplit is waiting for the disk; press ctrl+c to give up.\n'), 1000).unref()
 }
 
@@ -181,8 +181,10 @@ const sandboxLabSummariesOf = ({ labs }: Course): readonly SandboxMenuLab[] =>
   labs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
 
 /**
- * `perform` carries out the app's effects that need the course, such as opening a lesson. `switchCourse` makes
- * `perform` use a reloaded course, and returns the `course-changed` message for the app.
+ * Creates two functions that share the current version of the course:
+ *
+ * - `perform` carries out the app's effects that need the course, such as opening a lesson.
+ * - `switchCourse` replaces the course with a reloaded one, and returns the `course-changed` message for the app.
  */
 const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEffectContext) => {
   let course = initialCourse

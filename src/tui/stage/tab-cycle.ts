@@ -1,16 +1,15 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf, type Pane, type Viewport } from '../screen/layout.ts'
 import { hasLiveContent, isExtraSection, requestedSections } from './requested-sections.ts'
 
 /**
- * What the stage shows. The `tab` key cycles through the modes, which the help calls views.
+ * What the stage shows. The `tab` key cycles through these modes.
  *
  * - `default`: the panels that the lesson's page, or the sandbox, asks for.
- * - `map`: the map and the story, instead of a diagram or chart.
- * - `timeline`: the story with a sequence diagram beside it. It is unrelated to a lab's panel of `kind: timeline`.
+ * - `map`: the map and the story, even if the page asks for a diagram or chart.
+ * - `timeline`: the story with a sequence diagram beside it. "Timeline" is what the footer calls this pair.
  */
 export type StageMode = 'default' | 'map' | 'timeline'
 
@@ -22,12 +21,13 @@ export interface TabDestination {
 }
 
 /**
- * Where `tab` leads next, or null if there is nothing else to see. The key cycles through:
+ * Where `tab` leads next, or null if there is nothing else to see. Each press goes to the next of these stops, which
+ * are given with their labels in the footer:
  *
- * - the panels in the page's `show:` list;
- * - the map with the story, if a diagram or chart has displaced them;
- * - the story with a sequence diagram (the `timeline` mode);
- * - the prose, if the screen is too small to show it beside the stage.
+ * - "page" or "picture": all the panels that the page asks for in `showList`.
+ * - "map" or "story": the map and the story. This stop exists only if a diagram or chart takes their room on the page.
+ * - "timeline": the story with a sequence diagram.
+ * - "words": the prose. This stop exists only if the screen is too small to show the prose beside the stage.
  */
 export const tabKeyDestination = (
   stageMode: StageMode,
@@ -36,18 +36,19 @@ export const tabKeyDestination = (
   { size, focus }: { readonly size: Viewport; readonly focus: Pane },
 ): TabDestination | null => {
   const { isSideBySide, isWide } = layoutOf(size)
-  const isLive = hasLiveContent(showList, lab)
-  if (showList.length === 0 || (isSideBySide && !isLive)) return null
+  // A stage that has only still pictures shows no run, so it has no map or timeline to switch to.
+  const showsRun = hasLiveContent(showList, lab)
+  if (showList.length === 0 || (isSideBySide && !showsRun)) return null
   if (!isSideBySide && focus === 'prose') return { stageMode: 'default', focus: 'stage', label: 'picture' }
-  if (stageMode === 'timeline' || !isLive)
+  if (stageMode === 'timeline' || !showsRun)
     return { stageMode: 'default', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
-  const showsAll = isWide && showList.includes('map') && showList.includes('story')
-  if (stageMode === 'default' && requestedSections(showList).some(isExtraSection) && !showsAll)
-    return {
-      stageMode: 'map',
-      focus: 'stage',
-      label: !isWide && showList.includes('map') && !showList.includes('story') ? 'story' : 'map',
-    }
+  const [asksForMap, asksForStory] = [showList.includes('map'), showList.includes('story')]
+  const asksForDiagramOrChart = requestedSections(showList).some(isExtraSection)
+  const alreadyShowsMapAndStory = isWide && asksForMap && asksForStory
+  if (stageMode === 'default' && asksForDiagramOrChart && !alreadyShowsMapAndStory) {
+    const addsOnlyStory = !isWide && asksForMap && !asksForStory
+    return { stageMode: 'map', focus: 'stage', label: addsOnlyStory ? 'story' : 'map' }
+  }
   return { stageMode: 'timeline', focus: 'stage', label: 'timeline' }
 }
 
@@ -65,15 +66,11 @@ export const tabHints = (
   return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
 }
 
-/**
- * The `show:` entries that the stage draws in this mode, given the page's own.
- *
- * The `timeline` mode needs only `story`, because the story panel adds the sequence diagram when it is alone on the
- * stage. The `map` mode keeps the page's choice of text for the machines' cards (`cards=NAME`).
- */
+/** The `show:` entries that the stage draws in this mode. `showList` has the entries that the page asks for. */
 export const entriesShownInStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
   if (stageMode === 'default') return showList
-  return stageMode === 'timeline'
-    ? ['story']
-    : [...DEFAULT_SHOW_LIST, ...showList.filter(entry => entry.startsWith('cards='))]
+  // The story adds the timeline's sequence diagram by itself, when it is alone on the stage.
+  if (stageMode === 'timeline') return ['story']
+  // `cards=NAME` chooses the text on the map's cards, and still applies.
+  return ['map', 'story', ...showList.filter(entry => entry.startsWith('cards='))]
 }

@@ -14,7 +14,10 @@ interface ShownPoint extends TradeoffChartPoint {
   readonly isChosen: boolean
 }
 
-/** All points of the lab's tradeoff chart, if it has one, with that of the knob's current value marked. */
+/**
+ * The points of the lab's tradeoff chart, or none if the lab has no such chart. The chart varies one knob, such as the
+ * read quorum, and has an estimated point for each value. The point for the session's current value has `isChosen`.
+ */
 export const tradeoffPointsOfRun = ({ lab, settings }: LabSession): readonly ShownPoint[] =>
   estimateTradeoffChartPoints(lab, settings).map(point => ({
     ...point,
@@ -78,8 +81,8 @@ const findLabelPlace = (
 }
 
 /**
- * Draws a scatter plot with a point for each value of one knob. Latency increases from left to right, and the share of
- * stale reads from bottom to top.
+ * Draws a scatter plot with a point for each value of one knob. The x axis is the time spent waiting for a write and
+ * then a read. The y axis is the share of stale reads.
  */
 export const drawTradeoffChart = (
   points: readonly ShownPoint[],
@@ -88,26 +91,25 @@ export const drawTradeoffChart = (
   theme: Theme,
 ): Line[] => {
   const { glyph } = theme
-  const bounds = { left: AXIS_LABEL_COLUMNS + 2, right: width, bottom: height - 4 }
-  const canvas = new Canvas(width, height - 1, theme)
-  const longest = Math.max(1, ...points.map(({ writePlusReadMs }) => writePlusReadMs))
+  // The canvas starts below the heading. Its last two rows are the x axis and that axis's labels.
+  const canvasRows = height - 1
+  const [xAxisRow, xLabelRow] = [canvasRows - 2, canvasRows - 1]
+  const yAxisColumn = AXIS_LABEL_COLUMNS + 1
+  const bounds = { left: yAxisColumn + 1, right: width, bottom: xAxisRow - 1 }
+  const canvas = new Canvas(width, canvasRows, theme)
+  const maxWaitMs = Math.max(1, ...points.map(({ writePlusReadMs }) => writePlusReadMs))
   const yOf = (share: number): number => Math.round((1 - share) * bounds.bottom)
-  for (let y = 0; y <= bounds.bottom; y++) canvas.text(AXIS_LABEL_COLUMNS + 1, y, glyph.vertical, 'dim')
+  for (let y = 0; y <= bounds.bottom; y++) canvas.text(yAxisColumn, y, glyph.vertical, 'dim')
   for (const share of [0, 0.5, 1]) {
     canvas.text(0, yOf(share), formatStaleShare(share).padStart(AXIS_LABEL_COLUMNS), 'dim')
-    canvas.text(AXIS_LABEL_COLUMNS + 1, yOf(share), glyph.teeRight, 'dim')
+    canvas.text(yAxisColumn, yOf(share), glyph.teeRight, 'dim')
   }
-  canvas.text(
-    AXIS_LABEL_COLUMNS + 1,
-    bounds.bottom + 1,
-    glyph.bottomLeft + glyph.horizontal.repeat(width - AXIS_LABEL_COLUMNS - 2),
-    'dim',
-  )
-  const end = formatWait(longest)
-  canvas.text(AXIS_LABEL_COLUMNS + 1, bounds.bottom + 2, '0 ms   of waiting', 'dim')
-  canvas.text(width - end.length, bounds.bottom + 2, end, 'dim')
+  canvas.text(yAxisColumn, xAxisRow, glyph.bottomLeft + glyph.horizontal.repeat(width - bounds.left), 'dim')
+  const maxWaitLabel = formatWait(maxWaitMs)
+  canvas.text(yAxisColumn, xLabelRow, '0 ms   of waiting', 'dim')
+  canvas.text(width - maxWaitLabel.length, xLabelRow, maxWaitLabel, 'dim')
   const marks = points.map(({ writePlusReadMs, staleFraction }) => ({
-    x: bounds.left + Math.round((writePlusReadMs / longest) * (width - 2 - bounds.left)),
+    x: bounds.left + Math.round((writePlusReadMs / maxWaitMs) * (width - 2 - bounds.left)),
     y: yOf(staleFraction),
     width: 1,
   }))

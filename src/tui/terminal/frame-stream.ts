@@ -119,9 +119,10 @@ const rowUpdate = (line: string, y: number, columns: number): string =>
  */
 const lastRowUpdateWithoutScrolling = (line: string, y: number, columns: number): string => {
   if (stringWidth(line) < columns) return rowUpdate(line, y, columns)
-  // `head` is the part that is inserted afterwards. One column would be enough, but the first character may be two
-  // columns wide.
+  // Two columns are held back instead of one, because the first character may be two columns wide.
   const head = sliceAnsi(line, 0, 2)
-  const width = stringWidth(head)
-  return `\x1b[${y + 1}H${sliceAnsi(line, width, columns)}\r\x1b[${width}@${head}`
+  const headWidth = stringWidth(head)
+  const writeRestAtLeftEdge = `\x1b[${y + 1}H${sliceAnsi(line, headWidth, columns)}`
+  const shiftRestRight = `\r\x1b[${headWidth}@`
+  return writeRestAtLeftEdge + shiftRestRight + head
 }

@@ -16,7 +16,8 @@ export class InkInput extends EventEmitter {
   }
 
   /**
-   * Makes the key with this `TerminalKey.id` the next thing that Ink reads. Any key but up, down and enter is dropped.
+   * Makes the key with this `TerminalKey.id` the next thing that Ink reads. Ink's menus need only up, down and enter,
+   * so any other key is dropped.
    */
   press(key: string): void {
     this.#next = SEQUENCES[key] ?? null

@@ -5,12 +5,13 @@ import { InkInput } from './ink-input.ts'
 import type { Terminal } from './open-terminal.ts'
 
 /**
- * Renders React elements on a terminal, and passes key presses to the Ink menus among them. The first frame is drawn at
- * once. Later calls within one turn of the event loop are batched into one frame.
+ * Renders React elements on a terminal with Ink. It also takes the keys for menus, because a menu is an Ink component
+ * that moves its own cursor.
  */
 export interface TerminalRenderer {
+  /** Draws the element. The first call draws at once. After that, calls in one turn of the event loop share a frame. */
   render(element: ReactElement): void
-  /** Hands `up`, `down` or `enter` to the Ink menu that is shown. Any other key is ignored. */
+  /** Passes `up`, `down` or `enter` to the Ink menu that is shown, which cannot read the terminal itself. */
   press(key: string): void
 }
 

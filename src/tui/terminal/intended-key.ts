@@ -22,14 +22,17 @@ const US_LAYOUT_KEYS = new Map([
  * Maps the symbols that AZERTY's digit keys type without shift to their digits. The digit is only suggested in a hint,
  * and never substituted. On other layouts these symbols are typos, and a typo must not answer a question.
  *
- * 6 is `-` in France and `§` in Belgium. The keys for 2, 7, 9 and 0 type letters, which are in `US_LAYOUT_KEYS`.
+ * 6 is `-` in France and `§` in Belgium. 2, 7, 9 and 0 are missing because their keys type accented letters,
+ * which `US_LAYOUT_KEYS` does replace with the digit.
  */
 const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 
 /**
- * Works out which key the user intended despite caps lock or another keyboard layout: `Q` and the Russian `й` both
- * become `q`. `id` is a `TerminalKey.id`. Named keys such as `enter`, and keys that already have a meaning
- * (`isBound`), are left unchanged.
+ * Works out which key the user intended despite caps lock or another keyboard layout. `id` is a `TerminalKey.id`.
+ *
+ * Named keys such as `enter`, and keys that already have a meaning (`isBound`), are left unchanged. A letter of another
+ * layout becomes the US key in its position, so the Russian `й` becomes `q`. A capital stays a capital only if that
+ * capital is bound, so an unbound `Q` becomes `q` too.
  */
 export const resolveIntendedKey = (id: string, isBound: (id: string) => boolean): IntendedKey => {
   if ([...id].length > 1 || isBound(id)) return { id }
@@ -38,7 +41,8 @@ export const resolveIntendedKey = (id: string, isBound: (id: string) => boolean)
   const lower = US_LAYOUT_KEYS.get(typed.toLowerCase()) ?? typed.toLowerCase()
   const digit = DIGIT_BY_AZERTY_SYMBOL.get(lower)
   if (digit !== undefined) return { hint: `If you meant ${digit}, hold shift or use the number pad.` }
-  if (lower > '~') return { hint: 'That key does nothing here. Try a Latin keyboard layout.' }
-  const isShifted = typed !== typed.toLowerCase() && isBound(lower.toUpperCase())
-  return { id: isShifted ? lower.toUpperCase() : lower }
+  const isAscii = /^\p{ASCII}*$/u.test(lower)
+  if (!isAscii) return { hint: 'That key does nothing here. Try a Latin keyboard layout.' }
+  const isBoundCapital = typed !== typed.toLowerCase() && isBound(lower.toUpperCase())
+  return { id: isBoundCapital ? lower.toUpperCase() : lower }
 }

@@ -12,9 +12,16 @@ const MAX_SEQUENCE_LENGTH = 64
 const MOUSE_REPORT_LENGTH = 3
 
 /**
- * Where the parser is: `ground` is outside any sequence, `escape` after ESC, `control` in a CSI sequence (`ESC [`),
- * `ss3` after `ESC O`, and `mouse` in a legacy mouse report. `string` is in a control string, such as OSC, and
- * `string-escape` after an ESC in it, which may begin its terminator.
+ * Where the parser is in the input.
+ *
+ * - `ground`: outside any sequence.
+ * - `escape`: after ESC.
+ * - `control`: in a CSI sequence (`ESC [`).
+ * - `ss3`: after `ESC O`.
+ * - `mouse`: in a legacy mouse report.
+ * - `string`: in a control string, such as OSC.
+ * - `string-escape`: after an ESC in a control string, which may begin the string's terminator.
+ * - `paste`: between the markers that a terminal puts around pasted text.
  */
 type State = 'ground' | 'escape' | 'control' | 'ss3' | 'mouse' | 'string' | 'string-escape' | 'paste'
 
@@ -42,7 +49,7 @@ export class KeyParser {
   #isPasteTruncated = false
   #inputs: TerminalInput[] = []
 
-  get awaited(): AwaitedInput {
+  get waitingFor(): AwaitedInput {
     if (this.#state === 'ground') return 'nothing'
     return this.#state === 'paste' ? 'paste' : 'sequence'
   }

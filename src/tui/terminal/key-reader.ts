@@ -30,11 +30,11 @@ export class KeyReader {
   }
 
   read(bytes: Uint8Array): void {
-    this.stop()
+    this.cancelTimeout()
     const inputs = this.#parser.feed(bytes)
-    const awaited = this.#parser.awaited
-    if (awaited !== 'nothing') {
-      const delayMs = awaited === 'paste' ? PASTE_TIMEOUT_MS : ESCAPE_SEQUENCE_TIMEOUT_MS
+    const waitingFor = this.#parser.waitingFor
+    if (waitingFor !== 'nothing') {
+      const delayMs = waitingFor === 'paste' ? PASTE_TIMEOUT_MS : ESCAPE_SEQUENCE_TIMEOUT_MS
       this.#cancelTimer = this.#timer(() => this.#expire(), delayMs)
     }
     for (const input of inputs) this.#deliver(input)
@@ -44,7 +44,7 @@ export class KeyReader {
    * Cancels the timeout for an unfinished sequence or paste. The parser keeps the partial input, and the next `read`
    * continues it.
    */
-  stop(): void {
+  cancelTimeout(): void {
     this.#cancelTimer?.()
     this.#cancelTimer = undefined
   }

@@ -42,15 +42,15 @@ const KEYS_BY_NUMBER: Readonly<Record<number, string>> = {
 const RELEASED = '3'
 
 /**
- * A control sequence's parameter at `index` as a number, or `fallback` if it is missing, empty or longer than seven
- * digits. Sub-parameters after `:` are dropped.
+ * A control sequence's parameter at `index` as a number, without any sub-parameters after `:`. The result is `fallback`
+ * if the parameter is missing or empty, or has more than the seven digits of the largest code point.
  */
 const numberAt = (parameters: readonly string[], index: number, fallback: number): number => {
   const text = parameters[index]?.split(':')[0] ?? ''
   return /^\d{1,7}$/.test(text) ? Number(text) : fallback
 }
 
-const isKeyCode = (code: number): boolean => code <= 0x10ffff && !(code >= 0xd800 && code <= 0xdfff)
+const isValidCodePoint = (code: number): boolean => code <= 0x10ffff && !(code >= 0xd800 && code <= 0xdfff)
 
 /**
  * The key for the control sequence `ESC [ body final`, where `body` is the parameters and `final` the last character:
@@ -63,11 +63,14 @@ export const keyOfControlSequence = (body: string, final: string): TerminalKey |
   if (parameters[1]?.split(':')[1] === RELEASED) return undefined
   const modifiers = Math.max(0, numberAt(parameters, 1, 1) - 1)
   const first = numberAt(parameters, 0, 1)
+  // `ESC [ Z` is shift+tab, and 1 is the modifier bit for shift.
   if (final === 'Z') return namedKey('tab', 1)
-  if (final === 'u') return isKeyCode(first) ? characterKey(first, modifiers) : undefined
+  // kitty sends `ESC [ code ; modifiers u`.
+  if (final === 'u') return isValidCodePoint(first) ? characterKey(first, modifiers) : undefined
+  // xterm's modifyOtherKeys mode sends `ESC [ 27 ; modifiers ; code ~`.
   if (final === '~' && first === 27 && parameters.length === 3) {
     const code = numberAt(parameters, 2, 0)
-    return isKeyCode(code) ? characterKey(code, modifiers) : undefined
+    return isValidCodePoint(code) ? characterKey(code, modifiers) : undefined
   }
   const name = final === '~' ? KEYS_BY_NUMBER[first] : first === 1 ? KEYS_BY_FINAL[final] : undefined
   return name === undefined ? undefined : namedKey(name, modifiers)

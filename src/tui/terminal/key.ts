@@ -42,7 +42,10 @@ export const namedKey = (name: string, modifiers: number): TerminalKey => {
   return name === 'space' && prefix === '' ? { id: 'space', text: ' ' } : { id }
 }
 
-/** The key for a code point, with `modifiers` as in `namedKey`. Undefined if the code point is not a key. */
+/**
+ * The key that sends this Unicode code point: 97 is `a`, 13 is `enter` and 1 is `ctrl+a`. `modifiers` is a bit mask
+ * (shift 1, alt 2, ctrl 4, super 8). Undefined for a C1 control, a private-use character or U+FFFD.
+ */
 export const characterKey = (code: number, modifiers: number): TerminalKey | undefined => {
   const name = NAMED_BY_CODE.get(code)
   if (name !== undefined) return namedKey(name, modifiers)

@@ -13,7 +13,10 @@ export interface TerminalOptions {
   readonly onKey: (key: TerminalKey) => void
   /** Receives a left click on this cell, counted from 0. Called only after `setMouseReporting(true)`. */
   readonly onClick?: (column: number, row: number) => void
-  /** Receives pasted text with `\n` line endings, up to a length limit. The text has not been sanitised. */
+  /**
+   * Receives pasted text with `\n` line endings. The text has not been sanitised. `isTruncated` says that it was cut
+   * off at `MAX_PASTE_LENGTH`.
+   */
   readonly onPaste: (text: string, isTruncated: boolean) => void
   readonly onResize: (size: Size) => void
   /**
@@ -70,8 +73,8 @@ export interface Terminal {
 const EXIT_DISCONNECTED = 129
 
 /**
- * Runs `use` with standard input paused. On Windows a thread keeps reading while the program is blocked, and would
- * steal keys meant for another program.
+ * Runs `use`, which starts an editor and waits for it, with standard input paused. On Windows, Node reads the console
+ * on a background thread, which would otherwise steal keys from the editor.
  */
 const whilePaused = async <Result>(stdin: NodeJS.ReadStream, use: () => Result): Promise<Result> => {
   stdin.pause()
@@ -106,7 +109,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     beforeLeave: () => {
       closed = true
       frames.end()
-      reader.stop()
+      reader.cancelTimeout()
       stdin.off('data', read)
       stdin.pause()
       stdout.off('resize', handleResize)
@@ -131,7 +134,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     frames.repaint()
     options.onResize(frames.size)
   }
-  // A disconnected terminal produces EIO, EPIPE or end of input, and would keep doing so for ever.
+  // A disconnected terminal produces EIO, EPIPE or end of input. It never comes back, so the program ends.
   const handleDisconnect = (): void => {
     if (closed) return
     guard.leave()

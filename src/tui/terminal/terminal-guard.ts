@@ -47,46 +47,47 @@ export interface TerminalGuardOptions {
  */
 export class TerminalGuard {
   readonly #options: TerminalGuardOptions
-  #state: 'outside' | 'inside' | 'stopped' = 'outside'
+  /** The guard is `active` from `enter` to `leave`, except while ctrl+z has `suspended` the program. */
+  #state: 'inactive' | 'active' | 'suspended' = 'inactive'
   #isDisconnected = false
+  #reportsMouse = false
 
   constructor(options: TerminalGuardOptions) {
     this.#options = options
   }
 
-  readonly #leave = (): void => this.leave()
-  readonly #crash = (error: unknown): void => {
+  readonly #onExit = (): void => this.leave()
+  readonly #onUncaughtError = (error: unknown): void => {
     this.leave()
     this.#options.onCrash(error)
   }
-  readonly #fatal = (signal: NodeJS.Signals): void => {
+  readonly #onFatalSignal = (signal: NodeJS.Signals): void => {
     this.leave()
     this.exit(128 + (FATAL_SIGNALS[signal as keyof typeof FATAL_SIGNALS] ?? 0))
   }
-  #reportsMouse = false
-  readonly #stop = (): void => this.suspend()
+  readonly #onSuspendSignal = (): void => this.suspend()
 
   enter(): void {
-    if (this.#state !== 'outside') return
-    process.on('exit', this.#leave)
-    process.on('uncaughtException', this.#crash)
-    process.on('unhandledRejection', this.#crash)
-    for (const signal of Object.keys(FATAL_SIGNALS)) process.on(signal, this.#fatal)
-    process.on('SIGTSTP', this.#stop)
+    if (this.#state !== 'inactive') return
+    process.on('exit', this.#onExit)
+    process.on('uncaughtException', this.#onUncaughtError)
+    process.on('unhandledRejection', this.#onUncaughtError)
+    for (const signal of Object.keys(FATAL_SIGNALS)) process.on(signal, this.#onFatalSignal)
+    process.on('SIGTSTP', this.#onSuspendSignal)
     this.#acquire()
   }
 
   leave(): void {
     const state = this.#state
-    if (state === 'outside') return
-    this.#state = 'outside'
+    if (state === 'inactive') return
+    this.#state = 'inactive'
     this.#options.beforeLeave()
-    if (state === 'inside') this.#release()
-    process.off('exit', this.#leave)
-    process.off('uncaughtException', this.#crash)
-    process.off('unhandledRejection', this.#crash)
-    for (const signal of Object.keys(FATAL_SIGNALS)) process.off(signal, this.#fatal)
-    process.off('SIGTSTP', this.#stop)
+    if (state === 'active') this.#release()
+    process.off('exit', this.#onExit)
+    process.off('uncaughtException', this.#onUncaughtError)
+    process.off('unhandledRejection', this.#onUncaughtError)
+    for (const signal of Object.keys(FATAL_SIGNALS)) process.off(signal, this.#onFatalSignal)
+    process.off('SIGTSTP', this.#onSuspendSignal)
   }
 
   /**
@@ -104,18 +105,18 @@ export class TerminalGuard {
    * on Windows.
    */
   suspend(): void {
-    if (this.#state !== 'inside' || process.platform === 'win32') return
-    this.#state = 'stopped'
+    if (this.#state !== 'active' || process.platform === 'win32') return
+    this.#state = 'suspended'
     this.#release()
     // Without a handler, the signal suspends this process. It is sent to the whole process group, because npx or npm
     // may sit between the shell and us and must stop too.
-    process.off('SIGTSTP', this.#stop)
+    process.off('SIGTSTP', this.#onSuspendSignal)
     let resumeTimer: NodeJS.Timeout | undefined
     const resume = (): void => {
       clearTimeout(resumeTimer)
       process.off('SIGCONT', resume)
-      if (this.#state !== 'stopped') return
-      process.on('SIGTSTP', this.#stop)
+      if (this.#state !== 'suspended') return
+      process.on('SIGTSTP', this.#onSuspendSignal)
       this.#acquire()
       this.#options.onResume()
     }
@@ -124,16 +125,19 @@ export class TerminalGuard {
     resumeTimer = setTimeout(resume, STOP_TIMEOUT_MS)
   }
 
-  /** Gives the terminal to a program that `use` runs synchronously, and takes it back. */
+  /**
+   * Lends the terminal to another program, such as an editor, and takes it back. `use` runs that program and blocks
+   * until it exits.
+   */
   lend<Result>(use: () => Result): Result {
     this.#release()
-    // Ctrl+z in the program that borrows the terminal has to stop netsplit too, or the shell would never get the
-    // terminal back.
-    process.off('SIGTSTP', this.#stop)
+    // Ctrl+z in the editor has to suspend netsplit too, or the shell would never get the terminal back. Our handler
+    // cannot run while `use` blocks. Removing it restores the signal's default action, which suspends the process.
+    process.off('SIGTSTP', this.#onSuspendSignal)
     try {
       return use()
     } finally {
-      process.on('SIGTSTP', this.#stop)
+      process.on('SIGTSTP', this.#onSuspendSignal)
       this.#acquire()
       this.#options.onResume()
     }
@@ -141,12 +145,12 @@ export class TerminalGuard {
 
   /** Turns the reporting of clicks on or off. It is always off while a shell or an editor has the terminal. */
   setMouseReporting(on: boolean): void {
-    if (on !== this.#reportsMouse && this.#state === 'inside') write(on ? MOUSE_ON : MOUSE_OFF)
+    if (on !== this.#reportsMouse && this.#state === 'active') write(on ? MOUSE_ON : MOUSE_OFF)
     this.#reportsMouse = on
   }
 
   #acquire(): void {
-    this.#state = 'inside'
+    this.#state = 'active'
     write(this.#options.usesAlternateScreen ? ENTER_SEQUENCE : '')
     if (this.#reportsMouse) write(MOUSE_ON)
     setRaw(this.#options.stdin, true)
@@ -172,9 +176,9 @@ const setRaw = (stdin: RawInput, raw: boolean): void => {
 const MAX_WRITE_ATTEMPTS = 1000
 
 /**
- * Writes to standard output synchronously, because the process may end right afterwards. Retries on EAGAIN, and gives
- * up silently after `MAX_WRITE_ATTEMPTS`. Returns false for any other error, which is taken to mean that the terminal
- * has disconnected.
+ * Writes to standard output synchronously, because the process may end right afterwards. Returns whether the terminal
+ * still seems to be connected. EAGAIN only means that the terminal is busy, so the write is retried, and the result is
+ * true even if all attempts fail. Any other error counts as a disconnection.
  */
 const write = (text: string): boolean => {
   for (let attempt = 0; attempt < MAX_WRITE_ATTEMPTS && text !== ''; attempt++) {

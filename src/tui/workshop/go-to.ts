@@ -16,8 +16,9 @@ const goToExercise = (typed: string, { course }: ScreenContext): ScreenTransitio
 
 /** The highest page number that the lesson shows. */
 const lastPageNumberOf = (lesson: LessonSummary): number => {
-  // A workshop that hides pages renumbers the rest. Otherwise the optional pages, if any, follow the main path.
+  // If a workshop shows only some pages, it numbers them 1, 2, 3 and so on, so the last number is their count.
   if (lesson.shownPagePositions !== undefined) return lesson.shownPagePositions.length
+  // The optional pages, if any, follow the main path.
   return lesson.optionalPages.at(-1)?.position ?? lesson.mainPageCount
 }
 
@@ -43,7 +44,8 @@ const goToPage = (typed: string, context: ScreenContext): ScreenTransition<strin
 
 /**
  * Handles a key press on the "Go to" screen. Its state, `input`, is the text typed so far, such as "2.5" for page 5 of
- * lesson 2, or "e2" for exercise 2. A space or a comma types the dot.
+ * lesson 2, or "e2" for exercise 2. A space or a comma types the dot. Enter (the action `next`) goes to that place, and
+ * backspace (`previous`) deletes a character.
  */
 export const onGoToKey = (
   input: string,
@@ -56,6 +58,7 @@ export const onGoToKey = (
 }
 
 /**
- * Whether the text, even if empty, could begin what is typed after `@`: "2.5" (lesson 2, page 5) or "e2" (exercise 2).
+ * Whether the "Go to" screen accepts this text as its input so far. A whole input is like "2.5" (lesson 2, page 5) or
+ * "e2" (exercise 2), so "", "2." and "e" are accepted too.
  */
 export const isPrefixOfPageOrExerciseNumber = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)

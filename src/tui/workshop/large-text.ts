@@ -40,15 +40,18 @@ export const drawLargeText = (text: string, tone: Tone, { columns, rows }: Size,
   const dots = Array.from({ length: FONT_HEIGHT }, (_, row) =>
     [...text].map(character => FONT[character]?.split(' ')[row]).join('.'),
   )
-  const width = dots[0]?.length ?? 1
-  const scaleY = Math.floor(rows / FONT_HEIGHT)
-  const scaleX = Math.min(Math.floor(columns / width), 2 * scaleY + 1)
-  const margin = ' '.repeat((columns - scaleX * width) / 2)
+  const widthInDots = dots[0]?.length ?? 1
+  const rowsPerDot = Math.floor(rows / FONT_HEIGHT)
+  // A cell is about twice as tall as it is wide, so this limit keeps a dot roughly square.
+  const maxColumnsPerDot = 2 * rowsPerDot + 1
+  const columnsPerDot = Math.min(Math.floor(columns / widthInDots), maxColumnsPerDot)
+  const spareRows = rows - rowsPerDot * FONT_HEIGHT
+  const margin = ' '.repeat((columns - columnsPerDot * widthInDots) / 2)
   const scaledRows = dots.map(row =>
-    line(margin + row.replace(/./g, dot => (dot === '#' ? theme.glyph.block : ' ').repeat(scaleX)), tone),
+    line(margin + row.replace(/./g, dot => (dot === '#' ? theme.glyph.block : ' ').repeat(columnsPerDot)), tone),
   )
   return [
-    ...Array<Line>(Math.floor((rows % FONT_HEIGHT) / 2)).fill(blankLine),
-    ...scaledRows.flatMap(row => Array<Line>(scaleY).fill(row)),
+    ...Array<Line>(Math.floor(spareRows / 2)).fill(blankLine),
+    ...scaledRows.flatMap(row => Array<Line>(rowsPerDot).fill(row)),
   ]
 }

@@ -1,7 +1,10 @@
 import type { ExerciseSummary } from '../../course/exercises/exercise.ts'
 import type { ScreenContext } from '../screen/context.ts'
 
-/** The exercises that a workshop's plan puts between its lessons. Empty if no plan is being followed. */
+/**
+ * The exercises that a workshop's plan puts between its lessons. Empty unless the course has been narrowed to such a
+ * plan (`isWorkshopSelection`).
+ */
 const exercisesOfPlan = ({ course }: ScreenContext): readonly ExerciseSummary[] =>
   course.isWorkshopSelection ? course.exercises : []
 
@@ -22,15 +25,18 @@ export const nextPlannedExercise = (
 export const lessonBeforeExercise = (context: ScreenContext, exercise: string): string | undefined =>
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
-/** What follows a lesson or an exercise. `label` is a lesson's title, or a phrase such as "the exercise". */
+/** What the learner goes on to after finishing a lesson or an exercise: a lesson, an exercise or a track's recap. */
 export interface WhatFollowsLabel {
+  /** Its name on the screen: a title, or a phrase such as "the exercise". */
   readonly label: string
+  /** True for a lesson. Its `label` is then the lesson's title, which a crowded footer shortens to "next lesson". */
   readonly isLesson?: boolean
 }
 
 /**
- * The short label of the key that goes on to this activity, for a crowded footer. It is just "next", except in a
- * workshop's plan, which mixes lessons and exercises.
+ * A short label for the key that opens the next activity, for a crowded footer. It is normally just "next". A
+ * workshop's plan mixes lessons and exercises, so there the label says which kind comes, as in "next lesson" or "the
+ * exercise".
  */
 export const shortLabelOfWhatFollows = ({ course }: ScreenContext, { label, isLesson }: WhatFollowsLabel): string => {
   if (!course.isWorkshopSelection) return 'next'

@@ -19,8 +19,9 @@ const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
  * The notice on the instructor's projected screen, which says what to do next. Null if there is nothing to say, or if
  * the warning about skipping an unfinished task has to stay visible.
  *
- * The solution's next key is named only while the stage has the focus. With the focus on the prose, participants can
- * try for themselves.
+ * The projector shows only the pane that has the `focus`. While that is the prose, participants try the page's goal
+ * themselves, and the notice must not give the solution away. When the instructor switches to the stage to demonstrate,
+ * the notice names the next key to press.
  */
 export const instructorNotice = (state: LessonState, focus: Pane): string | null => {
   const { task, run } = state
@@ -28,8 +29,10 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
   if (state.hasWarnedAboutSkipping) return null
   const goal = firstOpenGoal(state)
   if (goal === undefined) return task.kind === 'goal' ? 'The goal is reached. Next: enter turns the page.' : null
+  // On a participant's own screen, `#` shows "DONE" in large letters, and a second press shows "HELP".
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
-  // Finding the solution's next key press takes several simulation runs, which is too slow to do on every frame.
+  // The next key is named only while the run is paused. Finding it takes several simulation runs, which is too slow for
+  // every frame of a playing run.
   if (run.playing) return 'Space stops the run and shows the next key.'
   const advice = describeGoalAdvice(goal, run.session, currentPageOf(state).offeredKeys, INSTRUCTOR_WORDING)
   return `Next: ${advice ?? 'Press t for a tip.'}`

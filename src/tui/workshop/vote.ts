@@ -20,10 +20,14 @@ import type { WorkshopFooter, WorkshopRole } from './workshop.ts'
 const roundsVoted = (task: PageTaskState, role: WorkshopRole): number | null =>
   task.kind === 'predict' && !task.hasRunStarted && (task.isVoting || role !== 'alone') ? task.lastVoteRound : null
 
-/** When the learner returns to a prediction during voting, restores their choice from the earlier visit. */
+/**
+ * Restores the learner's latest vote when they return to a prediction's page. A workshop votes in two rounds, before
+ * and after a discussion, so the round of that vote is restored too.
+ */
 export const withSavedVotes = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
   const { task, lesson } = state
-  if (task.kind !== 'predict' || roundsVoted(task, workshop.role) !== 0) return state
+  const awaitsFirstVote = task.kind === 'predict' && roundsVoted(task, workshop.role) === 0
+  if (!awaitsFirstVote) return state
   const lastVoteRound = lessonProgress(progress, lesson.id).predictions.get(task.prediction.id)?.lastVoteRound
   const chosenIndex = savedPredictionOptionIndex(task.prediction, lesson.id, progress)
   return lastVoteRound === undefined || chosenIndex === null
@@ -58,8 +62,8 @@ export const onVoteKey = (
 }
 
 /**
- * The instruction and the key hints to show while a workshop votes on the answer to a prediction. Null if no vote is in
- * progress.
+ * The footer to show while a workshop votes on the answer to a prediction. Null if no vote is in progress. To "hold up"
+ * a vote is to fill one's own screen with it in large letters, for the room to see.
  */
 export const hintsDuringVote = (task: PageTaskState, role: WorkshopRole): WorkshopFooter | null => {
   const rounds = roundsVoted(task, role)

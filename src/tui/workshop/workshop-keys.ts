@@ -42,13 +42,16 @@ export const pasteUnlockCode = (
     : { state, notice: 'What you pasted is not the code. Try again.' }
 }
 
-/** Shows the learner's answer to a prediction as a banner for the room to see. Without an answer, starts a vote. */
-const startVoteOrShowBanner = (state: LessonState): LessonScreenTransition => {
+/**
+ * Handles the key `V` on a prediction. If the user has answered, it fills their screen with the answer in large
+ * letters, for the room to see. If not, it turns on voting, which is otherwise off outside a workshop.
+ */
+const onVoteBannerKey = (state: LessonState): LessonScreenTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
   if (task.chosenIndex === null) return { state: withTaskChanges(state, task, { isVoting: true }) }
   const banner = { digit: task.order.indexOf(task.chosenIndex) + 1, optionText: chosenOptionOf(task)?.say ?? '' }
-  // End the double-tap guard, because a digit that follows the banner key is no accidental repeat of the vote.
+  // A digit right after the first vote is normally ignored as a double tap. With `V` in between it is deliberate.
   return { state, workshop: { banner, doubleTapGuardStartMs: null } }
 }
 
@@ -58,7 +61,7 @@ const startVoteOrShowBanner = (state: LessonState): LessonScreenTransition => {
  */
 const DOUBLE_TAP_MS = 2000
 
-const onDebouncedVoteKey = (
+const onVoteKeyIgnoringDoubleTap = (
   state: LessonState,
   key: PressedKey,
   { workshop, nowMs }: ScreenContext,
@@ -80,14 +83,16 @@ const onDebouncedVoteKey = (
 const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonScreenTransition => {
   const { banner } = context.workshop
   if (banner === 'done' && key.action === 'status-banner') return { state, workshop: { banner: 'help' } }
-  const transition = typeof banner === 'object' && /^\d$/.test(key.id) ? onDebouncedVoteKey(state, key, context) : null
+  const transition =
+    typeof banner === 'object' && /^\d$/.test(key.id) ? onVoteKeyIgnoringDoubleTap(state, key, context) : null
   return { state, ...transition, workshop: { ...transition?.workshop, banner: null } }
 }
 
 /**
  * Handles the keys for teaching a lesson in a room. Returns null to leave the key to the lesson. The keys can:
  *
- * - fill the learner's own screen with a banner, which the instructor can read from across the room;
+ * - fill the learner's own screen with a banner that the instructor can read from across the room: "DONE" or "HELP"
+ *   (`#`), or the learner's vote (`V`);
  * - unlock a page at which everybody waits;
  * - vote on a prediction;
  * - let the instructor skip or explain a question.
@@ -101,13 +106,14 @@ export const onWorkshopKey = (
 ): LessonScreenTransition | null => {
   const { workshop, progress } = context
   if (workshop.banner !== null) return onBannerKey(state, key, context)
+  // The first press of `#` shows "DONE". A second press turns that into "HELP".
   if (key.action === 'status-banner') return { state, workshop: { banner: 'done' } }
   const code = requiredUnlockCode(state, workshop)
   if (code !== null) return onLockedPageKey(state, key, code, workshop)
-  if (key.action === 'vote-banner' || (key.id === 'v' && state.task.kind === 'predict'))
-    return startVoteOrShowBanner(state)
+  // The keymap binds only the capital `V`. On a prediction's page, it also works without shift.
+  if (key.action === 'vote-banner' || (key.id === 'v' && state.task.kind === 'predict')) return onVoteBannerKey(state)
   return (
     (workshop.role === 'instructor' ? onInstructorQuestionKey(state, key, progress) : null) ??
-    onDebouncedVoteKey(state, key, context)
+    onVoteKeyIgnoringDoubleTap(state, key, context)
   )
 }

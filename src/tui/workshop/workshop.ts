@@ -21,21 +21,28 @@ export interface WorkshopFooter {
   readonly keys: readonly KeyHint[]
 }
 
-/** The user's role, their banner and their progress with locked pages. Outside a workshop, `role` is `alone`. */
+/** What the app keeps track of when a lesson is taught in a room. Outside a workshop, `role` is `alone`. */
 export interface WorkshopState {
   readonly role: WorkshopRole
-  /** The banner that the learner is showing to the room, if any. It fills their own screen until the next key press. */
-  readonly banner: WorkshopBanner | null
-  /** The unlock codes that have been entered correctly. Their pages are no longer locked. */
-  readonly acceptedUnlockCodes: readonly string[]
   /**
-   * The digits of an unlock code that have been typed so far. Participants wait on a locked page until the instructor
-   * reveals these digits.
+   * The message in large letters that covers this user's screen, such as "HELP", or null. Nothing is sent anywhere: the
+   * instructor reads it off the screen from across the room. The next key press closes it.
    */
+  readonly banner: WorkshopBanner | null
+  /**
+   * A workshop can lock a page, so that participants wait there until the instructor shows them a code of a few digits.
+   * These are the codes that the user has entered correctly.
+   */
+  readonly acceptedUnlockCodes: readonly string[]
+  /** The digits that the user has typed so far on a locked page. */
   readonly typedUnlockDigits: string
   /**
-   * When the learner cast the first of two votes. A digit within `DOUBLE_TAP_MS` of that time is ignored as a double
-   * tap. Null before that vote, and after the banner key, since the next digit is then deliberate.
+   * When the user cast their first vote on a prediction. Participants vote by pressing an option's digit, once before
+   * and once after a discussion. A digit within `DOUBLE_TAP_MS` of this time is ignored, so that an accidental double
+   * tap does not use up the second vote.
+   *
+   * Null before the first vote. Pressing `V` to show the vote also clears it, because the next digit is then
+   * deliberate.
    */
   readonly doubleTapGuardStartMs: number | null
 }

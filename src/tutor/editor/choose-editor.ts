@@ -83,7 +83,10 @@ const withQuotedPath = (command: string): string => {
 const splitShellWords = (command: string): readonly string[] =>
   (command.match(/(?:"[^"]*"|'[^']*'|\\ |\S)+/g) ?? []).map(word => word.replace(/["']|\\(?= )/g, ''))
 
-/** A word that may come before the program's name: a launcher, one of its options, or a variable assignment. */
+/**
+ * A word that may come before the program's name: a launcher such as `env`, the `run` of `flatpak run`, an option, or a
+ * variable assignment.
+ */
 const COMMAND_PREFIX = /^(?:(?:.*\/)?(?:env|exec|nohup|flatpak|snap)|run|-.*|\w+=.*)$/
 
 const programNameOf = (program: string): string =>

@@ -6,14 +6,17 @@ import { chooseEditor, type Editor } from './choose-editor.ts'
 /** The exit codes of sh and cmd.exe when they cannot find or run a program. */
 const NOT_STARTED_EXIT_CODES = [126, 127, 9009]
 
-const describeFailure = ({ name, variable }: Editor, status: number): string => {
-  const outcome = NOT_STARTED_EXIT_CODES.includes(status) ? 'could not be started' : `failed with exit code ${status}`
+/** `status` is the shell's exit code, or null if not even the shell could be started. */
+const describeFailure = ({ name, variable }: Editor, status: number | null): string => {
+  const hasStarted = status !== null && !NOT_STARTED_EXIT_CODES.includes(status)
+  const outcome = hasStarted ? `failed with exit code ${status}` : 'could not be started'
   return `The editor "${name}" ${outcome}; ${variable === null ? 'set $EDITOR to another' : `check $${variable}`}.`
 }
 
 /**
- * Opens a file in the user's editor, and returns a notice for the learner, if any. Waits for a terminal editor to exit.
- * A graphical editor runs alongside the tutor, so a later failure is reported through `onFailure`.
+ * Opens a file in the user's editor, and returns a notice for the learner, if any. A terminal editor borrows the
+ * tutor's terminal, and this waits for it to exit. A graphical editor runs alongside the tutor, so a later failure is
+ * reported through `onFailure`.
  */
 export const openEditor = async (
   file: string,
@@ -26,7 +29,7 @@ export const openEditor = async (
   // $EDITOR may include arguments, so a shell runs it. Passing the path in the environment avoids escaping it.
   const command = `${editor.command} ${isWindows ? '"%NETSPLIT_FILE%"' : '"$NETSPLIT_FILE"'}`
   const options = { shell: true, env: { ...process.env, NETSPLIT_FILE: resolve(file) } }
-  const cannotStart = describeFailure(editor, 127)
+  const cannotStart = describeFailure(editor, null)
   if (!editor.isGraphical) {
     const result = await terminal.lend(() => spawnSync(command, { ...options, stdio: 'inherit' }))
     if (result?.error) return cannotStart

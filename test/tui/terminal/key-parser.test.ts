@@ -76,9 +76,9 @@ describe('escape', () => {
   it('alone is a key once nothing follows', () => {
     const parser = new KeyParser()
     expect(parser.feed(bytesOf('\x1b'))).toEqual([])
-    expect(parser.awaited).toBe('sequence')
+    expect(parser.waitingFor).toBe('sequence')
     expect(idsOf(parser.flush())).toEqual(['escape'])
-    expect(parser.awaited).toBe('nothing')
+    expect(parser.waitingFor).toBe('nothing')
   })
 
   it.each([
@@ -141,7 +141,7 @@ describe('pasted text', () => {
   it('is delivered when its end never comes', () => {
     const parser = new KeyParser()
     parser.feed(bytesOf('\x1b[200~lost'))
-    expect(parser.awaited).toBe('paste')
+    expect(parser.waitingFor).toBe('paste')
     expect(parser.flush()).toEqual([{ kind: 'paste', text: 'lost', isTruncated: false }])
     expect(idsOf(parser.feed(bytesOf('q')))).toEqual(['q'])
   })

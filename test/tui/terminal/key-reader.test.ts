@@ -64,7 +64,7 @@ describe('a key reader', () => {
   it('delivers nothing after it was stopped', () => {
     const { reader, type, ids, armed } = readerWithHandTimer()
     type('\x1b')
-    reader.stop()
+    reader.cancelTimeout()
     expect(armed).toHaveLength(0)
     expect(ids()).toEqual([])
   })
