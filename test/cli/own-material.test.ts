@@ -1,6 +1,6 @@
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { resolveLearnTarget } from '../../src/cli/commands/learn.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -103,3 +103,19 @@ describe("the core of one's own lesson", () => {
     expect(await checked(core)).toMatchObject({ exit: 1, out: expect.stringContaining(says) })
   })
 })
+
+it.each([['my-lessons'], [LESSON, '--workshop']])(
+  'learn %s reloads when a file of --lessons is saved',
+  async (...argv) => {
+    const folder = temporary()
+    cpSync('lessons/template', folder, { recursive: true })
+    const titles: string[] = []
+    await netsplit(['--lessons', folder, 'learn', ...argv], {
+      terminal: true,
+      openTutor: async (_course, _capabilities, _start, watchCourse) =>
+        watchCourse?.(course => titles.push(course instanceof Error ? course.message : course.lesson(LESSON).title)),
+    })
+    change(join(folder, LESSON, 'lesson.md'), /^title: .*/m, 'title: Saved again')
+    await vi.waitFor(() => expect(titles).toContain('Saved again'), 4000)
+  },
+)

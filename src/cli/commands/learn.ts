@@ -1,7 +1,8 @@
 import { allLessons, NO_PRECEDING_LESSON_ID } from '../../course/catalogue/course.ts'
 import { findPage, formatPageList, type Lesson } from '../../course/lesson/lesson.ts'
+import { compiledCourseFolder } from '../../course/loading/compiled-course-folder.ts'
 import { createCourseChangeSubscriber, type SubscribeToCourseChanges } from '../../course/loading/course-watcher.ts'
-import type { Course } from '../../course/loading/load.ts'
+import { type Course, openCompiledCourse } from '../../course/loading/load.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { ChosenCourse } from '../../course/workshop/chosen-course.ts'
 import type { AppStartOptions } from '../../tutor/start-app.ts'
@@ -39,7 +40,7 @@ export const learnCommand = defineCommand({
     requireLearnTarget('lesson', name, course)
     requireTerminal('learn', context, `read it with ${commandLineForNotes(name, course, context.courseFolder)}`)
     const target = await resolveLearnTarget(
-      { name, from, pageIdOrNumber: page, isWorkshop: workshop || projector },
+      { name, from, pageIdOrNumber: page, isWorkshop: workshop || projector, courseFolder: context.courseFolder },
       course,
     )
     const start: AppStartOptions = {
@@ -60,14 +61,16 @@ interface LearnRequest {
   readonly pageIdOrNumber?: string | undefined
   /** True with `--workshop` or `--projector`. */
   readonly isWorkshop?: boolean | undefined
+  /** The value of `--lessons`. */
+  readonly courseFolder?: string | null
 }
 
 /**
  * Resolves what `netsplit learn` opens: the course to show, and the screen to start on.
  *
  * A learner who works alone and names a lesson or a route sees it within the whole `course`. In a workshop, or if the
- * name is a track or a path, the tutor shows a course with only the named material. If the name is a path,
- * `watchCourse` reloads that course when its files change.
+ * name is a track or a path, the tutor shows a course with only the named material. `watchCourse` reloads that
+ * course when its files change: those in the `--lessons` folder for an id, and otherwise those at the path.
  */
 export const resolveLearnTarget = async (
   request: LearnRequest,
@@ -88,17 +91,33 @@ export const resolveLearnTarget = async (
           ? { kind: 'lesson', lesson: name }
           : startAtPage(course.lesson(name), pageIdOrNumber),
     }
-  const { resolveChosenCourse, pathOfCourseArgument } = await import('../../course/workshop/chosen-course.ts')
-  const read = (): ChosenCourse => resolveChosenCourse(name, course)
-  const chosen = read()
+  const { resolveChosenCourse } = await import('../../course/workshop/chosen-course.ts')
+  const chosen = resolveChosenCourse(name, course)
   // Only a learner working alone gets the route's own screen. A workshop shows the route as a plain list of lessons, so
   // that the lesson and page numbers match the instructor's printed plan.
   if (!isWorkshop && findRoute(course.index, name)) return { course, start: startOnRoute(chosen, request) }
   return {
     course: chosen,
     start: startInCourse(chosen, request),
-    watchCourse: createCourseChangeSubscriber(pathOfCourseArgument(name), chosen, read),
+    watchCourse: await createChosenCourseWatcher(request, course, chosen),
   }
+}
+
+const createChosenCourseWatcher = async (
+  { name, courseFolder }: LearnRequest,
+  course: Course,
+  chosen: ChosenCourse,
+): Promise<SubscribeToCourseChanges> => {
+  const { resolveChosenCourse, pathOfCourseArgument } = await import('../../course/workshop/chosen-course.ts')
+  const idOrPath = pathOfCourseArgument(name)
+  const { tracks, routes } = course.index
+  const isId = [...tracks, ...routes, ...allLessons(course.index)].some(({ id }) => id === idOrPath)
+  if (!isId || !courseFolder)
+    return createCourseChangeSubscriber(idOrPath, chosen, () => resolveChosenCourse(name, course))
+  const { readUserCourse } = await import('../../course/loading/read-lessons.ts')
+  return createCourseChangeSubscriber(courseFolder, course, () =>
+    resolveChosenCourse(name, readUserCourse(courseFolder, openCompiledCourse(compiledCourseFolder))),
+  )
 }
 
 const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStartOptions => {
