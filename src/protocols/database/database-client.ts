@@ -121,8 +121,9 @@ const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>)
   const output: Json[] = []
   // A transaction can cover a withdrawal by also reading other accounts. For example, one that reads savings of 100 may
   // take a current account down to -100, because the two together stay at 0 or above. Write skew can break this rule.
-  // Every read step raises the limit, even one that reads the withdrawal's own account.
-  const overdraftLimit = steps.reduce((sum, { f, key }) => sum + (f === 'r' ? (lookup(seen, key) ?? 0) : 0), 0)
+  const readKeys = [...new Set(steps.flatMap(({ f, key }) => (f === 'r' ? [key] : [])))]
+  const overdraftLimitOf = (account: string): number =>
+    readKeys.reduce((sum, key) => sum + (key === account ? 0 : (lookup(values, key) ?? 0)), 0)
   for (const step of steps) {
     const { f, key } = step
     const from = lookup(values, key) ?? 0
@@ -131,7 +132,7 @@ const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>)
       continue
     }
     const value = f === 'w' ? step.value : from + step.value
-    if (f === 'add' && step.value < 0 && overdraftLimit + value < 0) return null
+    if (f === 'add' && step.value < 0 && overdraftLimitOf(key) + value < 0) return null
     values[key] = value
     writes[key] = value
     output.push(f === 'w' ? { f, key, value } : { f, key, from, value })
@@ -323,7 +324,7 @@ const view = ({ memory }: Node): NodeView => ({
 /** A client that runs transactions on a `database`: it reads, computes and commits, and retries after a conflict. */
 export const databaseClient: Protocol<null, Memory, DatabaseMessage, Timer, Config> = {
   name: 'database-client',
-  revision: 2,
+  revision: 3,
   boot: (self, _peers, _disk, config) => ({
     disk: null,
     memory: { self, config, open: {}, withdrawn: {}, wasReverted: false },

@@ -115,6 +115,17 @@ describe('isolation', () => {
   })
 })
 
+test.each([
+  { cover: 'its own account', steps: [read('x'), add('x', -200)], left: 100 },
+  { cover: 'another account that is read twice', steps: [read('y'), read('y'), add('x', -200)], left: 100 },
+  { cover: 'money that is already spent', steps: [read('y'), add('y', -50), add('x', -150)], left: 100 },
+  { cover: 'both accounts, once each', steps: [read('x'), read('y'), add('x', -150)], left: -50 },
+])('a withdrawal from 100 that counts on $cover leaves $left', ({ steps, left }) => {
+  const run = lab({ start: ['x=100', 'y=50'] })
+  run.ask('alice', 'txn', '*', steps)
+  expect(run.run(1000).value('n1', 'x')).toBe(left)
+})
+
 describe('two withdrawals of 60 from 100', () => {
   const withdraw = (run: Laboratory) => ['alice', 'bob'].map(who => run.ask(who, 'add', 'account', -60))
 
