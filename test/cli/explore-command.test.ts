@@ -1,4 +1,7 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { temporary } from '../e2e/tutor.ts'
 import { netsplit } from './session.ts'
 
 const FOUND = ['server', '--set', 'again=at-once', '--find', 'duplicate-applied']
@@ -127,3 +130,30 @@ test.each([
     err: `netsplit: ${option} is ignored, because a run code has its own seed, switches and commands\n`,
   })
 })
+
+test.each([
+  { timeoutMs: 2000, faults: 'disk', exit: 1 },
+  { timeoutMs: 2000, faults: 'drop', exit: 0 },
+  { timeoutMs: 9_000_000, faults: 'drop', exit: 0 },
+  { timeoutMs: 2_400_000, faults: 'disk', exit: 1 },
+  { timeoutMs: 2_400_000, faults: 'drop', exit: 2 },
+])(
+  'a run of 50 minutes with a timeout of $timeoutMs ms and $faults: exit $exit',
+  async ({ timeoutMs, faults, exit }) => {
+    const file = join(temporary(), 'long.yaml')
+    const lab = {
+      title: 'A long run',
+      nodes: { alice: { role: 'client' }, n1: { role: 'server' } },
+      roles: {
+        client: { protocol: 'client', config: { timeoutMs } },
+        server: { protocol: 'server', config: { processingMs: 40 } },
+      },
+      network: { latencyMs: 10 },
+      untilMs: 3_000_000,
+    }
+    writeFileSync(file, JSON.stringify(lab))
+    const told = await explore(file, '--do', 'write(alice x)', '--find', 'acked-write-lost', '--faults', faults)
+    expect(told.exit, told.out + told.err).toBe(exit)
+    if (exit === 2) expect(told.err).toMatch(/long\.yaml.*35 minutes.*untilMs/)
+  },
+)

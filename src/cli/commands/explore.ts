@@ -14,7 +14,7 @@ import {
   stringOption,
 } from '../options.ts'
 import { runWithTimeLimit } from '../run-with-time-limit.ts'
-import { quoted, UsageError } from '../usage-error.ts'
+import { quoted, quotedPath, UsageError } from '../usage-error.ts'
 import type { ExploreCommandOptions, ExploreReport, InterleavingSearchReport } from './explore/explore-lab.ts'
 import { formatRunStory } from './run/format-run.ts'
 
@@ -68,6 +68,9 @@ export const exploreCommand = defineCommand({
         context.warn(`--${name} is ignored, because a run code has its own seed, switches and commands`)
     const run = await resolveRunArguments({ ...(options.isRunCodeGiven ? {} : args), labOrRunCode: args.what }, context)
     const report = await runWithTimeLimit(exploreLabInterruptibly(run, options), seconds, context)
+    const { TIME_OVERFLOWED } = await import('../../lab/explore/explore.ts')
+    if (report.kind === 'searched' && report.incompleteReason === TIME_OVERFLOWED)
+      throw new UsageError(`in ${quotedPath(args.what)}, ${TIME_OVERFLOWED}; shorten the lab's timers and its untilMs`)
     context.stdout.write(
       args.format === 'json'
         ? formatExploreJson(report, options)

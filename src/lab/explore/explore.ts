@@ -108,6 +108,8 @@ export interface ExplorationResult {
 /** The search gives up after this many counterexamples that the simulator could not reproduce. A rough choice. */
 const MAX_FAILED_REPLAYS = 30
 const NOT_REPRODUCED = 'the search suspected some runs that the simulator could not reproduce'
+/** The `incompleteReason` of a search that ran out of states after a time had overflowed (see `NEVER_US`). */
+export const TIME_OVERFLOWED = 'a timer or a clock goes beyond 35 minutes, which the search cannot represent'
 
 /** Splits a request by several clients into one for each client, and gives a value to each write that has none. */
 const toSingleClientRequestsWithValues = ({
@@ -253,7 +255,8 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
     if (failedReplays >= MAX_FAILED_REPLAYS) return resultOf(NOT_REPRODUCED)
   }
   if (!exhaustive.isDone) return resultOf(`the search reached its limit of ${formatWithCommas(limits.states)} states`)
-  return resultOf(failedReplays === 0 ? null : NOT_REPRODUCED)
+  if (failedReplays > 0) return resultOf(NOT_REPRODUCED)
+  return resultOf(space.hasTimeOverflowed ? TIME_OVERFLOWED : null)
 }
 
 /**

@@ -53,14 +53,15 @@ export const initialStateVectorOf = (
       const { setUs, ...delays } = timerRanges.get(`${id} ${name}`) ?? { setUs: dueUs, minUs: 0, maxUs: 0 }
       const { minUs, maxUs } = toSimulationTimeRange(delays, node.clock.ratePpm)
       const outlastsRun = setUs + minUs > run.constants.lab.untilUs
-      for (const delayUs of [minUs, maxUs])
-        timeLeftOnTimersUs.push(outlastsRun ? NEVER_US : Math.max(0, setUs + delayUs - world.nowUs))
+      const leftUs = (delayUs: number): number => Math.max(0, setUs + delayUs - world.nowUs)
+      if (outlastsRun) timeLeftOnTimersUs.push(NEVER_US, NEVER_US)
+      else timeLeftOnTimersUs.push(codec.trackOverflow(leftUs(minUs)), Math.min(NEVER_US, leftUs(maxUs)))
     }
   }
   const waiting = clients.map(client => (world.history.some(op => op.client === client && isAwaitingReply(op)) ? 1 : 0))
   const head = new Array<number>(FIRST_CLIENT_SLOT).fill(0)
   head[FINDING_MONITOR_SLOT] = initialMonitorStateId
-  if (isTimed) head[NOW_SLOT] = world.nowUs
+  if (isTimed) head[NOW_SLOT] = codec.trackOverflow(world.nowUs)
   const messages = envelopesInFlight(world).flatMap(
     ({ envelope: { record, content } }) => localTransitions.internMessage(record.from, record.to, content) ?? [],
   )

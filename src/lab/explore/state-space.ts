@@ -111,6 +111,7 @@ export class StateSpace {
       isFifo: this.#nodeIds.flatMap(a => this.#nodeIds.map(b => linkSpecOf(spec, a, b).fifo)),
       keepsMessages: options.keepsMessages === true,
       timeLeftUs: run.constants.lab.untilUs - world.nowUs,
+      untilUs: run.constants.lab.untilUs,
     })
     this.inspector = new StateInspector(this.localTransitions, this.#codec, run.constants.lab)
     this.start = initialStateVectorOf(origin, {
@@ -131,6 +132,11 @@ export class StateSpace {
       this.#expandTimers(state, firstMessage, visit)
     this.#expandRequests(state, visit)
     this.#expandFaults(state, visit)
+  }
+
+  /** See `StateVectorCodec.hasOverflowed`. */
+  get hasTimeOverflowed(): boolean {
+    return this.#codec.hasOverflowed
   }
 
   #expandRequests(state: Int32Array, visit: SuccessorVisitor): void {

@@ -65,11 +65,13 @@ export interface StateDelta {
  */
 export class StateVectorCodec {
   #buffer = new Int32Array()
+  #hasOverflowed = false
   readonly #localTransitions: LocalTransitionCache
   readonly #isTimed: boolean
   readonly #isFifo: readonly boolean[]
   readonly #allowsRedelivery: boolean
   readonly #timeToEndOfRunUs: number
+  readonly #untilUs: number
   /** The index in a state vector at which the first node's timers start. */
   readonly firstTimerSlot: number
   readonly #firstNodeSlot: number
@@ -89,12 +91,15 @@ export class StateVectorCodec {
     readonly keepsMessages: boolean
     /** The simulated time from the initial state to the end of the run. A timer that takes longer never fires. */
     readonly timeLeftUs: number
+    /** The simulated time at which the run ends. */
+    readonly untilUs: number
   }) {
     this.#localTransitions = options.localTransitions
     this.#isTimed = options.isTimed
     this.#isFifo = options.isFifo
     this.#allowsRedelivery = options.keepsMessages
     this.#timeToEndOfRunUs = options.timeLeftUs
+    this.#untilUs = options.untilUs
     this.#firstNodeSlot = FIRST_CLIENT_SLOT + options.clientCount
     this.#nodeCount = options.localTransitions.compiledNodes.length
     this.firstTimerSlot = this.#firstNodeSlot + this.#nodeCount
@@ -103,6 +108,17 @@ export class StateVectorCodec {
   /** Starts with the state that `writeSuccessor` has just written. Building another state overwrites it. */
   get successorBuffer(): Int32Array {
     return this.#buffer
+  }
+
+  /** Whether a time within the run was too long for a state vector, so that the search may have missed runs. */
+  get hasOverflowed(): boolean {
+    return this.#hasOverflowed
+  }
+
+  /** Returns a time or a duration that is about to go into a state vector, and records whether it fits. */
+  trackOverflow(us: number): number {
+    if (Math.min(us, this.#untilUs) >= NEVER_US) this.#hasOverflowed = true
+    return us
   }
 
   localStateId(state: Int32Array, node: number): number {
@@ -173,7 +189,7 @@ export class StateVectorCodec {
     const next = this.#buffer
     const { firstTimerSlot } = this
     for (let slot = 0; slot < firstTimerSlot; slot++) next[slot] = state[slot] as number
-    if (this.#isTimed) next[NOW_SLOT] = (state[NOW_SLOT] as number) + elapsedUs
+    if (this.#isTimed) next[NOW_SLOT] = this.trackOverflow((state[NOW_SLOT] as number) + elapsedUs)
     if (change.blockedLinksId !== undefined) next[BLOCKED_LINKS_SLOT] = change.blockedLinksId
     next[FAULT_COUNT_SLOT] = (state[FAULT_COUNT_SLOT] as number) + (change.injectedFaults ?? 0)
     if (change.requestingClient !== undefined)
@@ -215,8 +231,8 @@ export class StateVectorCodec {
         next[to++] = remainingUs(state[from + 2 * timer + 1] as number, elapsedUs)
       } else {
         const isNever = timer.minUs > this.#timeToEndOfRunUs
-        next[to++] = isNever ? NEVER_US : timer.minUs
-        next[to++] = isNever ? NEVER_US : timer.maxUs
+        next[to++] = isNever ? NEVER_US : this.trackOverflow(timer.minUs)
+        next[to++] = isNever ? NEVER_US : Math.min(NEVER_US, timer.maxUs)
       }
     }
     return to
