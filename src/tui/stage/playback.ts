@@ -16,7 +16,7 @@ interface PlaybackTimers {
   /**
    * Playback time spent showing messages since the newest story line. Past `REPETITIVE_AFTER_MS`, the messages
    * evidently bring nothing new, so playback no longer slows down for them. Under a fixed pace, all playback time
-   * counts, and a story line does not reset it.
+   * counts, and a story line does not reset it, because a workload can add lines forever and would never auto-pause.
    */
   readonly sinceStoryLineMs: number
 }
