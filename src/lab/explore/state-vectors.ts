@@ -26,7 +26,7 @@ export const FIRST_CLIENT_SLOT = 4
  * number that a state vector's Int32Array can hold. That is about 35 minutes, so the model checker cannot represent
  * longer times.
  */
-export const NEVER_US = 2 ** 31 - 1
+export const NEVER_US = 0x7fff_ffff
 
 const remainingUs = (us: number, elapsedUs: number): number =>
   us === NEVER_US ? NEVER_US : Math.max(0, us - elapsedUs)
