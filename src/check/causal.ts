@@ -13,7 +13,7 @@ import {
 import { resolveReadsFrom } from './causality/reads-from.ts'
 import { transitiveClosureOf } from './causality/transitive-closure.ts'
 import { formatHistoryValue, formatNodeId, sanitizeAndElideMiddle } from './format.ts'
-import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
+import { type InterruptibleComputation, runInnerComputation, runToCompletion } from './interruptible-computation.ts'
 import { type ObjectModel, objectModels } from './model.ts'
 import type { ConsistencyModelName, ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
 
@@ -112,7 +112,7 @@ const explainPattern = ({ name, accesses }: BadPattern): string => {
 /**
  * Turns a bad pattern (reads and writes that together violate causal consistency) into a counterexample for the report.
  */
-export const badPatternEvidence = (
+export const evidenceOfPattern = (
   pattern: BadPattern,
   explanation: string = explainPattern(pattern),
 ): ViolationEvidence => {
@@ -129,10 +129,7 @@ const evidenceNamingFailedWrite = (history: History, pattern: BadPattern): Viola
   const [read] = pattern.accesses
   const abortedRead =
     pattern.name === 'ThinAirRead' && read !== undefined ? explainAbortedRead(read.op, history) : undefined
-  return badPatternEvidence(
-    pattern,
-    abortedRead === undefined ? undefined : `${explainPattern(pattern)} ${abortedRead}`,
-  )
+  return evidenceOfPattern(pattern, abortedRead === undefined ? undefined : `${explainPattern(pattern)} ${abortedRead}`)
 }
 
 function* findBadPattern(variant: CausalVariant, causality: Causality): BadPatternSearch {
@@ -154,7 +151,7 @@ export function* checkCausalInterruptibly(
   history: History,
   model: ObjectModel,
   options: CausalConsistencyOptions = {},
-): InterruptibleWork<ConsistencyVerdict> {
+): InterruptibleComputation<ConsistencyVerdict> {
   const consistency: ConsistencyModelName = 'causal'
   const causality = deriveCausality(history, model, options.initial)
   const isOrderUnknown = 'why' in causality
@@ -177,7 +174,7 @@ export function* checkCausalInterruptibly(
   }
   const verdictIfStopped = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
   // Whenever the search pauses, the caller gets `verdictIfStopped`, and may call it instead of resuming.
-  const pattern = yield* runNestedWork(findBadPattern(variant, causality), verdictIfStopped)
+  const pattern = yield* runInnerComputation(findBadPattern(variant, causality), verdictIfStopped)
   if (pattern === undefined) return { answer: 'holds', consistency, steps }
   return { answer: 'violated', consistency, steps, evidence: evidenceNamingFailedWrite(history, pattern) }
 }

@@ -5,8 +5,8 @@ import { formatHistoryValue } from './format.ts'
 import { HistoryFileError } from './history/history-file-error.ts'
 import { parseHistory } from './history/parse-history.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './history/parsed-history.ts'
-import { ignoredCountsOf } from './ignored-counts.ts'
-import { type InterruptibleWork, runToCompletion } from './interruptible-work.ts'
+import { ignoredEntryCountsOf } from './ignored-counts.ts'
+import { type InterruptibleComputation, runToCompletion } from './interruptible-computation.ts'
 import { checkLinearizableInterruptibly } from './linearizable.ts'
 import { mutexOperationOf, type ObjectModel, type ObjectModelName, objectModels } from './model.ts'
 import { type CheckReport, HISTORY_TIME_FORMATS } from './report.ts'
@@ -114,7 +114,7 @@ const MIN_OPS_FOR_ONE_PASS_CHECK = 100
 
 interface Subcheck {
   readonly consistency: ConsistencyModelName
-  readonly work: InterruptibleWork<ConsistencyVerdict>
+  readonly work: InterruptibleComputation<ConsistencyVerdict>
 }
 
 /**
@@ -164,7 +164,7 @@ const createReport = (
   const variants = question === 'causal' && CCv && CM ? { variants: { CCv: CCv.answer, CM: CM.answer } } : {}
   const verdicts = question === 'causal' ? allVerdicts.slice(0, 1) : allVerdicts
   const has = (answer: ConsistencyVerdict['answer']) => verdicts.some(verdict => verdict.answer === answer)
-  const leftOut = ignoredCountsOf(parsed.history, question, parsed.ignored)
+  const leftOut = ignoredEntryCountsOf(parsed.history, question, parsed.ignored)
   return {
     exit: has('violated') ? 1 : has('unknown') ? 3 : 0,
     file: input.file,
@@ -188,7 +188,7 @@ const createReport = (
  * with its reason, such as `time is up`. The unfinished checks are then reported as `unknown`.
  * @throws HistoryFileError if the file is not a valid history.
  */
-export function* checkHistoryTextInterruptibly(input: HistoryCheckInput): InterruptibleWork<CheckReport> {
+export function* checkHistoryTextInterruptibly(input: HistoryCheckInput): InterruptibleComputation<CheckReport> {
   const parsed = parseHistory(input.text, input.file, input)
   const model = chooseObjectModel(parsed, input.model, input.file)
   validateInitialValue(model, input)

@@ -61,5 +61,5 @@ export interface Detector<State = unknown> {
    * the simulation time that this returns, the caller need not call `observe` for such an event, unless it ends the
    * run. Infinity always allows that skipping. 0, the default, never does.
    */
-  needsAllEventsFromUs?(state: State): number
+  allowsSkippingUntilUs?(state: State): number
 }

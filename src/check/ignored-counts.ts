@@ -8,7 +8,7 @@ import type { RequestedConsistency } from './verdict.ts'
  * How many entries of a history file the parser ignored, by reason. Only the parser can count them, because they are
  * missing from the history that it returns. The field names are part of the JSON report.
  */
-export interface ParserIgnoredCounts {
+export interface ParserIgnoredEntryCounts {
   /**
    * The number of reads that returned nil in an EDN or JSON file, where Knossos takes nil to mean "result unknown". The
    * parser turns them into reads without a response.
@@ -29,7 +29,7 @@ export interface ParserIgnoredCounts {
  * How many entries of a history were ignored because they tell the check nothing: the parser's counts, plus two for
  * what the checker ignored. The JSON report prints these fields under `leftOut`.
  */
-export interface IgnoredEntryCounts extends ParserIgnoredCounts {
+export interface IgnoredEntryCounts extends ParserIgnoredEntryCounts {
   /**
    * The number of operations that failed, except any cas whose failure tells the checker about the register's value.
    */
@@ -38,7 +38,7 @@ export interface IgnoredEntryCounts extends ParserIgnoredCounts {
   readonly unansweredReads: number
 }
 
-const NOTHING_IGNORED: ParserIgnoredCounts = { nilReads: 0, nilSteps: 0, nemesis: 0, withoutCall: 0 }
+const NOTHING_IGNORED: ParserIgnoredEntryCounts = { nilReads: 0, nilSteps: 0, nemesis: 0, withoutCall: 0 }
 
 const onlyReads = (op: Operation): boolean =>
   isRead(op) || (op.kind === 'txn' && transactionAccessesOf(op).every(({ f }) => f === 'r'))
@@ -51,10 +51,10 @@ const isIgnoredFailure = (op: Operation, consistency: RequestedConsistency): boo
   isCasMismatch(op) ? consistency !== 'linearizable' && consistency !== 'sequential' : op.outcome === 'fail'
 
 /** Counts the operations that the checker of `consistency` ignores. The result also includes the parser's counts. */
-export const ignoredCountsOf = (
+export const ignoredEntryCountsOf = (
   history: History,
   consistency: RequestedConsistency,
-  ignoredByParser: ParserIgnoredCounts = NOTHING_IGNORED,
+  ignoredByParser: ParserIgnoredEntryCounts = NOTHING_IGNORED,
 ): IgnoredEntryCounts => {
   const readsWithoutResponse = history.filter(op => op.outcome === 'unknown' && onlyReads(op))
   return {
@@ -76,7 +76,7 @@ const reasons: readonly (readonly [reason: keyof IgnoredEntryCounts, singular: s
   ]
 
 /** The report's lines about what the check ignored, such as `left out: 3 reads without an answer`. */
-export const formatIgnoredCounts = (counts: IgnoredEntryCounts): readonly string[] =>
+export const formatIgnoredEntryCounts = (counts: IgnoredEntryCounts): readonly string[] =>
   reasons
     .filter(([reason]) => counts[reason] > 0)
     .map(([reason, singular, plural, why]) => `left out: ${formatCount(counts[reason], singular, plural)} ${why}`)

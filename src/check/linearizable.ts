@@ -1,14 +1,14 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 import { sanitizeAndElideMiddle, type TimeFormat } from './format.ts'
-import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
+import { type InterruptibleComputation, runInnerComputation, runToCompletion } from './interruptible-computation.ts'
 import { createViolationEvidence, findViolationEvidence } from './linearization/counterexample.ts'
 import { checkInInvocationOrder, type OnePassCheckResult } from './linearization/invocation-order.ts'
-import { nonLinearizableOpsOfSet } from './linearization/set-order.ts'
+import { findGrowOnlySetConflict } from './linearization/set-order.ts'
 import { SubhistoryChecker } from './linearization/subhistory-checker.ts'
 import { type ObjectModel, objectModels } from './model.ts'
 import { type Subhistory, splitByObject } from './subhistory.ts'
-import type { ConsistencyVerdict, UndecidedObjectProgress, ViolationEvidence } from './verdict.ts'
+import type { ConsistencyVerdict, UndecidedObject, ViolationEvidence } from './verdict.ts'
 
 export interface LinearizabilityOptions {
   /** The initial value of every object (default: the model's). */
@@ -54,10 +54,7 @@ export const outOfMemoryReason = (bytes: number): string =>
   `the search reached its memory limit of ${Math.ceil(bytes / BYTES_PER_MEGABYTE)} MB; try a shorter history`
 const TOO_CONCURRENT_REASON = 'there are too many concurrent operations to follow them all'
 
-const progressOf = (
-  { key, operations }: Subhistory,
-  checker: SubhistoryChecker | undefined,
-): UndecidedObjectProgress => {
+const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker | undefined): UndecidedObject => {
   const untilUs = checker?.endOfLinearizablePrefix?.returnedUs ?? null
   const isInLinearizablePrefix = (op: Operation): boolean =>
     op.returnedUs !== null && untilUs !== null && op.returnedUs <= untilUs
@@ -76,7 +73,7 @@ const checkInOnePass = (
   const { operations, model } = subhistory
   if (minOpsForOnePassCheck === undefined || operations.length < minOpsForOnePassCheck) return { answer: 'unknown' }
   if (model.name === 'set') {
-    const [culprit, ...conflictsWith] = nonLinearizableOpsOfSet(subhistory)
+    const [culprit, ...conflictsWith] = findGrowOnlySetConflict(subhistory)
     return culprit === undefined ? { answer: 'holds' } : { answer: 'violated', culprit, conflictsWith }
   }
   return operations.some(op => op.kind === 'txn')
@@ -90,7 +87,7 @@ function* violationVerdict(
   checker: SubhistoryChecker,
   steps: number,
   { findsCounterexample, timeFormat }: LinearizabilityOptions,
-): InterruptibleWork<ConsistencyVerdict> {
+): InterruptibleComputation<ConsistencyVerdict> {
   const { key } = subhistory
   const verdict = (found: ViolationEvidence): ConsistencyVerdict => ({
     answer: 'violated',
@@ -104,7 +101,7 @@ function* violationVerdict(
   const certain = `No order of the operations${where} explains every answer`
   const partialVerdict = (why: string) =>
     withoutCounterexample(`${certain}. It is not known which of them conflict: ${why}.`)
-  return verdict(yield* runNestedWork(findViolationEvidence(subhistory, checker, timeFormat), partialVerdict))
+  return verdict(yield* runInnerComputation(findViolationEvidence(subhistory, checker, timeFormat), partialVerdict))
 }
 
 /**
@@ -116,7 +113,7 @@ export function* checkLinearizableInterruptibly(
   history: History,
   model: ObjectModel,
   options: LinearizabilityOptions = {},
-): InterruptibleWork<ConsistencyVerdict> {
+): InterruptibleComputation<ConsistencyVerdict> {
   const consistency = 'linearizable'
   const budget = options.budget ?? defaultLinearizabilityBudget(history)
   const maxBytes = options.maxBytes ?? MAX_SEARCH_BYTES

@@ -3,14 +3,14 @@ import { isRead, type Operation } from '../kernel/operation.ts'
 import { formatCount } from '../kernel/plural.ts'
 import { replaceUnprintable, sanitizeAndElideMiddle, secondsFormat, type TimeFormat } from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
-import { formatIgnoredCounts, type IgnoredEntryCounts } from './ignored-counts.ts'
+import { formatIgnoredEntryCounts, type IgnoredEntryCounts } from './ignored-counts.ts'
 import type { ObjectModelName } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type {
   ConsistencyVerdict,
   PartialLinearizabilityResult,
   RequestedConsistency,
-  UndecidedObjectProgress,
+  UndecidedObject,
   ViolationEvidence,
 } from './verdict.ts'
 
@@ -63,10 +63,7 @@ const formatList = (items: readonly string[]): string => {
 
 const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
 
-const undecidedLine = (
-  { key, operations, explained, untilUs }: UndecidedObjectProgress,
-  timeFormat: TimeFormat,
-): string => {
+const undecidedLine = ({ key, operations, explained, untilUs }: UndecidedObject, timeFormat: TimeFormat): string => {
   const name = key === '' ? 'Undecided' : `Key ${sanitizeAndElideMiddle(key)} is undecided`
   if (untilUs === null)
     return `  ${name}: no order is known yet that explains any of its ${formatCount(operations, 'operation')}.`
@@ -145,7 +142,7 @@ export const formatCheckReportLines = (report: CheckReport): readonly string[] =
     heading,
     ...verdicts.flatMap(verdict => verdictLines(verdict, report)),
     ...variantLines,
-    ...formatIgnoredCounts(report.leftOut),
+    ...formatIgnoredEntryCounts(report.leftOut),
     ...vacuous,
   ]
 }

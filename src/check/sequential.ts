@@ -3,7 +3,7 @@ import type { History, Operation } from '../kernel/operation.ts'
 import { explainAbortedRead } from './aborted-read.ts'
 import { checkCausalInterruptibly } from './causal.ts'
 import { describeOperation, formatNodeId, sanitizeAndElideMiddle } from './format.ts'
-import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
+import { type InterruptibleComputation, runInnerComputation, runToCompletion } from './interruptible-computation.ts'
 import {
   checkLinearizableInterruptibly,
   defaultLinearizabilityBudget,
@@ -145,11 +145,11 @@ export function* checkSequentialInterruptibly(
   history: History,
   model: ObjectModel,
   { budget = DEFAULT_BUDGET, yieldEvery, ...options }: SequentialConsistencyOptions = {},
-): InterruptibleWork<ConsistencyVerdict> {
+): InterruptibleComputation<ConsistencyVerdict> {
   const consistency = 'sequential'
   let steps = 0
   const unknownVerdict = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
-  const linearizable = yield* runNestedWork(tryLinearizability(history, model, budget, options), unknownVerdict)
+  const linearizable = yield* runInnerComputation(tryLinearizability(history, model, budget, options), unknownVerdict)
   steps = linearizable.steps
   if (linearizable.answer === 'holds') return { answer: 'holds', consistency, steps }
   const hasTransactions = history.some(op => op.kind === 'txn')
@@ -164,19 +164,19 @@ export function* checkSequentialInterruptibly(
   if (programOrderOf(history).programs.some(program => program.some(group => group.length > MAX_OVERLAP_GROUP_SIZE)))
     return unknownVerdict(`one client has more than ${MAX_OVERLAP_GROUP_SIZE} operations open at once`)
   const search = searchFor(history)
-  let result = yield* runNestedWork(
+  let result = yield* runInnerComputation(
     search.runUntil(Math.min(budget, STEPS_BEFORE_CAUSAL_CHECK), yieldEvery),
     unknownVerdict,
   )
   if (result === 'unfinished') {
     // A history that violates causal memory (CM) cannot be sequentially consistent, and that is quick to check. CM
     // finds more violations than plain causal consistency does.
-    const causal = yield* runNestedWork(
+    const causal = yield* runInnerComputation(
       checkCausalInterruptibly(history, model, { ...options, variant: 'CM' }),
       unknownVerdict,
     )
     if (causal.answer === 'violated') return { ...causal, consistency, steps: steps + search.steps }
-    result = yield* runNestedWork(search.runUntil(budget, yieldEvery), unknownVerdict)
+    result = yield* runInnerComputation(search.runUntil(budget, yieldEvery), unknownVerdict)
   }
   steps += search.steps
   if (result === 'found') return { answer: 'holds', consistency, steps }
@@ -200,7 +200,7 @@ export function* checkSequentialInterruptibly(
       explanation: `${NO_ORDER_SENTENCE} It is not known which of them conflict: ${why}.`,
     })
   return violated(
-    yield* runNestedWork(
+    yield* runInnerComputation(
       findCounterexample(history, createViolationTest(searchFor, Math.min(budget, MAX_SHRINKING_STEPS))),
       partialVerdict,
     ),

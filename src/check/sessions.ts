@@ -1,11 +1,11 @@
 import { groupBy } from '../kernel/group-by.ts'
 import type { Json } from '../kernel/json.ts'
 import type { History } from '../kernel/operation.ts'
-import { badPatternEvidence, deriveCausality } from './causal.ts'
+import { deriveCausality, evidenceOfPattern } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
 import { formatHistoryValue, formatNodeId, sanitizeAndElideMiddle } from './format.ts'
-import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
+import { type InterruptibleComputation, runInnerComputation, runToCompletion } from './interruptible-computation.ts'
 import type { ObjectModel } from './model.ts'
 import type { ConsistencyModelName, ConsistencyVerdict } from './verdict.ts'
 
@@ -125,7 +125,7 @@ export function* checkSessionGuaranteeInterruptibly(
   model: ObjectModel,
   guarantee: SessionGuarantee,
   initialValue?: Json,
-): InterruptibleWork<ConsistencyVerdict> {
+): InterruptibleComputation<ConsistencyVerdict> {
   const unknown = (why: string, steps: number): ConsistencyVerdict => ({
     answer: 'unknown',
     consistency: guarantee,
@@ -142,10 +142,10 @@ export function* checkSessionGuaranteeInterruptibly(
     )
   if (causality.causalOrder.vertexOnCycle !== undefined)
     return unknown('program order and reads-from form a cycle, so no value counts as older', steps)
-  const violation = yield* runNestedWork(findViolation(guarantee, causality), why => unknown(why, steps))
+  const violation = yield* runInnerComputation(findViolation(guarantee, causality), why => unknown(why, steps))
   if (violation === undefined) return { answer: 'holds', consistency: guarantee, steps }
   const { read, missedWrite, requiredBy } = violation
-  const evidence = badPatternEvidence(
+  const evidence = evidenceOfPattern(
     { name: 'WriteCORead', accesses: [read, missedWrite, requiredBy] },
     explainViolation(guarantee, violation),
   )

@@ -41,7 +41,7 @@ export interface ViolationEvidence {
  * An object whose history the linearizability check has neither accepted nor rejected, and how far the check got. An
  * object is one key, or several keys that transactions tie together.
  */
-export interface UndecidedObjectProgress {
+export interface UndecidedObject {
   /** The object's key, or its keys joined by commas: `x,y`. */
   readonly key: string
   /** The number of operations on the object. */
@@ -59,7 +59,7 @@ export interface UndecidedObjectProgress {
 export interface PartialLinearizabilityResult {
   /** The keys for which linearizability has been proved to hold. The name is fixed by the JSON of `netsplit check`. */
   readonly holds: readonly string[]
-  readonly undecided: readonly UndecidedObjectProgress[]
+  readonly undecided: readonly UndecidedObject[]
 }
 
 /**

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs'
 import type { Arguments, InferredOptionTypes } from 'yargs'
 import { compiledCourseFolder } from '../course/loading/compiled-course-folder.ts'
-import type { SubscribeToCourseChanges } from '../course/loading/course-watcher.ts'
+import type { CourseWatcher } from '../course/loading/course-watcher.ts'
 import { type Course, openCompiledCourse } from '../course/loading/load.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import { capabilitiesOfOwnTerminal } from '../tui/terminal/capabilities.ts'
@@ -39,7 +39,7 @@ export interface CommandContext extends Io {
    */
   showTutor(
     start: AppStartOptions,
-    custom?: { readonly course: Course; readonly watchCourse?: SubscribeToCourseChanges },
+    custom?: { readonly course: Course; readonly watchCourse?: CourseWatcher },
   ): Promise<void>
 }
 
@@ -109,12 +109,9 @@ const openCourse = async (folder: string | null, onProgress: (text: string) => v
  * Creates a watcher that reloads the course whenever a file in the `--lessons` folder is saved. Returns undefined if
  * `folder` is null.
  */
-const createCourseWatcher = async (
-  folder: string | null,
-  course: Course,
-): Promise<SubscribeToCourseChanges | undefined> => {
+const createCourseWatcher = async (folder: string | null, course: Course): Promise<CourseWatcher | undefined> => {
   if (folder === null) return undefined
-  const [{ readUserCourse }, { createCourseChangeSubscriber }] = await Promise.all([
+  const [{ readUserCourse }, { createCourseFolderWatcher: createCourseChangeSubscriber }] = await Promise.all([
     import('../course/loading/read-lessons.ts'),
     import('../course/loading/course-watcher.ts'),
   ])

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import type { InterruptibleWork } from '../check/interruptible-work.ts'
+import type { InterruptibleComputation } from '../check/interruptible-computation.ts'
 import type { Io } from './io.ts'
 import { createStatusLine } from './status-line.ts'
 
@@ -17,7 +17,7 @@ const SUGGESTED_LIMIT_FACTOR = 6
  * The clock starts when `work` first yields, so that its preparation, such as parsing a large file, does not count.
  */
 export const runWithTimeLimit = async <Result>(
-  work: InterruptibleWork<Result>,
+  work: InterruptibleComputation<Result>,
   seconds: number,
   io: Io,
   initialStatus = '',

@@ -22,7 +22,7 @@ export interface OptionDeclaration<Value extends Json> {
    * labs can be checked for unknown nodes. For example, `pay=n1` maps the service `pay` to a node, and gives `n1`.
    * Returns '' if `text` names no node.
    */
-  nodeIn?(text: string): string
+  extractNodeName?(text: string): string
   /**
    * Which links the map draws for this option (default: none). With `each`, the node is linked to each node that the
    * value names. With `path`, it is linked to the first, and each of them to the next.
@@ -201,7 +201,11 @@ const wholeTextAsNodeName = (text: string): string => text
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>
   readonly doc: string
-}): OptionDeclaration<NoInfer<Name>> => ({ ...textOption<Name>(spec), nodeIn: wholeTextAsNodeName, links: 'each' })
+}): OptionDeclaration<NoInfer<Name>> => ({
+  ...textOption<Name>(spec),
+  extractNodeName: wholeTextAsNodeName,
+  links: 'each',
+})
 
 /** Declares an option that is a list of nodes or addresses. It is empty by default. */
 export const nodeListOption = <Name extends string = NodeId>(spec: {
@@ -209,14 +213,14 @@ export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly links?: 'path'
 }): OptionDeclaration<readonly NoInfer<Name>[]> => ({
   ...textListOption<Name>(spec),
-  nodeIn: wholeTextAsNodeName,
+  extractNodeName: wholeTextAsNodeName,
   links: spec.links ?? 'each',
 })
 
 /** Declares an option that maps names to nodes or addresses, as a list of strings such as `pay=n1`. */
 export const nodeMappingOption = (spec: { readonly doc: string }): OptionDeclaration<readonly string[]> => ({
   ...textListOption(spec),
-  nodeIn: text => text.split('=')[1] ?? '',
+  extractNodeName: text => text.split('=')[1] ?? '',
 })
 
 /**

@@ -59,7 +59,7 @@ const applyNodeAction = (step: StepContext, action: NodeAction): TraceCause | Ac
       resumeNode(step, action.node)
       return causeOf(action, `${action.node} resumes`)
     case 'slow':
-      nodeStateOf(step, action.node).slowUs = Math.max(0, Math.round(action.costUs))
+      nodeStateOf(step, action.node).extraCpuUs = Math.max(0, Math.round(action.costUs))
       return causeOf(action, action.costUs > 0 ? `${action.node} is slow` : `${action.node} is fast again`)
     case 'omit':
       return omit(step, action)
@@ -99,8 +99,8 @@ const restart = (step: StepContext, action: ActionOfKind<'restart'>): TraceCause
 
 const omit = (step: StepContext, action: ActionOfKind<'omit'>): TraceCause => {
   const node = nodeStateOf(step, action.node)
-  if (action.direction === 'send') node.sendOmission = action.probability
-  else node.receiveOmission = action.probability
+  if (action.direction === 'send') node.sendOmissionProbability = action.probability
+  else node.receiveOmissionProbability = action.probability
   const percent = Math.round(action.probability * 100)
   const verb = action.direction === 'send' ? 'sends' : 'receives'
   return causeOf(action, `${action.node} loses ${percent} % of what it ${verb}`)

@@ -61,7 +61,7 @@ const receiveMessage = (step: StepContext, id: NodeId, envelope: Envelope): Trac
 
 const lossAtReceiver = (step: StepContext, node: NodeState, { record }: Envelope) => {
   if (node.status === 'down') return 'receiver-down'
-  const probability = node.receiveOmission
+  const probability = node.receiveOmissionProbability
   if (probability > 0 && record.from !== record.to) {
     if (sampleBernoulli(step, RANDOM_STREAMS.receiveOmission, randomSubstreamIdOf(record.id), 0, probability))
       return 'receive-omission'
@@ -89,7 +89,7 @@ export const addToInbox = (step: StepContext, id: NodeId, node: NodeState, item:
 
 const finishSync = (step: StepContext, id: NodeId, disk: Json): TraceCause => {
   const node = nodeStateOf(step, id)
-  if (!compiledNodeOf(step, id).instantDisk) node.durable = disk
+  if (!compiledNodeOf(step, id).instantDisk) node.durableDisk = disk
   if (mustWaitInInbox(step.world, node)) addToInbox(step, id, node, { type: 'synced' })
   else handleNodeEvent(step, id, { type: 'synced' })
   return { type: 'synced', node: id }

@@ -113,7 +113,15 @@ const lossAtSender = (
   from: NodeId,
   substream: Word64,
 ): LossReason | undefined => {
-  if (sampleBernoulli(step, RANDOM_STREAMS.sendOmission, substream, link.sent, nodeStateOf(step, from).sendOmission))
+  if (
+    sampleBernoulli(
+      step,
+      RANDOM_STREAMS.sendOmission,
+      substream,
+      link.sent,
+      nodeStateOf(step, from).sendOmissionProbability,
+    )
+  )
     return 'send-omission'
   if (link.cut) return 'cut'
   return properties.mtu !== null && info.bytes > properties.mtu ? 'too-big' : undefined

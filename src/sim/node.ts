@@ -35,7 +35,7 @@ export const handleNodeEvent = (
   const node = nodeStateOf(step, id)
   const state = node.state
   if (state === null) throw new Error(`${id} is down and cannot handle ${eventWithoutTime.type}`)
-  const totalCostUs = node.slowUs + costUs
+  const totalCostUs = node.extraCpuUs + costUs
   const event = eventWithoutTime as Event & { now: number }
   event.now = wallClockUs(node.clock, world.nowUs)
   const out = new NodeOutbox(step, id, totalCostUs)
@@ -110,8 +110,8 @@ export const startNode = (
 ): void => {
   const { protocol, spec } = compiledNodeOf(step, id)
   const node = nodeStateOf(step, id)
-  if (!diskKept) delete node.durable
-  const disk = node.durable === undefined ? undefined : copyJson(node.durable)
+  if (!diskKept) delete node.durableDisk
+  const disk = node.durableDisk === undefined ? undefined : copyJson(node.durableDisk)
   const config = copyJson(node.config ?? spec.config)
   node.state = protocol.boot(id, spec.peers, disk, config)
   setStatus(step, id, 'up')
@@ -129,7 +129,7 @@ const setStatus = (step: StepContext, id: NodeId, status: NodeStatus): void => {
  */
 export const crashNode = (step: StepContext, id: NodeId): void => {
   const node = nodeStateOf(step, id)
-  if (compiledNodeOf(step, id).instantDisk && node.state !== null) node.durable = copyJson(node.state.disk)
+  if (compiledNodeOf(step, id).instantDisk && node.state !== null) node.durableDisk = copyJson(node.state.disk)
   node.state = null
   node.timers = []
   node.busyUntilUs = step.world.nowUs

@@ -43,9 +43,9 @@ const initialNodeState = ({ clock }: NodeSpec): NodeState => ({
   timerSampleCounts: new Array(TIMER_SAMPLE_COUNTERS_PER_NODE).fill(0),
   inbox: [],
   busyUntilUs: 0,
-  slowUs: 0,
-  sendOmission: 0,
-  receiveOmission: 0,
+  extraCpuUs: 0,
+  sendOmissionProbability: 0,
+  receiveOmissionProbability: 0,
   invocationCount: 0,
   syncCount: 0,
   syncDoneUs: 0,
@@ -173,9 +173,9 @@ const isNodeFaulty = (world: World, spec: NodeSpec): boolean => {
   return (
     // Nodes are down until they start at time 0, which is not a fault.
     (node.status !== 'up' && world.nowUs > 0) ||
-    node.slowUs > 0 ||
-    node.sendOmission > 0 ||
-    node.receiveOmission > 0 ||
+    node.extraCpuUs > 0 ||
+    node.sendOmissionProbability > 0 ||
+    node.receiveOmissionProbability > 0 ||
     node.byzantine !== undefined ||
     node.clock.ratePpm !== spec.clock.ratePpm ||
     node.clock.offsetUs !== spec.clock.offsetUs

@@ -78,7 +78,7 @@ export interface NodeState {
    * The disk contents with which the node would restart, as of the last finished fsync. With `syncMs: 0` the whole disk
    * is always durable, so it is copied here only when the node crashes.
    */
-  durable?: Json
+  durableDisk?: Json
   /** The current config, if it has been changed since the start of the run. */
   config?: Json
   clock: ClockState
@@ -94,11 +94,11 @@ export interface NodeState {
   /** The simulation time at which the node's CPU is free again. */
   busyUntilUs: number
   /** The CPU time that a `slow` fault adds to each event. */
-  slowUs: number
+  extraCpuUs: number
   /** The probability of losing a message that the node sends. */
-  sendOmission: number
+  sendOmissionProbability: number
   /** The probability of losing a message that the node receives. */
-  receiveOmission: number
+  receiveOmissionProbability: number
   /** How many operations this node has invoked as a client. The count gives each operation its id. */
   invocationCount: number
   /** How many fsyncs the node has requested. The n-th fsync gets the n-th of the node's random sync durations. */

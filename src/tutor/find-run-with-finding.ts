@@ -5,9 +5,9 @@ import type { Lab } from '../lab/definition/lab.ts'
 import { explore } from '../lab/explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../lab/explore/requests.ts'
 import type { ScheduledCommand } from '../lab/language/command.ts'
+import { createRun } from '../lab/run/create-run.ts'
 import { runLab } from '../lab/run/run-lab.ts'
 import type { RunInputs } from '../lab/run/run-state.ts'
-import { startRun } from '../lab/run/start-run.ts'
 import { shrinkCommandsWithProgress } from '../lab/session/shrink-commands.ts'
 import type { FindingSearchJob, FindingSearchProgress } from '../tui/sandbox/finding-search.ts'
 import { sweepLabInParallel, type WorkerPoolOptions } from './parallel-sweep.ts'
@@ -77,7 +77,7 @@ export async function* findRunWithFinding(
     yield inProgress(`${label}: ${runs.count} of ${count}`)
   }
   if (signal.aborted) return
-  if (startRun(lab, { settings: job.settings }).workloadStates.length > 0) {
+  if (createRun(lab, { settings: job.settings }).workloadStates.length > 0) {
     yield notFound('No such run was found. To look further, switch off the clients that never stop.')
     return
   }

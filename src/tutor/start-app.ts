@@ -3,7 +3,7 @@ import { galleryDemoInputs } from '../course/catalogue/gallery.ts'
 import { loadLabByName } from '../course/labs/labs.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
-import type { SubscribeToCourseChanges } from '../course/loading/course-watcher.ts'
+import type { CourseWatcher } from '../course/loading/course-watcher.ts'
 import { resolveLabWithBuiltIns } from '../course/loading/lab-evaluator.ts'
 import type { Course } from '../course/loading/load.ts'
 import type { RoutePageRef } from '../course/route/route.ts'
@@ -13,9 +13,9 @@ import { loadJournal } from '../progress/load-journal.ts'
 import type { ProgressStore } from '../progress/progress-store.ts'
 import { readUserSettings } from '../progress/settings.ts'
 import type { AppMessage, AppUpdateResult } from '../tui/app/app-message.ts'
+import { defaultStartup } from '../tui/app/default-startup.ts'
 import { type AppModel, createAppModel, withWorkshopRole } from '../tui/app/model.ts'
 import { openIncident } from '../tui/app/open.ts'
-import { requestContinuePageAtStartup } from '../tui/app/request-continue-page.ts'
 import { openRoute } from '../tui/app/route-transitions.ts'
 import { type AppPorts, type RunningApp, runApp } from '../tui/app/run-app.tsx'
 import { updateApp } from '../tui/app/update.ts'
@@ -64,7 +64,7 @@ export const startApp = async (
   terminal: Terminal,
   course: Course,
   start: AppStartOptions,
-  watchCourse?: SubscribeToCourseChanges,
+  watchCourse?: CourseWatcher,
 ): Promise<RunningApp> => {
   const directory = configDirectory(process.env)
   const notices: string[] = []
@@ -173,7 +173,7 @@ const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResul
       return start.name === null ? [list, []] : updateApp(list, { type: 'chosen', value: start.name })
     }
     case 'home':
-      return requestContinuePageAtStartup(home)
+      return defaultStartup(home)
   }
 }
 

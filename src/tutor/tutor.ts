@@ -1,4 +1,4 @@
-import type { SubscribeToCourseChanges } from '../course/loading/course-watcher.ts'
+import type { CourseWatcher } from '../course/loading/course-watcher.ts'
 import type { Course } from '../course/loading/load.ts'
 import type { RunningApp } from '../tui/app/run-app.tsx'
 import { keyActionOf } from '../tui/keymap.ts'
@@ -15,7 +15,7 @@ export const openTutor = (
   course: Course,
   capabilities: TerminalCapabilities,
   start: AppStartOptions,
-  watchCourse?: SubscribeToCourseChanges,
+  watchCourse?: CourseWatcher,
 ): Promise<void> =>
   new Promise(resolve => {
     let app: RunningApp | undefined

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { InterruptibleWork } from '../../src/check/interruptible-work.ts'
+import type { InterruptibleComputation } from '../../src/check/interruptible-computation.ts'
 import type { Io } from '../../src/cli/io.ts'
 import { createProcessIo } from '../../src/cli/process-io.ts'
 import { runWithTimeLimit } from '../../src/cli/run-with-time-limit.ts'
@@ -7,7 +7,7 @@ import { runWithTimeLimit } from '../../src/cli/run-with-time-limit.ts'
 /** Counts to `end`, a second a slice. */
 const counting = (end: number) => {
   let count = 0
-  function* work(): InterruptibleWork<string> {
+  function* work(): InterruptibleComputation<string> {
     for (; count < end; count += 1) yield why => `${count}: ${why}`
     return 'done'
   }

@@ -36,6 +36,6 @@ describe.each(['workshop', 'workshop-ranges'])('%s.yaml', name => {
 })
 
 it('a workshop of fb10aa24 keeps its exercise', () => {
-  const { prescribedExercises } = resolveChosenCourse(released('fb10aa24', 'workshop.yaml'), builtCourse)
-  expect(prescribedExercises).toMatchObject([{ id: 'pay-once', minutes: 20, after: 'cap/misconceptions' }])
+  const { listedExercises } = resolveChosenCourse(released('fb10aa24', 'workshop.yaml'), builtCourse)
+  expect(listedExercises).toMatchObject([{ id: 'pay-once', minutes: 20, after: 'cap/misconceptions' }])
 })

@@ -72,7 +72,7 @@ describe('a disk that takes time', () => {
     const stage = new Theatre({ seed: 4, node: { syncMs: { uniform: { min: 1, max: 40 } } } })
     for (let value = 1; value <= 20; value++) stage.to(value).tell('n1', { write: value, sync: true })
     const seen: unknown[] = []
-    for (let ms = 20; ms < 80; ms++) seen.push(stage.to(ms).world.nodes.n1?.durable)
+    for (let ms = 20; ms < 80; ms++) seen.push(stage.to(ms).world.nodes.n1?.durableDisk)
     const numbers = seen.flatMap(disk => (disk === undefined ? [] : [(disk as { written: number }).written]))
     expect(numbers).toEqual(numbers.toSorted((a, b) => a - b))
     expect(numbers.at(-1)).toBe(20)

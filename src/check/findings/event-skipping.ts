@@ -16,5 +16,5 @@ export const onlySendsAndSetsTimers = ({ cause, effects }: TraceEvent): boolean 
  */
 export const withSkippingAllowed = (detector: Detector): Detector => ({
   ...detector,
-  needsAllEventsFromUs: () => Infinity,
+  allowsSkippingUntilUs: () => Infinity,
 })

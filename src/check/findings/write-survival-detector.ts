@@ -10,9 +10,9 @@ import {
   INITIAL_WRITE_SURVIVAL_STATE,
   isQuiescent,
   lossCheckDueUs,
+  survivalStateAfterEvent,
   survivingWritesOf,
   type WriteSurvivalState,
-  writeSurvivalStateAfterEvent,
 } from './write-survival.ts'
 import { writtenKeys } from './written-keys.ts'
 
@@ -229,7 +229,7 @@ export const createWriteSurvivalDetector = (
     finalFindings: NO_FINDINGS,
   },
   observe(state, event, context) {
-    const survival = writeSurvivalStateAfterEvent(state.survival, event, context)
+    const survival = survivalStateAfterEvent(state.survival, event, context)
     const newWrites = newlyTrackedWrites(options, state, event, context)
     let next = state
     if (newWrites.length > 0)
@@ -250,7 +250,7 @@ export const createWriteSurvivalDetector = (
       (context.nowUs >= next.nextCheckUs || hasJustEnded || copiesMayHaveChanged || canFinalize)
     return isDue ? checkTrackedWrites(options, next, context, event.index) : next
   },
-  needsAllEventsFromUs: ({ tentativeFindings, nextCheckUs }) => (tentativeFindings.length === 0 ? nextCheckUs : 0),
+  allowsSkippingUntilUs: ({ tentativeFindings, nextCheckUs }) => (tentativeFindings.length === 0 ? nextCheckUs : 0),
   report: state =>
     state.tentativeFindings.length === 0
       ? findingsToArray(state.finalFindings)

@@ -60,7 +60,7 @@ const MAX_PREDECESSOR_EDGES_PER_KEY = 96
  * Records which write replaced which, to tell whether a write is lost. Also records when the last fault ended, because
  * the replicas get time for repairs after that. Memoized because several detectors share it.
  */
-export const writeSurvivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
+export const survivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []

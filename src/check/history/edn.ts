@@ -14,7 +14,7 @@ export type Edn =
   | { readonly is: 'tagged'; readonly tag: string; readonly value: Edn; readonly line: number }
 
 /** The notation of the text that an `EdnReader` reads. */
-export type InputSyntax = 'edn' | 'json'
+export type EdnReaderSyntax = 'edn' | 'json'
 
 /** Stands in for a value that the file omits. */
 export const EDN_NIL: Edn = { is: 'nil', line: 0 }
@@ -34,7 +34,7 @@ const escapes: { readonly [letter: string]: string } = {
   '\\': '\\',
 }
 /** The pattern of one token in each syntax. The capture group matches separators and comments. */
-const tokens: { readonly [syntax in InputSyntax]: RegExp } = {
+const tokens: { readonly [syntax in EdnReaderSyntax]: RegExp } = {
   edn: /([\s,]+|;[^\n]*)|#_|#\{|#<[^<>\n]*>|\^|[()[\]{}]|"[^"\\]*(?:\\[\s\S][^"\\]*)*"|\\(?:newline|space|tab|return|formfeed|backspace|u[0-9a-fA-F]{4}|[\s\S])|[^\s,;()[\]{}"\\^]+/y,
   json: /([\s,:]+)|[[\]{}]|"[^"\\\n]*(?:\\.[^"\\\n]*)*"|(?:null|true|false|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)(?![\w.+-])/y,
 }
@@ -64,11 +64,11 @@ export const parseEdnAtom = (text: string, line: number): Edn => {
 export class EdnReader {
   readonly #text: string
   readonly #file: string
-  readonly #syntax: InputSyntax
+  readonly #syntax: EdnReaderSyntax
   #at = 0
   #line = 1
 
-  constructor(text: string, file: string, syntax: InputSyntax = 'edn') {
+  constructor(text: string, file: string, syntax: EdnReaderSyntax = 'edn') {
     this.#syntax = syntax
     this.#text = text
     this.#file = file

@@ -1,5 +1,5 @@
 import { sanitizeAndElideMiddle } from '../format.ts'
-import { type Edn, EdnReader, type InputSyntax, stripTags } from './edn.ts'
+import { type Edn, EdnReader, type EdnReaderSyntax, stripTags } from './edn.ts'
 import { ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, isNonNil, type JepsenEntry, keywordNameOf } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
@@ -58,6 +58,6 @@ function* entriesIn(values: Iterable<Edn>, file: string): Generator<JepsenEntry>
  * Reads the entries of a Jepsen history, each of which is a map like `{:process 0 :type :ok …}`. The maps may come one
  * after another, in lists, or as the `:history` of a test map.
  */
-export const parseJepsenEdnOrJson = (text: string, file: string, syntax: InputSyntax): readonly JepsenEntry[] => [
+export const parseJepsenEdnOrJson = (text: string, file: string, syntax: EdnReaderSyntax): readonly JepsenEntry[] => [
   ...entriesIn(new EdnReader(text, file, syntax).values(), file),
 ]

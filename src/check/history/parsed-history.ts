@@ -1,6 +1,6 @@
 import type { Json } from '../../kernel/json.ts'
 import type { History } from '../../kernel/operation.ts'
-import type { ParserIgnoredCounts } from '../ignored-counts.ts'
+import type { ParserIgnoredEntryCounts } from '../ignored-counts.ts'
 import type { ObjectModelName } from '../model.ts'
 
 /** A history, with what else the parser learned from its file. */
@@ -14,7 +14,7 @@ export interface ParsedHistory {
   readonly timeUnit: 'microseconds' | 'lines' | 'records'
   /** The type of object under test, such as a register or a mutex, if the file names it or its operations imply it. */
   readonly model?: ObjectModelName
-  readonly ignored?: ParserIgnoredCounts
+  readonly ignored?: ParserIgnoredEntryCounts
   /**
    * A replacement for the initial value in the parsing options; if absent, use that value as it is. The parser
    * sometimes rewrites values to keep them apart, such as `1` and `"1"`. The initial value must then be spelled the

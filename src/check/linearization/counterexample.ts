@@ -9,8 +9,8 @@ import {
   explainConflict,
   findSimpleConflict,
   intendedValueOf,
-  mayHaveAssignedValue,
   mayHaveReadFrom,
+  mayHaveReplacedValue,
 } from './explain.ts'
 import { indexHistory } from './indexed-history.ts'
 import { createLookahead, supportsLookahead } from './lookahead.ts'
@@ -129,7 +129,7 @@ function* findFirstViolation(subhistory: Subhistory, tester: ViolationTester): P
 const possibleStatesOf = ({ model, initial, operations }: Subhistory): readonly ObjectState[] | undefined => {
   if ((model.name !== 'register' && model.name !== 'mutex') || operations.some(op => op.kind === 'txn'))
     return undefined
-  const written = operations.flatMap(op => (mayHaveAssignedValue(op) ? [intendedValueOf(op)] : []))
+  const written = operations.flatMap(op => (mayHaveReplacedValue(op) ? [intendedValueOf(op)] : []))
   return [...new Set([initial, ...written.flatMap(value => (value === undefined ? [] : [canonicalJson(value)]))])]
 }
 

@@ -17,7 +17,7 @@ import type { Subhistory } from '../subhistory.ts'
  * Whether `op` may have replaced its key's whole value: it is a write, a put or a cas that is not known to have failed.
  * A transaction does not count, because it can write several keys and so has no single written value.
  */
-export const mayHaveAssignedValue = (op: Operation): boolean =>
+export const mayHaveReplacedValue = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 
 /** The value that `op` stores if it takes effect. `op` must be a write, a put or a cas. */
@@ -52,7 +52,7 @@ const sawValue = (read: Operation, value: Json): boolean =>
  * that `read` returned. Appends, adds and transactions are not considered.
  */
 export const mayHaveReadFrom = (read: Operation, op: Operation): boolean =>
-  mayHaveAssignedValue(op) && sawValue(read, intendedValueOf(op))
+  mayHaveReplacedValue(op) && sawValue(read, intendedValueOf(op))
 
 /**
  * Finds the latest write that proves `read` stale: one that began after every write of the read's value had finished,
@@ -69,7 +69,7 @@ const overwriterOf = (read: Operation, history: History, subhistory: Subhistory)
   if (!hasValueEverExisted) return undefined
   return history.findLast(
     op =>
-      mayHaveAssignedValue(op) &&
+      mayHaveReplacedValue(op) &&
       !mayHaveReadFrom(read, op) &&
       completedBefore(op, read) &&
       writers.every(matchingWrite => completedBefore(matchingWrite, op)),

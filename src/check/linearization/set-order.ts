@@ -17,7 +17,7 @@ const elementsOf = (list: Json): ReadonlySet<string> => new Set(Array.isArray(li
  *
  * There is a conflict if the read has completed before that time, or lacks an element whose add has.
  */
-export const nonLinearizableOpsOfSet = ({ operations, initial }: Subhistory): History => {
+export const findGrowOnlySetConflict = ({ operations, initial }: Subhistory): History => {
   const adds = operations.filter(op => op.kind === 'add' && op.outcome !== 'fail')
   const firstAdd = new Map(adds.toReversed().map(op => [canonicalJson(op.input), op]))
   // The successful adds that no read has had to contain yet. The first to complete is last, so that it can be popped.

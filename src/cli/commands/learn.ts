@@ -1,7 +1,7 @@
 import { allLessons, NO_PRECEDING_LESSON_ID } from '../../course/catalogue/course.ts'
 import { findPage, formatPageList, type Lesson } from '../../course/lesson/lesson.ts'
 import { compiledCourseFolder } from '../../course/loading/compiled-course-folder.ts'
-import { createCourseChangeSubscriber, type SubscribeToCourseChanges } from '../../course/loading/course-watcher.ts'
+import { type CourseWatcher, createCourseFolderWatcher } from '../../course/loading/course-watcher.ts'
 import { type Course, openCompiledCourse } from '../../course/loading/load.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { ChosenCourse } from '../../course/workshop/chosen-course.ts'
@@ -78,7 +78,7 @@ export const resolveLearnTarget = async (
 ): Promise<{
   readonly course: Course
   readonly start: AppStartOptions
-  readonly watchCourse?: SubscribeToCourseChanges
+  readonly watchCourse?: CourseWatcher
 }> => {
   const { name, from, pageIdOrNumber, isWorkshop } = request
   const isLesson = allLessons(course.index).some(({ id }) => id === name)
@@ -107,15 +107,15 @@ const createChosenCourseWatcher = async (
   { name, courseFolder }: LearnRequest,
   course: Course,
   chosen: ChosenCourse,
-): Promise<SubscribeToCourseChanges> => {
+): Promise<CourseWatcher> => {
   const { resolveChosenCourse, pathOfCourseArgument } = await import('../../course/workshop/chosen-course.ts')
   const idOrPath = pathOfCourseArgument(name)
   const { tracks, routes } = course.index
   const isId = [...tracks, ...routes, ...allLessons(course.index)].some(({ id }) => id === idOrPath)
   if (!isId || !courseFolder)
-    return createCourseChangeSubscriber(idOrPath, chosen, () => resolveChosenCourse(name, course))
+    return createCourseFolderWatcher(idOrPath, chosen, () => resolveChosenCourse(name, course))
   const { readUserCourse } = await import('../../course/loading/read-lessons.ts')
-  return createCourseChangeSubscriber(courseFolder, course, () =>
+  return createCourseFolderWatcher(courseFolder, course, () =>
     resolveChosenCourse(name, readUserCourse(courseFolder, openCompiledCourse(compiledCourseFolder))),
   )
 }
@@ -133,9 +133,9 @@ const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStar
 const FIRST_LESSON_NUMBER = '1'
 
 const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequest): AppStartOptions => {
-  const { index, prescribedExercises = [] } = course
+  const { index, listedExercises = [] } = course
   const lessons = allLessons(index).map(({ id }) => id)
-  const openingExercise = prescribedExercises.find(({ after }) => after === NO_PRECEDING_LESSON_ID)
+  const openingExercise = listedExercises.find(({ after }) => after === NO_PRECEDING_LESSON_ID)
   const idOrNumber = from ?? openingExercise?.id ?? FIRST_LESSON_NUMBER
   const lesson = lessons[Number(idOrNumber) - 1] ?? idOrNumber
   if (lessons.includes(lesson))
@@ -145,7 +145,7 @@ const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequ
   if (!index.exercises.some(exercise => exercise.id === idOrNumber)) {
     const numbers = lessons.length > 0 ? `a number from 1 to ${lessons.length}, or ` : ''
     throw new UsageError(
-      `--from takes ${numbers}one of ${[...lessons, ...prescribedExercises.map(exercise => exercise.id)].join(', ')}`,
+      `--from takes ${numbers}one of ${[...lessons, ...listedExercises.map(exercise => exercise.id)].join(', ')}`,
     )
   }
   if (pageIdOrNumber !== undefined)

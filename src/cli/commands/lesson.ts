@@ -83,7 +83,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     await setImmediate()
   }
   const { findExerciseProblems } = await import('../../exercise/exercise-problems.ts')
-  const { unknownPrecedingLessonErrors } = await import('../../course/loading/check-course.ts')
+  const { checkPrecedingLesson: unknownPrecedingLessonErrors } = await import('../../course/loading/check-course.ts')
   for (const path of exercises) {
     const name = `exercises/${basename(resolve(path))}`
     show(`Judging the solutions of ${name}. Press ctrl+c to stop.`)
@@ -106,7 +106,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
  */
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
-    const { listCheckableCourseParts } = await import('./lesson/check-lessons.ts')
+    const { coursePartsWithUiChecks: listCheckableCourseParts } = await import('./lesson/check-lessons.ts')
     return listCheckableCourseParts(folder, openCompiledCourse(compiledCourseFolder))
   } catch (error) {
     if (error instanceof ContentError) return error

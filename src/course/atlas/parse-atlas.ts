@@ -160,9 +160,9 @@ export const parseAtlas = (
           throw error instanceof LabError ? new ContentError(yaml.locate(['presets', index]), error.message) : error
         }
         return {
-          setting: texts.setting,
-          label: texts.label,
-          says: texts.says,
+          name: texts.setting,
+          pacelcClass: texts.label,
+          description: texts.says,
           timeoutsExpireMs: model.waitMs,
           aliceWrites: model.aliceWrites,
           lab,

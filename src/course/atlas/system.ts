@@ -3,11 +3,11 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 /** One configuration of a real system, modelled as a lab. */
 export interface AtlasPreset {
   /** For example `defaults` or `durable writes`. */
-  readonly setting: string
+  readonly name: string
   /** For example `PC/EC` or `almost PC/EL`. If no class fits, a phrase such as `split brain`. */
-  readonly label: string
+  readonly pacelcClass: string
   /** A sentence or two for the learner about how this configuration behaves during a partition. */
-  readonly says: string
+  readonly description: string
   /** How long a partition must last for all of the system's timeouts to expire. */
   readonly timeoutsExpireMs: number
   /** False if the server that the client Alice uses is read-only, as a DNS cache is. */
@@ -81,7 +81,7 @@ const EXPLANATION_BY_PHRASE = {
  */
 export const explainPacelcClasses = (presets: readonly AtlasPreset[]): string => {
   const used = Object.entries(EXPLANATION_BY_PHRASE).filter(([phrase]) =>
-    presets.some(({ label }) => label.includes(phrase)),
+    presets.some(({ pacelcClass }) => pacelcClass.includes(phrase)),
   )
   return [PACELC_INTRODUCTION, ...used.map(([, explanation]) => explanation)].join(' ')
 }

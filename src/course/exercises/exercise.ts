@@ -63,7 +63,7 @@ export interface JudgeTestSolution extends TextFile {
  * In exercise.yaml, `runs: solution` makes a machine run the code that the learner writes. Any other value of `runs`
  * names a function in machines.ts. Users' exercises depend on this spelling.
  */
-export const RUNS_LEARNER_CODE = 'solution'
+export const LEARNER_CODE_KEYWORD = 'solution'
 
 /**
  * The id that is reported in place of a broken rule's id if the learner's code does not compile, throws, hangs or

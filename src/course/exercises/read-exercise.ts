@@ -11,7 +11,7 @@ import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 import { parseContinuingExercise } from './continuing-exercise.ts'
-import { CODE_ERROR_PSEUDO_RULE, type Exercise, type JudgeTestSolution, RUNS_LEARNER_CODE } from './exercise.ts'
+import { CODE_ERROR_PSEUDO_RULE, type Exercise, type JudgeTestSolution, LEARNER_CODE_KEYWORD } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
 type ExerciseDefinition = z.infer<typeof exerciseSchema>
@@ -35,8 +35,8 @@ const validateNames = (
   for (const id of Object.keys(outline ?? {})) requireKnown('rule', id, Object.keys(rules), 'outline', id)
   if (CODE_ERROR_PSEUDO_RULE in rules)
     fail(['rules', CODE_ERROR_PSEUDO_RULE], `the id "${CODE_ERROR_PSEUDO_RULE}" is reserved; rename the rule`)
-  if (!Object.values(machines).some(({ runs }) => runs === RUNS_LEARNER_CODE))
-    fail(['machines'], `no machine runs the learner's code; give one "runs: ${RUNS_LEARNER_CODE}"`)
+  if (!Object.values(machines).some(({ runs }) => runs === LEARNER_CODE_KEYWORD))
+    fail(['machines'], `no machine runs the learner's code; give one "runs: ${LEARNER_CODE_KEYWORD}"`)
   if (new Set(keys.map(({ key }) => key)).size < keys.length) fail(['keys'], 'a key is used twice; change one')
 }
 

@@ -9,38 +9,38 @@ export const GENERATED_QUESTION_KINDS = [
     name: 'linearizable',
     title: 'Is this history linearizable?',
     about: 'Three clients read and write three replicas. Judge their history, then see what the checker says.',
-    taughtLike: { ownerId: 'cap/consistency', questionId: 'legal-pairs' },
+    similarQuestion: { ownerId: 'cap/consistency', questionId: 'legal-pairs' },
   },
   {
     name: 'who-accepts',
     title: 'Can this side accept the write?',
     about: 'A partition splits a cluster. Predict whether a write gets an OK, and a run checks your answer.',
-    taughtLike: { ownerId: 'cap/cp-or-ap', questionId: 'three-cut-one-two' },
+    similarQuestion: { ownerId: 'cap/cp-or-ap', questionId: 'three-cut-one-two' },
   },
   {
     name: 'what-reads',
     title: 'What will this read return?',
     about:
       'One write and one read race across three distant replicas. Add up the delays, and a run checks your answer.',
-    taughtLike: { ownerId: 'base/tunable-consistency', questionId: 'which-numbers' },
+    similarQuestion: { ownerId: 'base/tunable-consistency', questionId: 'which-numbers' },
   },
   {
     name: 'what-survives',
     title: 'Which write survives the merge?',
     about: 'Two writes land on opposite sides of a partition. Predict which one is kept, and a run checks your answer.',
-    taughtLike: { ownerId: 'base/conflict-resolution', questionId: 'healed' },
+    similarQuestion: { ownerId: 'base/conflict-resolution', questionId: 'healed' },
   },
   {
     name: 'concurrent',
     title: 'Which events are concurrent?',
     about: 'Follow the messages between three people, and find two events that cannot have influenced each other.',
-    taughtLike: { ownerId: 'challenges/logical-clocks', questionId: 'prediction:chain' },
+    similarQuestion: { ownerId: 'challenges/logical-clocks', questionId: 'prediction:chain' },
   },
   {
     name: 'log',
     title: 'What does this log not tell you?',
     about: 'Read the logs of three phones with wrong clocks, and find the question that they leave open.',
-    taughtLike: { ownerId: 'challenges/debugging', questionId: 'five-lines' },
+    similarQuestion: { ownerId: 'challenges/debugging', questionId: 'five-lines' },
   },
 ] as const
 

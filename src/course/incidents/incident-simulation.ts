@@ -1,10 +1,10 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
+import { createRun } from '../../lab/run/create-run.ts'
 import { scheduleCommand } from '../../lab/run/run-commands.ts'
 import { copyRun, type RunState } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
-import { advanceClockAndEndIfDue, advanceRunByOneEvent } from '../../lab/run/scheduler.ts'
-import { startRun } from '../../lab/run/start-run.ts'
+import { advanceRunByOneEvent, idleRunUntil } from '../../lab/run/scheduler.ts'
 import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { Incident } from './incident.ts'
 import {
@@ -112,7 +112,7 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
     event = advanceRunByOneEvent(run, nowMs * 1000)
   )
     collector.record(event, run.world)
-  advanceClockAndEndIfDue(run, nowMs * 1000)
+  idleRunUntil(run, nowMs * 1000)
   const telemetry = [...simulation.telemetry, ...collector.entries]
   return { ...simulation, run, nowMs, telemetry, requests: completedRequestsOf(new RunView(run).history, telemetry) }
 }
@@ -123,7 +123,7 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
  */
 export const startIncidentSimulation = (incident: Incident): IncidentSimulation => {
   const { seed, cause, affectedDb, dbs, faultStartMs, falseLeads } = incident
-  const run = startRun(
+  const run = createRun(
     resolveLabWithBuiltIns(createShopLabDefinition(dbs)),
     { seed, untilUs: null },
     { findings: [], tracksGoalsAndLinearizability: false },

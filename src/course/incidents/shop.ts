@@ -119,7 +119,7 @@ export const REMEDY_NAMES = Object.keys(REMEDIES) as readonly RemedyName[]
  * Whether the learner has to choose a database node for this remedy. The description of such a remedy names the node
  * with a placeholder, as in "Restart $db".
  */
-export const remedyTargetsOneDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
+export const isRemedyForOneDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
 
 /**
  * Fills in the placeholders in an incident's script, tip or description. `$db` becomes the database node `db`, such as

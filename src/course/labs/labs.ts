@@ -39,7 +39,7 @@ export const loadLabByName = (course: Course, name: string): Lab => {
   if (puzzle) return resolveLabWithBuiltIns(puzzle)
   const preset = presetsOf(course.atlas()).find(({ lab }) => lab.id === name)
   if (preset) return resolveLabWithBuiltIns(preset.lab)
-  const retired = name === RETIRED_LESSON_ID && course.legacyLabs().find(({ lab }) => lab.id === name)
+  const retired = name === RETIRED_LESSON_ID && course.firstReleaseLabs().find(({ lab }) => lab.id === name)
   if (retired) return resolveLabWithBuiltIns(retired.lab)
   throw new ContentError(
     { file: name },

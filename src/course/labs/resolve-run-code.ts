@@ -21,7 +21,7 @@ const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> 
     throw error
   })
   if (!(current instanceof ContentError) && current.hash() === code.labHash) return current
-  const lab = findFirstReleaseLab(code, course.legacyLabs()) ?? current
+  const lab = findFirstReleaseLab(code, course.firstReleaseLabs()) ?? current
   if (lab instanceof ContentError) throw lab
   validateLegacyRunCode(code, lab.definition)
   return lab

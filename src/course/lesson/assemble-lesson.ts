@@ -32,8 +32,8 @@ export interface LessonParts {
   /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
   /**
-   * How the lines of `lesson.md` that hold a page's script begin, so that a syntax error can point at its line. Only
-   * lessons in the first release's format set this, to `> lab:`. The current format uses `start:` and `at:`.
+   * How the lines of `lesson.md` that hold a page's script begin, so that a syntax error can point at its line. If
+   * omitted, they begin with `start:` or `at:`.
    */
   readonly settingPrefix?: string
 }

@@ -134,7 +134,7 @@ const requiredKnobErrors = (target: GoalWithControls): readonly LabError[] => {
 
 const tradeoffErrors = (target: GoalWithControls): readonly LabError[] => {
   const { lab, goal, initialInputs, labKeys, offeredKnobs } = target
-  if (!goal.mustResistShortcuts) return []
+  if (!goal.requiresTradeoff) return []
   const thoughtlessRuns = {
     'setting every switch to its last value':
       offeredKnobs.length === 0 ? [] : [solutionWith(target, settingsAtLastListedValues(offeredKnobs))],

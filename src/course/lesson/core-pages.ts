@@ -9,7 +9,7 @@ import { type SelectedPage, toSelectedPage } from './selected-page.ts'
 import { isToRememberPage } from './to-remember-page.ts'
 
 /** The pages that a short workshop may show: the main path without the puzzle. */
-export const corePageCandidates = (pages: readonly Page[]): readonly Page[] =>
+export const mainPathWithoutPuzzle = (pages: readonly Page[]): readonly Page[] =>
   mainPath(pages).filter(({ task }) => task.kind !== 'puzzle')
 
 /**
@@ -22,20 +22,20 @@ export const corePageCandidates = (pages: readonly Page[]): readonly Page[] =>
  */
 export const corePagesOf = ({ core, pages }: Lesson): readonly SelectedPage[] => {
   if (core !== undefined) return core.map(toSelectedPage)
-  const candidates = corePageCandidates(pages)
+  const candidates = mainPathWithoutPuzzle(pages)
   const firstTaskEndIndex = candidates.findIndex(({ task: { kind } }) => kind === 'goal' || kind === 'answer')
   return candidates.flatMap((page, at) =>
     firstTaskEndIndex < 0 || at <= firstTaskEndIndex || isToRememberPage(page) ? toSelectedPage(page.id) : [],
   )
 }
 
-/** Throws ContentError unless the front matter's `core` list names distinct pages from `corePageCandidates`. */
+/** Throws ContentError unless the front matter's `core` list names distinct pages from `mainPathWithoutPuzzle`. */
 export const validateCorePages = (
   { core = [] }: FrontMatter,
   pages: readonly Page[],
   frontMatterYaml: YamlFile,
 ): void => {
-  const known = corePageCandidates(pages).map(({ id }) => id)
+  const known = mainPathWithoutPuzzle(pages).map(({ id }) => id)
   const pageIds = core.map(toSelectedPage).map(({ pageId }) => pageId)
   for (const [at, id] of pageIds.entries()) {
     const errorHere = (sentence: string): ContentError =>

@@ -82,7 +82,7 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
  * `course` is null if there is no course.yaml yet. `name` is either `track/lesson` or just `lesson`. A new track is
  * created as needed, and a lesson without a track goes into the last track.
  */
-export const courseYamlWithLesson = (course: TextFile | null, name: string): CourseYamlWithNewLesson => {
+export const addLessonToCourseYaml = (course: TextFile | null, name: string): CourseYamlWithNewLesson => {
   const { tracks, gallery } =
     course === null
       ? { tracks: [], gallery: [] }

@@ -14,7 +14,7 @@ export interface InlineText {
    * The colour of a `highlight` link's text, which matches its target. Absent if the lab's `colours` have no entry for
    * the target.
    */
-  readonly hue?: CategoricalColour
+  readonly colour?: CategoricalColour
   /** The target of a `term` link to the glossary: the entry's id. */
   readonly term?: string
   /** The target of a `term` link to a real system: its id in the atlas. */

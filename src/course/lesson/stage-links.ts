@@ -26,7 +26,7 @@ export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file
   const withColour = (inline: InlineText): InlineText => {
     const { highlight: target } = inline
     const colour = target === undefined ? undefined : lookup(lab.colours ?? {}, target)
-    return colour === undefined ? inline : { ...inline, hue: colour }
+    return colour === undefined ? inline : { ...inline, colour }
   }
   return {
     ...page,

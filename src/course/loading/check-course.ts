@@ -79,7 +79,7 @@ export const coursePartsToCheck = (folder: string, checkContext: CourseCheckCont
  * Checks that the lesson which an exercise follows (`after` in its exercise.yaml) exists, either in the exercise's own
  * course or in the one that ships with netsplit (`bundled`). Returns the errors, of which there is at most one.
  */
-export const unknownPrecedingLessonErrors = (exerciseFolder: string, bundled: Course): readonly ContentError[] =>
+export const checkPrecedingLesson = (exerciseFolder: string, bundled: Course): readonly ContentError[] =>
   errorsOf(() => {
     // An exercise's folder is `COURSE/exercises/ID`.
     const courseFolder = join(exerciseFolder, '..', '..')

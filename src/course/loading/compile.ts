@@ -41,7 +41,7 @@ export const compileCourse = (from: string, to: string): void => {
   write(COMPILED_COURSE_FILES.atlas, course.atlas())
   write(COMPILED_COURSE_FILES.trackQuizzes, course.trackQuizzes())
   write(COMPILED_COURSE_FILES.labs, course.labs)
-  write(COMPILED_COURSE_FILES.legacyLabs, course.legacyLabs())
+  write(COMPILED_COURSE_FILES.firstReleaseLabs, course.firstReleaseLabs())
   for (const { id } of allLessons(course.index)) write(COMPILED_COURSE_FILES.lesson(id), course.lesson(id))
   for (const [name, schema] of Object.entries(schemas))
     write(join('schema', `${name}.json`), z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }))

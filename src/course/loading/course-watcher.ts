@@ -18,7 +18,7 @@ const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
  * Starts watching a course's files, and goes on until the process ends. After each change, `listener` gets the reloaded
  * course, or the error that prevents loading it.
  */
-export type SubscribeToCourseChanges = (listener: (result: Course | Error) => void) => void
+export type CourseWatcher = (listener: (result: Course | Error) => void) => void
 
 /**
  * Creates a watcher for the course in `folder`, which the app starts once it has a listener. After each change, the
@@ -28,8 +28,8 @@ export type SubscribeToCourseChanges = (listener: (result: Course | Error) => vo
  * It watches folders rather than files, because many editors save by replacing the file. Watching does not keep the
  * process alive.
  */
-export const createCourseChangeSubscriber =
-  (folder: string, initial: Course, read: () => Course): SubscribeToCourseChanges =>
+export const createCourseFolderWatcher =
+  (folder: string, initial: Course, read: () => Course): CourseWatcher =>
   listener => {
     let index = initial.index
     let watchers: readonly FSWatcher[] = []

@@ -9,11 +9,11 @@ import type { CourseIndex, LessonSummary, OptionalPageSummary } from '../catalog
 import { type GlossaryEntry, glossarySchema } from '../catalogue/glossary.ts'
 import { exerciseSummaryOf } from '../exercises/exercise.ts'
 import { exerciseDefinitionFolders, readExercises } from '../exercises/read-exercise.ts'
-import { unknownTermMessages } from '../lesson/glossary-links.ts'
+import { describeBrokenGlossaryLinks } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
-import { readFirstReleaseLabs } from '../migrations/shipped-labs.ts'
+import { readFirstReleaseLabs } from '../migrations/first-release-labs.ts'
 import { type Misconceptions, misconceptionsSchema, validateMisconceptions } from '../quiz/misconceptions.ts'
 import { summariseTrackQuiz, teachingPagesOf } from '../quiz/teaching-pages.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
@@ -183,7 +183,8 @@ export const loadCourseFolder = (
     glossary: () => shared.glossary,
     trackQuizzes: () => quizzes,
     atlas: () => atlas,
-    legacyLabs: () => bundled?.legacyLabs() ?? readFirstReleaseLabs(join(folder, 'first-labs'), labEvaluator),
+    firstReleaseLabs: () =>
+      bundled?.firstReleaseLabs() ?? readFirstReleaseLabs(join(folder, 'first-labs'), labEvaluator),
     labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(lab => lab.name === name))],
   }
 }
@@ -324,7 +325,7 @@ export const validateLessonReferences = (
  */
 const validateGlossaryLinks = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
   for (const { blocks, line } of pages) {
-    const [message] = unknownTermMessages(blocks, glossary)
+    const [message] = describeBrokenGlossaryLinks(blocks, glossary)
     if (message !== undefined) throw new ContentError({ file, line }, message)
   }
 }

@@ -6,7 +6,7 @@ import { allLessons, type CourseIndex } from '../catalogue/course.ts'
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
 import type { Exercise } from '../exercises/exercise.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import type { FirstReleaseLab } from '../migrations/shipped-labs.ts'
+import type { FirstReleaseLab } from '../migrations/first-release-labs.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { ContentError } from './content-error.ts'
 
@@ -41,7 +41,7 @@ export interface Course {
   glossary(): readonly GlossaryEntry[]
   atlas(): readonly AtlasSystem[]
   /** The labs of an earlier release. They appear in no menu, and are kept so that old run codes still work. */
-  legacyLabs(): readonly FirstReleaseLab[]
+  firstReleaseLabs(): readonly FirstReleaseLab[]
   /** The sandbox labs: one for each protocol worth playing with. */
   readonly labs: readonly SandboxLab[]
 }
@@ -54,7 +54,7 @@ export const COMPILED_COURSE_FILES = {
   labs: 'labs.json',
   trackQuizzes: 'track-quizzes.json',
   atlas: 'atlas.json',
-  legacyLabs: 'legacy-labs.json',
+  firstReleaseLabs: 'legacy-labs.json',
   lesson: (id: string): string => `${id.replace('/', '.')}.json`,
 } as const
 
@@ -80,7 +80,7 @@ export const openCompiledCourse = (folder: string): Course => {
     glossary: () => read(COMPILED_COURSE_FILES.glossary) as readonly GlossaryEntry[],
     trackQuizzes: () => read(COMPILED_COURSE_FILES.trackQuizzes) as TrackQuizzes,
     atlas: () => read(COMPILED_COURSE_FILES.atlas) as readonly AtlasSystem[],
-    legacyLabs: () => read(COMPILED_COURSE_FILES.legacyLabs) as readonly FirstReleaseLab[],
+    firstReleaseLabs: () => read(COMPILED_COURSE_FILES.firstReleaseLabs) as readonly FirstReleaseLab[],
     // `Course.labs` is a property, so it takes a getter to put off reading the file until it is needed.
     get labs() {
       return read(COMPILED_COURSE_FILES.labs) as readonly SandboxLab[]

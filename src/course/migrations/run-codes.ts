@@ -1,9 +1,9 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import { InvalidRunCodeError, type ParsedRunCode } from '../../lab/session/run-code.ts'
 import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
+import type { FirstReleaseLab } from './first-release-labs.ts'
 import { whyLegacyRunIsUnsupported } from './lab/unsupported-inputs.ts'
 import type { LoadedLabDefinition } from './notices.ts'
-import type { FirstReleaseLab } from './shipped-labs.ts'
 
 /**
  * When this release makes a run code in a lab of the first release, the code carries two hashes: `ORIGINAL.CURRENT`.

@@ -67,13 +67,14 @@ const generatedKindNamed = (name: GeneratedQuestionKind): (typeof GENERATED_QUES
  * The lesson that teaches a question, and the page in it that explains the answer. If no page does, the result falls
  * back to the lesson or track whose quiz holds the question.
  *
- * A generated question has no page of its own. It borrows the page of a similar hand-written question (`taughtLike`).
+ * A generated question has no page of its own. It borrows the page of a similar hand-written question
+ * (`similarQuestion`).
  */
 export const whereQuestionIsTaught = (
   course: CourseIndex,
   ref: QuestionRef,
 ): Pick<LessonOrTrackScore, 'id' | 'title' | 'page'> => {
-  const { ownerId, questionId } = ref.kind === 'generated' ? generatedKindNamed(ref.generatedKind).taughtLike : ref
+  const { ownerId, questionId } = ref.kind === 'generated' ? generatedKindNamed(ref.generatedKind).similarQuestion : ref
   const sets = questionSets(course.tracks)
   const page = lookup(sets.find(({ id }) => id === ownerId)?.teachingPageByQuestion ?? {}, questionId)
   const id = page?.lesson ?? ownerId

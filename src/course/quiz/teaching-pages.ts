@@ -62,7 +62,7 @@ export const summariseTrackQuiz = (
   const diagnoses = withLesson.filter(({ question, lesson }) => isDiagnosis(question, lesson))
   return {
     questionIds: questions.map(({ id }) => id),
-    whichLessonQuestionIds: diagnoses.map(({ question }) => question.id),
+    diagnosisQuestionIds: diagnoses.map(({ question }) => question.id),
     teachingPageByQuestion: Object.fromEntries(
       withLesson.map(({ question, lesson }) => [
         question.id,

@@ -4,7 +4,7 @@ import { LabError } from '../../lab/definition/lab-error.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
-import { unknownTermMessages } from '../lesson/glossary-links.ts'
+import { describeBrokenGlossaryLinks } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import type { Page } from '../lesson/page.ts'
@@ -64,7 +64,7 @@ const pageWarnings = (page: Page, file: string, glossary: readonly GlossaryEntry
   ...(page.overriddenSettings ?? []).map(({ name, line }) =>
     warning({ file, line }, `this page sets "${name}:" again below, so this line has no effect; remove one of them`),
   ),
-  ...unknownTermMessages(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
+  ...describeBrokenGlossaryLinks(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
 ]
 
 /** Finds likely mistakes in a lesson's pages, lab and puzzle. This can be slow, because it simulates the labs. */

@@ -1,10 +1,10 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
+import { createRun } from '../../lab/run/create-run.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
 import { advanceRunByOneEvent } from '../../lab/run/scheduler.ts'
-import { startRun } from '../../lab/run/start-run.ts'
 
 /**
  * The names of the facts, data keys, notes and faults that turned up while a lab was simulated. The names used in the
@@ -67,7 +67,7 @@ const MAX_EVENTS_PER_RUN = 100_000
 
 const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => {
   const untilUs = inputs.untilUs ?? lab.untilUs
-  const run = startRun(lab, { ...inputs, untilUs }, { findings: [], tracksGoalsAndLinearizability: false })
+  const run = createRun(lab, { ...inputs, untilUs }, { findings: [], tracksGoalsAndLinearizability: false })
   for (let count = 0; count < MAX_EVENTS_PER_RUN; count++) {
     const event = advanceRunByOneEvent(run, untilUs)
     if (event === undefined) return

@@ -60,7 +60,9 @@ const nodesNamedBy = (
 ): readonly string[] => {
   const expanded = resolveProtocolOption(option, value, entries, path)
   const texts = [expanded].flat().filter(text => typeof text === 'string')
-  return entries.flatMap(({ options }) => texts.flatMap(text => lookup(options.declared, option)?.nodeIn?.(text) || []))
+  return entries.flatMap(({ options }) =>
+    texts.flatMap(text => lookup(options.declared, option)?.extractNodeName?.(text) || []),
+  )
 }
 
 /** Where messages can be sent: node ids, and the logical addresses (aliases) that the lab or its scripts define. */

@@ -4,7 +4,7 @@ import type { Exercise, ExerciseSummary } from '../exercises/exercise.ts'
 import { INCIDENT_CAUSES } from '../incidents/causes.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { ChosenCourse } from './chosen-course.ts'
-import { type PastEventsByParticipant, type TimedPage, timedPagesOf } from './page-times.ts'
+import { type PastWorkshopEvents, type TimedPage, timedPagesOf } from './page-times.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
 /** The part of a workshop that is spent on a lesson's pages, or on the puzzle that ends the lesson. */
@@ -69,9 +69,9 @@ const exerciseActivitiesOfLesson = (
  */
 export const candidateActivitiesOf = (
   course: ChosenCourse,
-  pastWorkshop: PastEventsByParticipant,
+  pastWorkshop: PastWorkshopEvents,
 ): readonly WorkshopActivity[] => {
-  const exercises = course.prescribedExercises ?? nonProjectExercises(course)
+  const exercises = course.listedExercises ?? nonProjectExercises(course)
   const lessons = allLessons(course.index).flatMap(({ id }, at) => {
     const lesson = course.lesson(id)
     const timed = timedPagesOf(lesson, pastWorkshop)
@@ -91,7 +91,7 @@ export const candidateActivitiesOf = (
  *
  * The order of lessons comes from `fullIndex`, because `course` may list only the workshop's lessons.
  */
-export const exerciseActivitiesBackFromLesson = (
+export const exerciseActivitiesUpToLesson = (
   lesson: string,
   course: ChosenCourse,
   fullIndex: CourseIndex,

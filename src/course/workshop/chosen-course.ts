@@ -54,13 +54,13 @@ export interface ChosenCourse extends Course {
    * lessons as in `cap:1-3`. If time is short, a workshop then follows that sequence until time runs out. Otherwise the
    * planner chooses the pages that fit.
    */
-  readonly hasFixedContent?: boolean
+  readonly hasFixedSequence?: boolean
   /**
    * The exercises that the user listed, in a workshop file or on the command line. If absent, the planner chooses from
    * the course's exercises. Each one's `after` is the id of the lesson that it follows in the workshop, or
    * `NO_PRECEDING_LESSON_ID`.
    */
-  readonly prescribedExercises?: readonly ExerciseSummary[]
+  readonly listedExercises?: readonly ExerciseSummary[]
   /**
    * The ids of the exercises that were loaded from the folder of the workshop file, because the course does not have
    * them. Absent unless the user named a workshop file that lists exercises.
@@ -164,11 +164,11 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   // A page listed under `locked` opens only with an unlock code. So that nobody can jump past it, the pages after it
   // need the same code, even in later lessons, until another listed page brings a new one.
   let unlockCode: string | undefined
-  const prescribedExercises: ExerciseSummary[] = []
+  const listedExercises: ExerciseSummary[] = []
   const chosen = lessons.flatMap((entry, index): Lesson | [] => {
     const errorAt: ErrorFactory = (key, sentence) => new ContentError(yaml.locate(['lessons', index, key]), sentence)
     if (entry.exercise !== undefined) {
-      prescribedExercises.push(exerciseOf(entry, lessons.slice(0, index), known, errorAt))
+      listedExercises.push(exerciseOf(entry, lessons.slice(0, index), known, errorAt))
       return []
     }
     if (entry.lesson === undefined) throw errorAt('lesson', 'this entry names nothing; add "lesson" or "exercise"')
@@ -200,14 +200,14 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
     })
     return { ...lesson, pages: inReadingOrder(pages) }
   })
-  const workshop = {
+  const workshop: ChosenCourse = {
     ...courseWithOnlyLessons(course, title, chosen),
     title,
-    hasFixedContent: true,
-    prescribedExercises,
+    hasFixedSequence: true,
+    listedExercises,
   }
-  if (prescribedExercises.length === 0) return withOrphanExercisesAtEnd(workshop, course)
-  const index = { ...workshop.index, exercises: prescribedExercises }
+  if (listedExercises.length === 0) return withOrphanExercisesAtEnd(workshop, course)
+  const index = { ...workshop.index, exercises: listedExercises }
   return { ...workshop, index, exercises: () => known, localExerciseIds: localExercises.map(({ id }) => id) }
 }
 
@@ -229,7 +229,7 @@ const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
   // The user chose all of the course, so it is both the chosen part and the whole.
   const course = withOrphanExercisesAtEnd(loaded, loaded)
   if (allLessons(course.index).length > 0) return course
-  return { ...course, title: 'Your exercises', hasFixedContent: true, prescribedExercises: course.index.exercises }
+  return { ...course, title: 'Your exercises', hasFixedSequence: true, listedExercises: course.index.exercises }
 }
 
 /**
@@ -250,7 +250,7 @@ const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
   return {
     ...courseWithOnlyLessons({ ...course, index: { ...course.index, exercises: [] } }, title, lessons),
     title,
-    hasFixedContent: true,
+    hasFixedSequence: true,
   }
 }
 
@@ -289,26 +289,26 @@ export const narrowCourseToSelection = (
   selectionText: string,
   argument = selectionText,
 ): ChosenCourse => {
-  if (course.hasFixedContent)
+  if (course.hasFixedSequence)
     throw new ContentError({ file: argument }, `this already says which pages it has; leave out ":${selectionText}"`)
   const { lessons, exercises } = resolveWorkshopSelection(selectionText, course, argument)
   const ids = lessons.map(({ id }) => id)
   // An exercise is placed after its own lesson or, if that is not selected, after the last one.
   const precedingLessonOf = ({ after }: ExerciseSummary): string | undefined =>
     ids.find(id => id === after) ?? ids.at(-1)
-  const prescribedExercises = ids.flatMap(id =>
+  const listedExercises = ids.flatMap(id =>
     exercises.filter(exercise => precedingLessonOf(exercise) === id).map(exercise => ({ ...exercise, after: id })),
   )
   const title = titleOfCourse(course)
   return {
     ...courseWithOnlyLessons(
-      { ...course, index: { ...course.index, exercises: prescribedExercises, isWorkshopSelection: true } },
+      { ...course, index: { ...course.index, exercises: listedExercises, isWorkshopSelection: true } },
       title,
       lessons,
     ),
     title,
-    hasFixedContent: true,
-    prescribedExercises,
+    hasFixedSequence: true,
+    listedExercises,
   }
 }
 

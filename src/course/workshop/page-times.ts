@@ -24,7 +24,7 @@ export interface TimedPage {
  * The progress events of an earlier workshop, one list for each participant. They show how long each page really takes.
  * Empty if there was no such workshop.
  */
-export type PastEventsByParticipant = readonly (readonly ProgressEvent[])[]
+export type PastWorkshopEvents = readonly (readonly ProgressEvent[])[]
 
 /**
  * Estimates the time for `pages` as a share of the lesson's `minutes`, which is the time for its main path. Pages are
@@ -52,7 +52,7 @@ export const selfStudyMinutes = (lesson: Lesson): number => {
  * participants of `pastWorkshop` took, or an estimate if none of them finished the page. A prediction gets added time
  * for discussion, unless the measured time includes a discussion already.
  */
-export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastEventsByParticipant): readonly TimedPage[] => {
+export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly TimedPage[] => {
   const people = pastWorkshop.map(events => ({
     spent: minutesOnPages(events, lesson.id),
     // In a workshop, participants vote on a prediction, discuss it with a neighbour and vote again. A second vote

@@ -3,13 +3,13 @@ import type { CourseIndex } from '../catalogue/course.ts'
 import {
   activitiesForUnusedIncidents,
   candidateActivitiesOf,
-  exerciseActivitiesBackFromLesson,
+  exerciseActivitiesUpToLesson,
   type LessonOrPuzzleActivity,
   totalMinutes,
   type WorkshopActivity,
 } from './activities.ts'
 import { type ChosenCourse, narrowCourseToSelection } from './chosen-course.ts'
-import type { PastEventsByParticipant } from './page-times.ts'
+import type { PastWorkshopEvents } from './page-times.ts'
 import { minutesForCorePages, selectActivitiesWithinBudget } from './select-activities.ts'
 import { formatWorkshopSelection } from './selection.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
@@ -148,7 +148,7 @@ const shortestWorkshopFor = (neededMinutes: number, minMinutes = 1): number => {
  * The length of the shortest workshop that covers everything in `course`, including the welcome, the breaks and the
  * closing. Page times measured in `pastWorkshop` replace the estimates.
  */
-export const workshopMinutesToCoverAll = (course: ChosenCourse, pastWorkshop: PastEventsByParticipant): number =>
+export const workshopMinutesToCoverAll = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): number =>
   shortestWorkshopFor(totalMinutes(candidateActivitiesOf(course, pastWorkshop)))
 
 const buildPlan = (
@@ -202,13 +202,13 @@ export const planWorkshop = (
   course: ChosenCourse,
   fullIndex: CourseIndex,
   minutes: number,
-  pastWorkshop: PastEventsByParticipant,
+  pastWorkshop: PastWorkshopEvents,
 ): WorkshopPlan => {
   const candidates = candidateActivitiesOf(course, pastWorkshop)
   const budgetMinutes = usableMinutes(minutes)
   const planWithFillers = (activitySplit: ActivitySplit): WorkshopPlan => {
     const latest = activitySplit.taken.findLast((activity): activity is LessonOrPuzzleActivity => 'pages' in activity)
-    const exercises = without(exerciseActivitiesBackFromLesson(latest?.lesson.id ?? '', course, fullIndex), candidates)
+    const exercises = without(exerciseActivitiesUpToLesson(latest?.lesson.id ?? '', course, fullIndex), candidates)
     // If nothing of the course fits, the schedule stays empty, rather than consisting only of fillers.
     const minutesLeft = activitySplit.taken.length > 0 ? budgetMinutes - totalMinutes(activitySplit.taken) : 0
     return buildPlan(
@@ -217,7 +217,7 @@ export const planWorkshop = (
       takeWhatFits([...exercises, ...activitiesForUnusedIncidents(candidates)], minutesLeft).taken,
     )
   }
-  if (course.hasFixedContent || totalMinutes(candidates) <= budgetMinutes)
+  if (course.hasFixedSequence || totalMinutes(candidates) <= budgetMinutes)
     return planWithFillers(takeWhatFits(candidates, budgetMinutes))
 
   const chosen = selectActivitiesWithinBudget(course, candidates, budgetMinutes, pastWorkshop)

@@ -1,10 +1,10 @@
 import { sum } from '../../kernel/sum.ts'
 import { allLessons } from '../catalogue/course.ts'
-import { corePageCandidates } from '../lesson/core-pages.ts'
+import { mainPathWithoutPuzzle } from '../lesson/core-pages.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { Course } from '../loading/load.ts'
 import { totalMinutes, type WorkshopActivity } from './activities.ts'
-import { type PastEventsByParticipant, timedPagesOf } from './page-times.ts'
+import { type PastWorkshopEvents, timedPagesOf } from './page-times.ts'
 import { applyLessonSelection, type SelectedLesson, type WorkshopSelection } from './selection.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
@@ -27,14 +27,14 @@ const mainLessonsOf = (lessons: readonly NumberedLesson[]): readonly NumberedLes
   return mainLessons.length > 0 ? mainLessons : lessons
 }
 
-const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastEventsByParticipant): number =>
+const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastWorkshopEvents): number =>
   totalMinutes(timedPagesOf(applyLessonSelection(lesson, selection), pastWorkshop))
 
 /**
  * How many minutes a workshop needs for the core pages (the short version) of all lessons that are not marked
  * `supplementary`. It uses the page times measured in `pastWorkshop`, where there are any.
  */
-export const minutesForCorePages = (course: Course, pastWorkshop: PastEventsByParticipant): number =>
+export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEvents): number =>
   sum(
     mainLessonsOf(numberedLessons(course)).map(({ lesson, number }) =>
       minutesFor(lesson, { number, withCorePages: true }, pastWorkshop),
@@ -43,11 +43,11 @@ export const minutesForCorePages = (course: Course, pastWorkshop: PastEventsByPa
 
 class WorkshopSelectionBuilder {
   readonly #budgetMinutes: number
-  readonly #pastWorkshop: PastEventsByParticipant
+  readonly #pastWorkshop: PastWorkshopEvents
   readonly #lessons = new Map<number, { readonly selection: SelectedLesson; readonly minutes: number }>()
   readonly #exercises = new Set<ExerciseActivity>()
 
-  constructor(budgetMinutes: number, pastWorkshop: PastEventsByParticipant) {
+  constructor(budgetMinutes: number, pastWorkshop: PastWorkshopEvents) {
     this.#budgetMinutes = budgetMinutes
     this.#pastWorkshop = pastWorkshop
   }
@@ -82,7 +82,7 @@ class WorkshopSelectionBuilder {
   }
 
   trySelectWithoutPuzzle(entry: NumberedLesson): boolean {
-    const lastPageBeforePuzzle = corePageCandidates(entry.lesson.pages).at(-1)
+    const lastPageBeforePuzzle = mainPathWithoutPuzzle(entry.lesson.pages).at(-1)
     return this.#trySelect(entry, { upToPage: lastPageBeforePuzzle?.number })
   }
 
@@ -94,7 +94,7 @@ class WorkshopSelectionBuilder {
    * Returns false, and changes nothing, if this would add too few minutes to the workshop to be worth it.
    */
   trySelectFirstPages(entry: NumberedLesson, { withCorePages }: { readonly withCorePages: boolean }): boolean {
-    const pagesBeforePuzzle = corePageCandidates(entry.lesson.pages)
+    const pagesBeforePuzzle = mainPathWithoutPuzzle(entry.lesson.pages)
     return pagesBeforePuzzle
       .toReversed()
       .some(
@@ -130,7 +130,7 @@ export const selectActivitiesWithinBudget = (
   course: Course,
   candidates: readonly WorkshopActivity[],
   budgetMinutes: number,
-  pastWorkshop: PastEventsByParticipant,
+  pastWorkshop: PastWorkshopEvents,
 ): WorkshopSelection => {
   const builder = new WorkshopSelectionBuilder(budgetMinutes, pastWorkshop)
   const lessons = numberedLessons(course)

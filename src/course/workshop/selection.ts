@@ -1,6 +1,6 @@
 import { allLessons } from '../catalogue/course.ts'
 import type { ExerciseSummary } from '../exercises/exercise.ts'
-import { corePageCandidates, corePagesOf } from '../lesson/core-pages.ts'
+import { corePagesOf, mainPathWithoutPuzzle } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { toSelectedPage } from '../lesson/selected-page.ts'
@@ -61,7 +61,7 @@ export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelectio
  */
 export const applyLessonSelection = (lesson: Lesson, { withCorePages, upToPage }: SelectedLesson): Lesson => {
   if (!withCorePages && upToPage === undefined) return lesson
-  const pagesBeforePuzzle = corePageCandidates(lesson.pages)
+  const pagesBeforePuzzle = mainPathWithoutPuzzle(lesson.pages)
   const firstPages = pagesBeforePuzzle.slice(0, pagesBeforePuzzle.findIndex(({ number }) => number === upToPage) + 1)
   const corePages = withCorePages ? corePagesOf(lesson) : []
   const laterCorePages = corePages.filter(({ pageId }) => !firstPages.some(({ id }) => id === pageId))
@@ -109,7 +109,7 @@ export const resolveWorkshopSelection = (
     if (from <= previousLesson || to < from || to > all.length) throw error
     for (const [at, { id }] of all.slice(from - 1, to).entries()) {
       const lesson = course.lesson(id)
-      if (upToPage !== undefined && !corePageCandidates(lesson.pages).some(({ number }) => number === upToPage))
+      if (upToPage !== undefined && !mainPathWithoutPuzzle(lesson.pages).some(({ number }) => number === upToPage))
         throw error
       lessons.push(applyLessonSelection(lesson, { number: from + at, withCorePages: core !== undefined, upToPage }))
     }

@@ -6,7 +6,7 @@ import { findScenarioProblem, withLearnerInjectedFault } from '../run/scenario.t
 import { FAULT_FREE_RUN_COUNT, SolutionRunner } from './solution-runner.ts'
 
 /** Options for testing that an exercise's judge tells right solutions from wrong ones. */
-export interface JudgeCheckOptions {
+export interface CheckJudgeOptions {
   readonly seed: number
   /** A solution that is wrong on purpose must break its intended rule in at least this many runs. */
   readonly minFailingRuns: number
@@ -19,7 +19,7 @@ export interface JudgeCheckOptions {
 const findVerdictMismatch = async (
   runner: SolutionRunner,
   breaks: string | null,
-  { seed, minFailingRuns }: JudgeCheckOptions,
+  { seed, minFailingRuns }: CheckJudgeOptions,
   runs: number,
 ): Promise<string | null> => {
   const otherBrokenRules = new Set<string>()
@@ -57,7 +57,7 @@ export const checkJudge = async (
   realm: Realm,
   exercise: Exercise,
   samples: readonly JudgeTestSolution[],
-  options: JudgeCheckOptions,
+  options: CheckJudgeOptions,
 ): Promise<CodeErrorInfo[]> => {
   const { files, starter, runs, keys } = exercise
   const problems: CodeErrorInfo[] = []

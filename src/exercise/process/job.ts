@@ -1,7 +1,7 @@
 import type { Exercise, JudgeTestSolution } from '../../course/exercises/exercise.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
 import type { CodeErrorInfo } from '../code/code-error.ts'
-import type { JudgeCheckOptions } from '../judge/check-judge.ts'
+import type { CheckJudgeOptions } from '../judge/check-judge.ts'
 import type { JudgeOptions } from '../judge/judge.ts'
 import type { ExerciseVerdict } from '../judge/verdict.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
@@ -27,7 +27,7 @@ export type JudgeJob = {
   | ({ readonly kind: 'judge'; readonly source: TextFile } & JudgeOptions)
   | { readonly kind: 'worker'; readonly source: TextFile; readonly seed: number }
   | { readonly kind: 'replay'; readonly source: TextFile; readonly scenario: ExerciseScenario }
-  | ({ readonly kind: 'check-judge'; readonly samples: readonly JudgeTestSolution[] } & JudgeCheckOptions)
+  | ({ readonly kind: 'check-judge'; readonly samples: readonly JudgeTestSolution[] } & CheckJudgeOptions)
 )
 
 /** What the judge's process has reported so far. */
@@ -38,7 +38,7 @@ export interface JudgeJobReport extends ExerciseVerdict {
    * Whether the process has begun to read the solution's variables for display, through the learner's `machine.inspect`
    * callbacks. These may hang, so if the process dies once this is set, the job is retried with `skipsInspect`.
    */
-  readonly hasInspected?: boolean
+  readonly hasBegunInspecting?: boolean
 }
 
 /**

@@ -70,14 +70,14 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
     createInterface({ input: child.stdout }).on('line', line => {
       // Ignore the watchdog's error once a `machine.inspect` callback has run, because the callback may be what hung.
       // The `close` handler then retries the job without the callbacks.
-      if (!(isFromWatchdog(line) && report.hasInspected)) apply(parseUpdate(line))
+      if (!(isFromWatchdog(line) && report.hasBegunInspecting)) apply(parseUpdate(line))
     })
     child.stderr.on('data', collect)
     child.stdin.on('error', collect).end(JSON.stringify(job))
     child.on('error', collect).on('close', (code, killedBy) => {
       // A `machine.inspect` callback may have killed the child. Those callbacks are only for display and must not
       // affect the verdict, so retry without them.
-      if (report.hasInspected && report.status === 'judging' && !signal?.aborted)
+      if (report.hasBegunInspecting && report.status === 'judging' && !signal?.aborted)
         return resolve(runJudgeJob({ ...job, skipsInspect: true }, options))
       const isOutOfMemory = /^(FATAL ERROR|# Fatal).*(memory|invalid (size|array length))/im.test(errors)
       const reason = sanitizeAndTruncate(/^\w*Error\b.*/m.exec(errors)?.[0] ?? `${killedBy ?? code}`)

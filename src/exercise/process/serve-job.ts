@@ -30,7 +30,7 @@ const createReporter = (
   const inspect = async (replay: JudgedRecording): Promise<JudgedRecording> => {
     if (!replay.usesInspect) return replay
     if (job.skipsInspect) return { ...replay, inspectProblem: MACHINE_INSPECT_PROBLEMS.skipped }
-    if (inspected.size === 0) report({ hasInspected: true })
+    if (inspected.size === 0) report({ hasBegunInspecting: true })
     if (!inspected.has(replay)) inspected.set(replay, await runner.inspect(replay))
     return inspected.get(replay)!
   }

@@ -7,7 +7,7 @@ import type { RunLogEntry } from './run-log-entry.ts'
  * it is undefined, those of every type stay. Faults stay too, but not each message that a cut link or a crashed machine
  * then loses.
  */
-export const demoteEntriesUnrelatedToRule = (
+export const demoteIrrelevantEntries = (
   entries: readonly RunLogEntry[],
   relevantTypes: readonly string[] | undefined,
 ): readonly RunLogEntry[] =>

@@ -95,7 +95,7 @@ export class ExerciseCluster {
     requests.schedule(scenario.requests)
     this.#runUntilQuiet(scenario.settleMs ?? exercise.settleMs)
     simulation.isInFinalPhase = true
-    const hasRunOutOfPatience = exercise.patienceMs !== undefined && !requests.areFinished
+    const hasRunOutOfPatience = exercise.patienceMs !== undefined && !requests.isIdle
     if (scenario.finalRequests.length > 0 && !hasRunOutOfPatience) {
       requests.schedule(scenario.finalRequests)
       this.#runUntilQuiet(0)
@@ -115,7 +115,7 @@ export class ExerciseCluster {
     const limitUs = simulation.world.nowUs + msToUs(this.scenario.limitMs ?? exercise.limitMs)
     const patienceUs = (exercise.patienceMs ?? Infinity) * 1000
     while (realm.monitor.codeError === null && !this.invariantMonitor?.breach) {
-      const endUs = this.requests.areFinished
+      const endUs = this.requests.isIdle
         ? Math.min(limitUs, simulation.scenarioEndUs) + msToUs(settleMs)
         : Math.min(limitUs, simulation.scenarioEndUs + patienceUs)
       if (!simulation.advance(endUs)) return

@@ -1,18 +1,18 @@
 import { createHash } from 'node:crypto'
-import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
+import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { World } from '../../sim/world.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { buildAbridgedRecording, REPLAY_STEP_DEFAULTS } from '../replay/abridged-recording.ts'
-import { demoteEntriesUnrelatedToRule } from '../replay/demote-entries.ts'
+import { demoteIrrelevantEntries } from '../replay/demote-entries.ts'
 import { DiskTracker } from '../replay/disk-tracker.ts'
 import { ExerciseNarrator, formatRoughDurationMs } from '../replay/exercise-narrator.ts'
 import { describeVariableChanges } from '../replay/format-snapshot.ts'
 import type { FaultGroupTag, RunLogEntry } from '../replay/run-log-entry.ts'
 import { Snapshotter } from '../replay/snapshot.ts'
-import { TrafficTracker } from '../replay/traffic-tracker.ts'
+import { TrafficClassifier } from '../replay/traffic-classifier.ts'
 import type { VariableInspector } from '../replay/variable-inspector.ts'
 import { type DiskContents, prefixedDiskKey } from './disk-contents.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
@@ -44,7 +44,7 @@ export class ExerciseRecorder {
   readonly #exercise: Exercise
   readonly #world: World
   readonly #narrator: ExerciseNarrator
-  readonly #traffic: TrafficTracker
+  readonly #traffic: TrafficClassifier
   readonly #entries: RunLogEntry[] = []
   readonly #snapshots = new Snapshotter()
   readonly #disks = new Map<string, DiskTracker>()
@@ -57,7 +57,7 @@ export class ExerciseRecorder {
     this.#exercise = exercise
     this.#world = world
     this.#narrator = new ExerciseNarrator(exercise)
-    this.#traffic = new TrafficTracker(exercise)
+    this.#traffic = new TrafficClassifier(exercise)
     this.#log(null, { importance: 'background' })
   }
 
@@ -70,7 +70,7 @@ export class ExerciseRecorder {
     const atUs = msToUs(atMs)
     const { outline } = this.#exercise
     const all = this.#entries.filter((entry, index) => index === 0 || entry.atUs <= atUs)
-    const entries = outline ? demoteEntriesUnrelatedToRule(all, lookup(outline, brokenRule ?? '')) : all
+    const entries = outline ? demoteIrrelevantEntries(all, lookup(outline, brokenRule ?? '')) : all
     const { steps, ...rest } = buildAbridgedRecording(entries, this.#narrator)
     const hash = createHash('sha256').update(`${this.#world.nowUs / 1000}`)
     for (const entry of this.#entries)
@@ -182,7 +182,8 @@ export class ExerciseRecorder {
       latenciesMs: isLost ? [] : [extraDelayMs, ...duplicateDelaysMs].map(ms => baseLatencyMs + ms),
       arrowKind: isLost ? undefined : 'arrives',
     })
-    if (isLost && isCut) this.#logLoss(packet, ' at the cut', this.#traffic.unreachableGroup('are lost at the cut'))
+    if (isLost && isCut)
+      this.#logLoss(packet, ' at the cut', this.#traffic.unreachableReceiverGroup('are lost at the cut'))
     else if (isLost) this.#logLoss(packet, '', this.#traffic.randomFaultGroup(packet, 'are lost'))
     else if (extraDelayMs > 0) {
       this.#traffic.recordDelay(packet)
@@ -220,7 +221,7 @@ export class ExerciseRecorder {
 
   recordUndelivered(packet: ExercisePacket): void {
     const reason = `, because ${this.#narrator.nameOf(packet.to)} is down`
-    this.#logLoss(packet, reason, this.#traffic.unreachableGroup(`are lost${reason}`))
+    this.#logLoss(packet, reason, this.#traffic.unreachableReceiverGroup(`are lost${reason}`))
   }
 
   recordTimeout(call: ExercisePacket): void {
@@ -333,7 +334,7 @@ export class ExerciseRecorder {
 
   #diskOf(machine: string): DiskTracker {
     const durable = (key: string): string | undefined =>
-      (this.#world.nodes[machine]?.durable as DiskContents | undefined)?.[prefixedDiskKey(key)]
+      (this.#world.nodes[machine]?.durableDisk as DiskContents | undefined)?.[prefixedDiskKey(key)]
     const disk = this.#disks.get(machine) ?? new DiskTracker(this.#snapshots, durable)
     this.#disks.set(machine, disk)
     return disk
@@ -355,7 +356,7 @@ export class ExerciseRecorder {
   }
 
   #runsSolution(id: string | null | undefined): id is string {
-    return this.#exercise.machines[id ?? '']?.runs === RUNS_LEARNER_CODE
+    return this.#exercise.machines[id ?? '']?.runs === LEARNER_CODE_KEYWORD
   }
 
   #logLoss(packet: ExercisePacket, where: string, faultGroup: FaultGroupTag | undefined): void {

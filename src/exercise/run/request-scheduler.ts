@@ -24,7 +24,7 @@ export class RequestScheduler {
   }
 
   /** Whether no request is running or queued. Requests that are scheduled for later do not count. */
-  get areFinished(): boolean {
+  get isIdle(): boolean {
     return this.#open.length === 0
   }
 
@@ -73,6 +73,6 @@ export class RequestScheduler {
         if (next !== undefined) this.#start(next)
       })
     }
-    simulation.deliverRequestOrCustomFault(by, { originId, type, body, done })
+    simulation.deliverCommand(by, { originId, type, body, done })
   }
 }

@@ -9,7 +9,7 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 export type ScenarioRequest = Request & { readonly id: string }
 
 /** A fault in a scenario: the judge API's `Fault`, plus a field that only netsplit sets. */
-export type PinnableFault = Fault & {
+export type ScenarioFault = Fault & {
   /**
    * Restricts the fault to one message, or to one action of a machine such as a disk sync. Before shrinking, a fault
    * such as "lose 10% of the messages" is replaced by one such fault for each message that it struck. Shrinking can
@@ -18,11 +18,11 @@ export type PinnableFault = Fault & {
   readonly injectionPointId?: string
 }
 
-export const isMessageFault = (fault: PinnableFault): fault is PinnableFault & MessageFault =>
+export const isMessageFault = (fault: ScenarioFault): fault is ScenarioFault & MessageFault =>
   fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate'
 
 /** True for a crash or pause that follows an action, such as a send or a sync, rather than a fixed time. */
-export const strikesAfterMachineAction = (fault: PinnableFault): fault is PinnableFault & MachineFault =>
+export const strikesAfterMachineAction = (fault: ScenarioFault): fault is ScenarioFault & MachineFault =>
   'after' in fault
 
 /**
@@ -31,7 +31,7 @@ export const strikesAfterMachineAction = (fault: PinnableFault): fault is Pinnab
  * - an action of its machine, such as a sync (`after`)
  * - a note from the exercise's code, such as "a leader is elected" (`when`)
  */
-export const waitsForTrigger = (fault: PinnableFault): boolean =>
+export const waitsForTrigger = (fault: ScenarioFault): boolean =>
   isMessageFault(fault) || strikesAfterMachineAction(fault) || 'when' in fault
 
 /** The input of one run: everything that the run depends on besides the code, above all its requests and faults. */
@@ -45,7 +45,7 @@ export interface ExerciseScenario {
   readonly requests: readonly ScenarioRequest[]
   /** The requests that end the run, and check the system at rest. Shrinking a failing scenario never removes them. */
   readonly finalRequests: readonly ScenarioRequest[]
-  readonly faults: readonly PinnableFault[]
+  readonly faults: readonly ScenarioFault[]
   /**
    * How long the run waits for `requests` to finish before it goes on without them (default: the exercise's `limitMs`).
    * `finalRequests` then get the same time again.

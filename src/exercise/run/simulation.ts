@@ -12,7 +12,7 @@ import { exerciseSimSpecOf, type MachineBootFunction } from './sim-spec.ts'
  * the kind `event`, such as "have an outage for 5 s". The machine treats both alike: it runs the handler that it has
  * registered for `type` with `world.on`.
  */
-export interface RequestOrCustomFault {
+export interface ScenarioCommand {
   /**
    * A label for all the messages that this command leads to, so that they can be numbered apart from the others. A
    * request uses its id. A fault has no id, and uses its type.
@@ -39,7 +39,7 @@ export class ExerciseSimulation {
    * What the scenario has told the machines to do so far. A simulator event holds only JSON, and a command has a
    * callback, so the event carries an index into this list.
    */
-  readonly requestsAndCustomFaults: RequestOrCustomFault[] = []
+  readonly commands: ScenarioCommand[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
    * Names what set off the chain of events that is running: a command of the scenario, such as the request 'r3', or the
@@ -127,8 +127,8 @@ export class ExerciseSimulation {
   }
 
   /** Tells a machine to run its `world.on` handler for the command, such as a client's request. */
-  deliverRequestOrCustomFault(machine: string, command: RequestOrCustomFault): void {
-    const index = this.requestsAndCustomFaults.push(command) - 1
+  deliverCommand(machine: string, command: ScenarioCommand): void {
+    const index = this.commands.push(command) - 1
     // The simulator's own requests can only be operations on a key, whereas `configure` hands a node any JSON value.
     this.apply({ act: 'configure', node: nodeId(machine), config: index })
   }

@@ -1,4 +1,4 @@
-import { findPathToProto, reservedNameMessage } from '../language/reserved-name.ts'
+import { findPathToPrototypeKey, reservedNameMessage } from '../language/reserved-name.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 
@@ -15,7 +15,7 @@ const check = (name: string, path: DefinitionPath): void => {
  * ignores inherited properties.
  */
 export const rejectReservedNames = (definition: LabDefinition): void => {
-  const path = findPathToProto(definition)
+  const path = findPathToPrototypeKey(definition)
   if (path !== null) throw new LabError(path, reservedNameMessage())
   for (const list of Object.keys(definition.nodes))
     for (const name of list.split(',')) check(name.trim(), ['nodes', list])

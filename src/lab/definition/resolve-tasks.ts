@@ -127,7 +127,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     // These two do not affect play. They ask `lesson check` to test that the goal cannot be reached without changing
     // certain knobs, or by simply turning everything on.
     knobsThatMustChange: definition.needs ?? [],
-    mustResistShortcuts: definition.tradeoff ?? false,
+    requiresTradeoff: definition.tradeoff ?? false,
     successExplanation: definition.why ?? null,
     parts,
     when:
@@ -172,7 +172,7 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
     id: definition.id,
     variants,
     seedCount: definition.seeds ?? 1,
-    findingInAllInterleavings: definition.orders ? (finding ?? null) : null,
+    findingToCountInInterleavings: definition.orders ? (finding ?? null) : null,
     expect,
     expectedFrequency: definition.in ?? 'always',
     measure:

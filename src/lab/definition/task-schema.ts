@@ -125,9 +125,7 @@ const attempt = {
  * scenarios. The file calls a scenario a "day", as in "the day the link fails": each is a separate scripted run.
  */
 export const puzzleSchema = z.strictObject({
-  // The text must not give away which keys to press.
-  say: text.describe('The outcome to achieve. It names no key.'),
-  // Despite the name, the steps have no order. Without `days`, one moment at which all of them hold is enough.
+  say: text.describe('The outcome to achieve. It must not say which keys to press.'),
   steps: z
     .array(
       step.extend({
@@ -136,7 +134,9 @@ export const puzzleSchema = z.strictObject({
     )
     .min(1)
     .max(4)
-    .describe('Conditions that must hold together: at any one moment or, with `days`, at the end of each day.'),
+    .describe(
+      'Conditions that must all hold at the same moment, once during the run or, with `days`, at the end of each day.',
+    ),
   days: z
     .record(z.string(), z.strictObject({ say: text.describe('What goes wrong that day, in a few words.'), ...run }))
     .refine(days => [2, 3, 4].includes(Object.keys(days).length), 'a puzzle has two to four days')
@@ -199,12 +199,11 @@ export const claimSchema = z
       .min(1)
       .exactOptional()
       .describe("How many seeds to try, starting with the run's own (default 1)."),
-    // A lesson quotes how many runs were tried as `{{ID.seeds}}`, even if they were orders of requests and not seeds.
     orders: z
       .boolean()
       .exactOptional()
       .describe(
-        'Tries every order of the requests in `do` instead of seeds, as `explore --count` does. `expect` is then `see FINDING`, and the figure `seeds` is the number of orders.',
+        'Tries every order of the requests in `do` instead of seeds, as `explore --count` does. `expect` is then `see FINDING`, and a lesson quotes the number of orders as `{{ID.seeds}}`.',
       ),
     expect: condition.exactOptional().describe('A condition that must hold at the end of the runs.'),
     in: z

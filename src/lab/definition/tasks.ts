@@ -91,7 +91,7 @@ export interface Goal {
    * thoughtless attempts, and fails if either works: setting every knob to its last value (usually the strongest), and
    * pressing each offered key once. YAML: `tradeoff`.
    */
-  readonly mustResistShortcuts: boolean
+  readonly requiresTradeoff: boolean
   /**
    * The text that is shown when the goal is reached. Its author must word it to fit every way of reaching the goal.
    * YAML: `why`.
@@ -174,7 +174,7 @@ export interface Claim {
    * interleaving of the requests and their messages, and counts those that show this finding. `expectedFrequency` then
    * applies to that count, and `seedCount`, `expect` and `measure` are ignored. YAML: `orders`.
    */
-  readonly findingInAllInterleavings: FindingName | null
+  readonly findingToCountInInterleavings: FindingName | null
   /** The condition that is tested at the end of each run. Null if only `measure` is checked. */
   readonly expect: Condition | null
   /** In how many runs `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. YAML: `in`. */

@@ -34,7 +34,7 @@
  * within the depth limit. With a counterexample, it means that there is no shorter one.
  */
 import type { FindingName } from '../../check/finding.ts'
-import { type InterruptibleWork, runNestedWork } from '../../check/interruptible-work.ts'
+import { type InterruptibleComputation, runInnerComputation } from '../../check/interruptible-computation.ts'
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
@@ -50,7 +50,7 @@ import {
   findRunByTryingSeeds,
   MAX_SEED_ATTEMPTS,
   shrinkIfReproduced,
-  tryRemovingMessageHolds,
+  trySeedsWithoutHoldCommands,
   withLateRead,
 } from './seed-search.ts'
 import { StateSpace } from './state-space.ts'
@@ -166,7 +166,7 @@ function* reproduce(
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shrinkIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
-        if (found !== null) return yield* tryRemovingMessageHolds(options, found)
+        if (found !== null) return yield* trySeedsWithoutHoldCommands(options, found)
       }
     }
     // The simulator followed `path` but saw no finding. The commands force the same order of events with any seed, so
@@ -215,7 +215,7 @@ function* alternateSearches(
  *
  * Now and then the generator yields a function that builds the result so far, so that the caller can stop.
  */
-export function* explore(options: ExploreOptions): InterruptibleWork<ExplorationResult> {
+export function* explore(options: ExploreOptions): InterruptibleComputation<ExplorationResult> {
   const { lab, inputs, atUs, limits } = options
   const requests = toSingleClientRequestsWithValues(options)
   const space = new StateSpace(createSearchOrigin(lab, inputs, atUs), boundsOf(options, requests))
@@ -243,13 +243,13 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
     ...resultOf(incompleteReason),
     phase,
   })
-  const foundBySeed = yield* runNestedWork(findRunByTryingSeeds(options, requests), resultSoFar('trying-seeds'))
+  const foundBySeed = yield* runInnerComputation(findRunByTryingSeeds(options, requests), resultSoFar('trying-seeds'))
   if (foundBySeed !== null) return resultOf('there may be a shorter run', foundBySeed, 0)
   let failedReplays = 0
   for (const [search, path] of alternateSearches(exhaustive, delayBounded)) {
     yield resultOf
     if (path === null) continue
-    const found = yield* runNestedWork(reproduce(options, requests, path), resultSoFar('replaying'))
+    const found = yield* runInnerComputation(reproduce(options, requests, path), resultSoFar('replaying'))
     if (found !== null) return resultOf(search === exhaustive ? null : 'there may be a shorter run', found, path.length)
     failedReplays++
     if (failedReplays >= MAX_FAILED_REPLAYS) return resultOf(NOT_REPRODUCED)
@@ -263,11 +263,11 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
  * Removes the commands that a run does not need to show the finding. `shrunk` is null if the run does not show it at
  * all. Each yield is a function that returns the shortest run so far, for a caller that wants to stop early.
  */
-export function* shrinkCommandsAsExploration(
+export function* shrinkRunInterruptibly(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,
-): InterruptibleWork<{ readonly shrunk: RunInputs | null; readonly hasFinished: boolean }> {
+): InterruptibleComputation<{ readonly shrunk: RunInputs | null; readonly hasFinished: boolean }> {
   if (!reproducesFinding(lab, inputs, finding)) return { shrunk: null, hasFinished: true }
   const work = shrinkCommandsWithProgress(lab, inputs, finding)
   for (;;) {

@@ -36,11 +36,11 @@ export const initialStateVectorOf = (
     // The model checker has no event for the end of a disk sync, so each unfinished sync becomes a timer.
     const syncs = pendingSyncs(world, id)
     const timers = [...node.timers.map(({ name }) => name), ...syncs.map(({ timer }) => timer)].sort()
-    const { state: protocolState, durable = null, sealCount } = node
+    const { state: protocolState, durableDisk = null, sealCount } = node
     localStates.push(
       localTransitions.internLocalState(index, {
         state: protocolState,
-        durable,
+        durable: durableDisk,
         timers,
         syncs: syncs.map(({ disk }) => disk),
         sealCount,

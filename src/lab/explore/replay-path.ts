@@ -3,10 +3,10 @@ import { messagesInFlight, nextEventUs } from '../../sim/simulator.ts'
 import type { QueueEntry } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
+import { createRun } from '../run/create-run.ts'
 import { isCommandDoneOrAwaitingCondition, scheduleCommand } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
-import { advanceClockAndEndIfDue, advanceRunByOneEvent, currentRunPosition, stepRun } from '../run/scheduler.ts'
-import { startRun } from '../run/start-run.ts'
+import { advanceRunByOneEvent, currentRunPosition, idleRunUntil, stepRun } from '../run/scheduler.ts'
 import type { ModelCheckerMessage } from './local-state.ts'
 import type { RequestCommand } from './requests.ts'
 import { OLDEST_DISK_SYNC_TIMER_NAME } from './sync-timers.ts'
@@ -37,9 +37,9 @@ export const commandsForPath = (
   requests: readonly RequestCommand[],
   deliveryTiming: DeliveryTiming,
 ): readonly ScheduledCommand[] | null => {
-  const run = startRun(lab, baseInputs, { findings: [], tracksGoalsAndLinearizability: false })
+  const run = createRun(lab, baseInputs, { findings: [], tracksGoalsAndLinearizability: false })
   while (advanceRunByOneEvent(run, atUs) !== undefined);
-  advanceClockAndEndIfDue(run, atUs)
+  idleRunUntil(run, atUs)
   const replayer = new PathReplayer(run, requests, deliveryTiming)
   return path.every(transition => replayer.replay(transition)) && replayer.releaseAll()
     ? [...(baseInputs.commands ?? []), ...replayer.commands]
@@ -115,7 +115,7 @@ class PathReplayer {
     const isTied =
       this.#lastRestartUs === world.nowUs || world.history.some(({ returnedUs }) => returnedUs === world.nowUs)
     if (isTied && (nextEventUs(world) ?? Number.POSITIVE_INFINITY) > world.nowUs + 1)
-      advanceClockAndEndIfDue(this.#run, world.nowUs + 1)
+      idleRunUntil(this.#run, world.nowUs + 1)
   }
 
   /**

@@ -4,9 +4,9 @@ import type { Outbox, TimerRange } from '../../kernel/protocol.ts'
 import type { NodeSpec, SimSpec } from '../../sim/spec.ts'
 import type { World } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
+import { createRun } from '../run/create-run.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
-import { advanceClockAndEndIfDue, advanceRunByOneEvent } from '../run/scheduler.ts'
-import { startRun } from '../run/start-run.ts'
+import { advanceRunByOneEvent, idleRunUntil } from '../run/scheduler.ts'
 
 /** The model checker's starting point: a simulated run, stopped at the moment at which the search branches off. */
 export interface SearchOrigin {
@@ -28,7 +28,7 @@ export interface SearchOrigin {
  * during this simulation each protocol is wrapped, to record the ranges that it asks for.
  */
 export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): SearchOrigin => {
-  const start = startRun(lab, inputs, { tracksGoalsAndLinearizability: false })
+  const start = createRun(lab, inputs, { tracksGoalsAndLinearizability: false })
   const { constants, world } = start
   const { spec } = constants
   const timerRanges = new Map<string, TimerRange & { readonly setUs: number }>()
@@ -47,7 +47,7 @@ export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): S
     constants: { ...constants, spec: { ...spec, nodes: spec.nodes.map(observeTimers) } },
   }
   while (advanceRunByOneEvent(run, atUs) !== undefined);
-  advanceClockAndEndIfDue(run, atUs)
+  idleRunUntil(run, atUs)
   // The wrappers have done their job. Put back the run's own `constants`, which hold the protocols without them.
   return { run: { ...run, constants }, spec, world, timerRanges }
 }

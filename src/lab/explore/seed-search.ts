@@ -110,7 +110,7 @@ const isHoldCommand = ({ do: command }: ScheduledCommand): boolean =>
  * Returns that more realistic run, or `counterexample` unchanged if no seed works. The generator yields between
  * attempts, so that the caller can pause.
  */
-export function* tryRemovingMessageHolds(
+export function* trySeedsWithoutHoldCommands(
   { lab, finding }: Omit<SearchTarget, 'inputs'>,
   counterexample: RunInputs,
 ): Generator<void, RunInputs, void> {

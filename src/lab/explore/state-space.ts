@@ -18,7 +18,7 @@ import {
   StateVectorCodec,
 } from './state-vectors.ts'
 import { isBlockedDiskSyncTimer } from './sync-timers.ts'
-import { encodeTransition, KIND, type StateSpaceOptions, type TransitionTables } from './transitions.ts'
+import { encodeTransition, KIND, type StateSpaceOptions, type TransitionDecodingTables } from './transitions.ts'
 
 /**
  * Receives a transition, encoded as an integer, and the state that it leads to. That state is the first `length`
@@ -109,8 +109,8 @@ export class StateSpace {
       clientCount: clientIds.length,
       isTimed,
       isFifo: this.#nodeIds.flatMap(a => this.#nodeIds.map(b => linkSpecOf(spec, a, b).fifo)),
-      keepsMessages: options.keepsMessages === true,
-      timeLeftUs: run.constants.lab.untilUs - world.nowUs,
+      allowsRedelivery: options.allowsRedelivery === true,
+      timeToEndOfRunUs: run.constants.lab.untilUs - world.nowUs,
       untilUs: run.constants.lab.untilUs,
     })
     this.inspector = new StateInspector(this.localTransitions, this.#codec, run.constants.lab)
@@ -215,7 +215,7 @@ export class StateSpace {
 
   #expandMessage(state: Int32Array, firstMessage: number, index: number, visit: SuccessorVisitor): void {
     if (this.#codec.isQueuedBehindAnother(state, firstMessage, index)) return
-    this.#deliver(state, index, this.#options.keepsMessages ? {} : { removedMessageSlot: index }, visit)
+    this.#deliver(state, index, this.#options.allowsRedelivery ? {} : { removedMessageSlot: index }, visit)
     if (this.#options.faults.includes('drop') && (state[FAULT_COUNT_SLOT] as number) < this.#options.maxFaults)
       this.#visitSuccessor(state, encodeTransition(KIND.drop, state[index] as number), visit, {
         removedMessageSlot: index,
@@ -412,7 +412,7 @@ export class StateSpace {
     return { state: onlySuccessor(visit => this.#fire(state, timer, visit)), elapsedUs: timer.earliestInUs }
   }
 
-  get tables(): TransitionTables {
+  get tables(): TransitionDecodingTables {
     const { localTransitions } = this
     return {
       nodeIds: this.#nodeIds,

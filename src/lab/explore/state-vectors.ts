@@ -88,17 +88,17 @@ export class StateVectorCodec {
      * Whether a message stays in flight after its delivery, so that it can be delivered again. TLA+ specifications
      * often model a network in this way, as the set of all messages ever sent.
      */
-    readonly keepsMessages: boolean
+    readonly allowsRedelivery: boolean
     /** The simulated time from the initial state to the end of the run. A timer that takes longer never fires. */
-    readonly timeLeftUs: number
+    readonly timeToEndOfRunUs: number
     /** The simulated time at which the run ends. */
     readonly untilUs: number
   }) {
     this.#localTransitions = options.localTransitions
     this.#isTimed = options.isTimed
     this.#isFifo = options.isFifo
-    this.#allowsRedelivery = options.keepsMessages
-    this.#timeToEndOfRunUs = options.timeLeftUs
+    this.#allowsRedelivery = options.allowsRedelivery
+    this.#timeToEndOfRunUs = options.timeToEndOfRunUs
     this.#untilUs = options.untilUs
     this.#firstNodeSlot = FIRST_CLIENT_SLOT + options.clientCount
     this.#nodeCount = options.localTransitions.compiledNodes.length

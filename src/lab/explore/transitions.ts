@@ -32,7 +32,7 @@ export interface StateSpaceOptions {
    * Whether a delivered message stays in the network and can be delivered again, as in many TLA+ specifications. A test
    * sets it in order to compare the number of states with that of TLC, the model checker of TLA+.
    */
-  readonly keepsMessages?: boolean
+  readonly allowsRedelivery?: boolean
 }
 
 /** A transition from one state of the model checker to the next. A search packs it into an integer. */
@@ -100,7 +100,7 @@ const operandOf = (transition: number): number => Math.floor(transition / KINDS.
  * What it takes to decode a transition that is packed into an integer. The integer refers to its node, message, timer,
  * client or partition by an index into one of these tables.
  */
-export interface TransitionTables {
+export interface TransitionDecodingTables {
   readonly nodeIds: readonly NodeId[]
   readonly messages: { at(id: number): ModelCheckerMessage }
   readonly timerNames: readonly string[]
@@ -112,7 +112,10 @@ export interface TransitionTables {
  * The node at which an encoded transition happens, such as the receiver of a message, as an index into `nodeIds`.
  * Returns -1 if it happens at no single node, as with `cut` and `heal`.
  */
-export const nodeIndexOfTransition = (transition: number, { nodeIds, messages, clients }: TransitionTables): number => {
+export const nodeIndexOfTransition = (
+  transition: number,
+  { nodeIds, messages, clients }: TransitionDecodingTables,
+): number => {
   const operand = operandOf(transition)
   switch (typeOfTransition(transition)) {
     case 'deliver':
@@ -133,7 +136,7 @@ export const nodeIndexOfTransition = (transition: number, { nodeIds, messages, c
 }
 
 /** Unpacks a transition from the integer that `encodeTransition` made of its type and its operand. */
-export const decodeTransition = (transition: number, tables: TransitionTables): SearchTransition => {
+export const decodeTransition = (transition: number, tables: TransitionDecodingTables): SearchTransition => {
   const type = typeOfTransition(transition)
   const operand = operandOf(transition)
   const node = tables.nodeIds[nodeIndexOfTransition(transition, tables)] as NodeId

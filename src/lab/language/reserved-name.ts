@@ -9,10 +9,10 @@ export const reservedNameMessage = (name: string = PROTOTYPE_KEY): string =>
  * Searches a JSON value for a key or string `__proto__`, and returns the path to the first one, or null. Strings count
  * because they may later be used as keys.
  */
-export const findPathToProto = (value: unknown): readonly string[] | null => {
+export const findPathToPrototypeKey = (value: unknown): readonly string[] | null => {
   if (typeof value !== 'object' || value === null) return value === PROTOTYPE_KEY ? [] : null
   for (const [name, field] of Object.entries(value)) {
-    const rest = name === PROTOTYPE_KEY ? [] : findPathToProto(field)
+    const rest = name === PROTOTYPE_KEY ? [] : findPathToPrototypeKey(field)
     if (rest !== null) return [name, ...rest]
   }
   return null

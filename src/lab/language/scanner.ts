@@ -1,7 +1,7 @@
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from './lab-names.ts'
-import { findPathToProto, reservedNameMessage } from './reserved-name.ts'
+import { findPathToPrototypeKey, reservedNameMessage } from './reserved-name.ts'
 
 /**
  * A parse error in a command, condition or measure, at offset `at` of `text`. The message says how to correct the text.
@@ -170,7 +170,7 @@ export class Scanner {
   }
 
   #rejectProto(value: Json, at: number): void {
-    if (findPathToProto(value) !== null) this.fail(reservedNameMessage(), at)
+    if (findPathToPrototypeKey(value) !== null) this.fail(reservedNameMessage(), at)
   }
 
   #jsonArrayOrObject(what: string): Json {

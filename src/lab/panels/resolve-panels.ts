@@ -5,7 +5,7 @@ import { createBreakerDataSource } from './sources/breaker.ts'
 import { createChainDataSource } from './sources/chain.ts'
 import { createGaugesDataSource } from './sources/gauges.ts'
 import { createGossipDataSource } from './sources/gossip.ts'
-import { createLogsDataSource } from './sources/logs.ts'
+import { createRaftLogsDataSource } from './sources/logs.ts'
 import { createElectionDataSource } from './sources/logs-election.ts'
 import { createVotesDataSource } from './sources/logs-votes.ts'
 import { createQuorumDataSource } from './sources/quorum.ts'
@@ -13,7 +13,7 @@ import { createRequestsDataSource } from './sources/requests.ts'
 import { createStateDiagramDataSource } from './sources/states.ts'
 import { createStillPictureDataSource } from './sources/still.ts'
 import { createTableDataSource } from './sources/table.ts'
-import { createTimelinePanelDataSource } from './sources/timeline.ts'
+import { createTimelineDataSource } from './sources/timeline.ts'
 import { createTreeDataSource } from './sources/tree.ts'
 import { createTtlDataSource } from './sources/ttl.ts'
 import { createWaterfallDataSource } from './sources/waterfall.ts'
@@ -33,8 +33,8 @@ const DATA_SOURCE_FACTORIES: {
   breaker: createBreakerDataSource,
   workers: createWorkersDataSource,
   waterfall: createWaterfallDataSource,
-  timeline: createTimelinePanelDataSource,
-  logs: createLogsDataSource,
+  timeline: createTimelineDataSource,
+  logs: createRaftLogsDataSource,
   election: createElectionDataSource,
   votes: createVotesDataSource,
   quorum: createQuorumDataSource,

@@ -13,7 +13,7 @@ export interface DiagramStateChange {
  * The most recent change of a state machine that is now in `state`, or in no state if that is undefined. Returns
  * `latest` itself if the machine has stayed where it was.
  */
-export const updateLatestStateChange = (
+export const latestStateChangeOf = (
   latest: DiagramStateChange | undefined,
   state: string | undefined,
 ): DiagramStateChange | undefined => (latest?.to === state ? latest : { from: latest?.to, to: state })

@@ -1,4 +1,4 @@
-import { intendedValueOf, mayHaveAssignedValue } from '../../check/linearization/explain.ts'
+import { intendedValueOf, mayHaveReplacedValue } from '../../check/linearization/explain.ts'
 import { type NodeId, parseRequestId } from '../../kernel/ids.ts'
 import { isSameJson } from '../../kernel/json.ts'
 import { type History, isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
@@ -14,7 +14,7 @@ export interface MeasureContext extends NodeSetContext {
    * The client's expected downtime per year. It is calculated from the links' configured loss rates, not measured in
    * the run. For example, a link that loses 1 % of its messages counts as down for 1 % of the year.
    */
-  downtimeMs(client: NodeId): number
+  yearlyDowntimeMs(client: NodeId): number
   readonly nowUs: number
   /** The lab file's unit prices for traffic and machines, for the measure `cost`. */
   readonly prices?: readonly ResourcePrice[]
@@ -74,7 +74,7 @@ export const stalenessOfReadsMs = (
   includes: (op: Operation) => boolean = () => true,
 ): readonly number[] => {
   const writes = new Map<string, Operation[]>()
-  for (const op of history) if (mayHaveAssignedValue(op)) writes.set(op.key, [...(writes.get(op.key) ?? []), op])
+  for (const op of history) if (mayHaveReplacedValue(op)) writes.set(op.key, [...(writes.get(op.key) ?? []), op])
   return history.flatMap(op =>
     isRead(op) && op.outcome === 'ok' && includes(op) ? [stalenessUs(op, writes.get(op.key) ?? []) / 1000] : [],
   )
@@ -174,7 +174,7 @@ export const samplesOfMeasure = (
         .filter(({ id }) => expression.price === undefined || id === expression.price)
         .map(price => costSoFarUsd(price, counters, context))
     case 'downtime':
-      return context.clients.filter(isIncluded).map(node => context.downtimeMs(node))
+      return context.clients.filter(isIncluded).map(node => context.yearlyDowntimeMs(node))
     case 'term':
       return context.servers.filter(isIncluded).flatMap(node => context.view(node).term ?? [])
     default:

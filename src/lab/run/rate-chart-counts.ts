@@ -27,7 +27,7 @@ const completedWith =
  * returns the node to which each occurrence is attributed. For example, if n1 sends two messages in an event,
  * `messages` returns `['n1', 'n1']`.
  */
-export const COUNTED_NODES_BY_RATE_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
+export const OCCURRENCE_FINDER_BY_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
   // An operation counts at its client. If the client is paused or busy, the operation gets a second `invoke` event,
   // with `waited` set. That event is skipped, so that the operation counts only once.
   operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),
@@ -50,7 +50,7 @@ export const rateChartCountsAfterEvent = (
   let rateCounts = before
   for (const { rates, intervalUs } of charts.filter(chart => chart.kind === 'rates'))
     for (const rate of rates) {
-      const nodes = COUNTED_NODES_BY_RATE_MEASURE[rate.measure.name]?.(event) ?? []
+      const nodes = OCCURRENCE_FINDER_BY_MEASURE[rate.measure.name]?.(event) ?? []
       if (nodes.length === 0) continue
       const interval = Math.floor(event.atUs / intervalUs)
       const intervals = rateCounts.get(rate)?.slice(-MAX_CHART_INTERVALS) ?? []

@@ -104,7 +104,7 @@ const resolveCorruption = (command: CommandOf<'corrupt' | 'flip'>, run: RunView)
 /** The ids of the matching messages in flight: all, the oldest or the newest, as `selector.which` says. */
 const selectMessages = (selector: MessageSelector, run: RunView): readonly MessageId[] => {
   const found = run.messagesInFlight
-    .filter(({ message }) => matchesMessage(selector, message, run, run.operationKinds))
+    .filter(({ message }) => matchesMessage(selector, message, run, run.kindAndOrdinalLookup))
     .toSorted((a, b) => a.message.sentAt - b.message.sentAt)
     .map(({ message }) => message.id)
   if ('id' in selector || selector.which === 'all') return found

@@ -24,7 +24,7 @@ const createLogEntry = (id: string, command: ScheduledCommand, parentId: string 
 const createWaitingCommand = ({ id, command }: CommandLogEntry): WaitingCommand => ({
   id,
   command,
-  isConditionArmed: false,
+  isCheckingCondition: false,
   dueUs: null,
 })
 
@@ -114,8 +114,8 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   const replace = (replacements: readonly WaitingCommand[]): void => {
     run.waitingCommands = run.waitingCommands.flatMap(candidate => (candidate === waiting ? replacements : candidate))
   }
-  if (command.when.type === 'when' && !waiting.isConditionArmed) {
-    replace([{ ...waiting, isConditionArmed: true }])
+  if (command.when.type === 'when' && !waiting.isCheckingCondition) {
+    replace([{ ...waiting, isCheckingCondition: true }])
     // The condition may hold already.
     assignDueTimesIgnoringLatestEvent(run)
     return
@@ -160,10 +160,10 @@ export const assignDueTimes = (run: RunState): void => {
   // event for each.
   const hasStarted = nextIndex >= run.constants.spec.nodes.length
   run.waitingCommands = run.waitingCommands.map(waiting => {
-    const { command, isConditionArmed, dueUs } = waiting
+    const { command, isCheckingCondition, dueUs } = waiting
     const { when } = command
     if (dueUs !== null) return waiting
-    if (when.type === 'when' && isConditionArmed && conditionHolds(when.condition, view))
+    if (when.type === 'when' && isCheckingCondition && conditionHolds(when.condition, view))
       return { ...waiting, dueUs: nowUs + when.delayUs }
     return when.type === 'soon' && hasStarted && canStartNow(command.do, view) ? { ...waiting, dueUs: nowUs } : waiting
   })
@@ -193,7 +193,7 @@ const queueActions = (run: RunState, id: string, command: Command): void => {
  * Takes the first step off `run.commandSteps`, which must not be empty, and performs it. A step either resolves a
  * command to actions, or applies one action. Returns the resulting event, or null if there is none.
  */
-export const performCommandStep = (run: RunState): TraceEvent | null => {
+export const performNextCommandStep = (run: RunState): TraceEvent | null => {
   const step = run.commandSteps[0]!
   run.commandSteps = run.commandSteps.slice(1)
   if ('command' in step) {
@@ -221,17 +221,17 @@ export const isCommandDoneOrAwaitingCondition = (run: RunState, command: Schedul
   // The queued steps may be this command's. If they are another's, the run should not stop halfway through them either.
   if (isUnknownToRun || run.commandSteps.length > 0) return false
   const waiting = run.waitingCommands.filter(candidate => candidate.command === command)
-  return waiting.every(candidate => candidate.isConditionArmed)
+  return waiting.every(candidate => candidate.isCheckingCondition)
 }
 
-const whyNeverStarted = (run: RunState, { command, isConditionArmed, dueUs }: WaitingCommand): string => {
+const whyNeverStarted = (run: RunState, { command, isCheckingCondition, dueUs }: WaitingCommand): string => {
   const { when } = command
   if (when.type === 'index') return `the run ended before its event ${when.index}`
   if (when.type === 'soon') {
     const result = resolveCommand(command.do, new RunView(run))
     if ('missing' in result) return result.missing
   }
-  if (isConditionArmed && dueUs === null) return 'its condition did not hold before the run ended'
+  if (isCheckingCondition && dueUs === null) return 'its condition did not hold before the run ended'
   return `the run ended at ${run.world.nowUs / 1000} ms, before its time`
 }
 

@@ -2,10 +2,10 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Goal } from '../definition/tasks.ts'
 import { findingsMentionedIn } from './condition-holds.ts'
+import { createRun } from './create-run.ts'
 import type { AnalysisOptions, RunInputs } from './run-state.ts'
 import { RunView } from './run-view.ts'
-import { advanceClockAndEndIfDue, advanceRunByOneEvent } from './scheduler.ts'
-import { startRun } from './start-run.ts'
+import { advanceRunByOneEvent, idleRunUntil } from './scheduler.ts'
 
 /**
  * Runs a lab from start to end. The lab and `inputs` (the seed, the knob settings and the commands) fully determine the
@@ -22,7 +22,7 @@ export const runLab = (
   options: AnalysisOptions & { readonly trace?: boolean } = {},
 ): RunView => {
   const untilUs = inputs.untilUs ?? lab.untilUs
-  const run = startRun(lab, { ...inputs, untilUs }, options)
+  const run = createRun(lab, { ...inputs, untilUs }, options)
   const trace: TraceEvent[] = []
   for (
     let event = advanceRunByOneEvent(run, untilUs);
@@ -31,7 +31,7 @@ export const runLab = (
   ) {
     if (options.trace) trace.push(event)
   }
-  advanceClockAndEndIfDue(run, untilUs)
+  idleRunUntil(run, untilUs)
   return new RunView(run, trace)
 }
 
@@ -44,8 +44,8 @@ export const runLab = (
  */
 export const runUntilGoalOrEnd = (lab: Lab, goal: Goal, inputs: RunInputs): RunView => {
   const untilUs = inputs.untilUs ?? lab.untilUs
-  const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings: findingsMentionedIn(goal.when) })
+  const run = createRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings: findingsMentionedIn(goal.when) })
   while (!run.ended && run.goals[goal.id] === undefined)
-    if (advanceRunByOneEvent(run, untilUs) === undefined) advanceClockAndEndIfDue(run, untilUs)
+    if (advanceRunByOneEvent(run, untilUs) === undefined) idleRunUntil(run, untilUs)
   return new RunView(run)
 }

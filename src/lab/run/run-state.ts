@@ -103,7 +103,7 @@ export interface WaitingCommand {
    * Whether the run is checking the command's condition after every event. A command can ask that its condition be
    * ignored until a given time (`command.when.from`), and this field is false until then.
    */
-  readonly isConditionArmed: boolean
+  readonly isCheckingCondition: boolean
   /**
    * When the command is due: the moment at which its target existed, or at which its condition first held plus any
    * delay. Null until that moment comes. Always null for a command with a fixed time or event index.

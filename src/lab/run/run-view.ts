@@ -154,9 +154,9 @@ export class RunView implements ConditionContext {
   detailsAfterRestart(node: NodeId): NodeDetails {
     const compiledNode = compileSpec(this.spec).nodes.get(node)
     if (compiledNode?.protocol.details === undefined) return {}
-    const { durable, config = compiledNode.spec.config } = this.world.nodes[node] ?? {}
+    const { durableDisk, config = compiledNode.spec.config } = this.world.nodes[node] ?? {}
     return compiledNode.protocol.details(
-      compiledNode.protocol.boot(node, compiledNode.spec.peers, durable && copyJson(durable), config),
+      compiledNode.protocol.boot(node, compiledNode.spec.peers, durableDisk && copyJson(durableDisk), config),
     )
   }
   /**
@@ -169,7 +169,7 @@ export class RunView implements ConditionContext {
     return state && protocol?.authority ? protocol.authority(state) : this.view(node).authority
   }
   /** A client's expected downtime per year, calculated from the lab's network with the current knob values. */
-  downtimeMs(client: NodeId): number {
+  yearlyDowntimeMs(client: NodeId): number {
     return expectedYearlyDowntimeMs(buildSimSpec(this.lab, this.settings, this.seed), client)
   }
   status(node: NodeId): NodeStatus {
@@ -211,7 +211,7 @@ export class RunView implements ConditionContext {
    * A function that tells from an operation's id what kind it is, and which of its client's operations of that kind.
    * For example, Alice's fifth operation may be her second write.
    */
-  get operationKinds(): KindAndOrdinalLookup {
+  get kindAndOrdinalLookup(): KindAndOrdinalLookup {
     return createKindAndOrdinalLookup(this.history)
   }
   /** The findings of one kind so far. Empty if the run does not look for that kind (see `AnalysisOptions.findings`). */

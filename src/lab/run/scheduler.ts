@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { applyAction, idleUntil, nextEventUs, runNextEvent } from '../../sim/simulator.ts'
 import type { RunPosition } from '../language/command.ts'
 import { createRequestAction } from './resolve-command.ts'
-import { handleDueCommand, performCommandStep } from './run-commands.ts'
+import { handleDueCommand, performNextCommandStep } from './run-commands.ts'
 import type { RunState, WaitingCommand } from './run-state.ts'
 import { endRun, updateRunAfterEvent } from './update-run.ts'
 import { nextWorkloadRequest, workloadStateAfterRequest } from './workloads.ts'
@@ -24,7 +24,7 @@ type DueItem = { readonly us: number; readonly order: number } & (
 /** The point in the run at which a waiting command is due; null if that is not known yet. */
 const duePositionOf = (
   { world }: RunState,
-  { command: { when }, isConditionArmed, dueUs }: WaitingCommand,
+  { command: { when }, isCheckingCondition, dueUs }: WaitingCommand,
 ): RunPosition | null => {
   // `eventsBefore: 0` puts the command ahead of all the events that are still due in this microsecond.
   const now = { atUs: world.nowUs, eventsBefore: 0 }
@@ -35,7 +35,7 @@ const duePositionOf = (
     case 'index':
       return world.nextIndex > when.index ? now : null
     case 'when':
-      return isConditionArmed ? null : when.from
+      return isCheckingCondition ? null : when.from
     case 'soon':
       return null
   }
@@ -119,7 +119,7 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
 export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-without-event' | 'nothing-due' => {
   // A command that has begun takes no simulated time to finish, so `limitUs` does not apply to its steps.
   if (run.commandSteps.length > 0) {
-    const event = performCommandStep(run)
+    const event = performNextCommandStep(run)
     return event ? updateRunAfterEvent(run, event) : 'stepped-without-event'
   }
   const next = nextDue(run)
@@ -149,7 +149,7 @@ export const advanceRunByOneEvent = (run: RunState, limitUs: number): TraceEvent
  * Lets time pass until `toUs` without any event. The run ends if that is its end time. The caller must first have
  * performed everything that is due by `toUs`.
  */
-export const advanceClockAndEndIfDue = (run: RunState, toUs: number): void => {
+export const idleRunUntil = (run: RunState, toUs: number): void => {
   idleUntil(run.world, toUs)
   if (!run.ended && toUs === run.constants.untilUs) endRun(run)
 }

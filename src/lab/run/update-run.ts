@@ -41,7 +41,7 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isSkippab
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
     // Skipping starts only after time 0, so that every detector sees the first later event. A node that crashed at 0
     // counts as a fault only from then on, and a detector that skipped the event would overlook that fault.
-    if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
+    if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.allowsSkippingUntilUs?.(detectorStates[i]) ?? 0
   }
 }
 

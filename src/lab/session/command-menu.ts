@@ -61,9 +61,9 @@ const nodeMenuItems = (session: LabSession, node: NodeId): readonly CommandMenuI
     ...(isServer && !isIsolated(session, node)
       ? [menuItem('cut it off from all others', { verb: 'cut', sides: [nodes], oneWay: false })]
       : []),
-    omission('send', state?.sendOmission ?? 0, 'lose what it sends', 'let it send again'),
-    omission('receive', state?.receiveOmission ?? 0, 'lose what it receives', 'let it receive again'),
-    (state?.slowUs ?? 0) > 0
+    omission('send', state?.sendOmissionProbability ?? 0, 'lose what it sends', 'let it send again'),
+    omission('receive', state?.receiveOmissionProbability ?? 0, 'lose what it receives', 'let it receive again'),
+    (state?.extraCpuUs ?? 0) > 0
       ? menuItem('make it fast again', { verb: 'slow', nodes, costMs: 0 })
       : menuItem('slow it down', { verb: 'slow', nodes, costMs: 20 }),
     menuItem('set its clock 1 s ahead', { verb: 'clock', nodes, stepMs: 1000 }),

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { scheduleCommand } from '../run/run-commands.ts'
 import { copyRun, type RunState } from '../run/run-state.ts'
-import { advanceClockAndEndIfDue, isAnythingDue, stepRun } from '../run/scheduler.ts'
+import { idleRunUntil, isAnythingDue, stepRun } from '../run/scheduler.ts'
 import type { UndoStackEntry } from './undo-stack.ts'
 
 /** A run's state at one moment. It includes the learner's commands up to and including `lastIssuedCommand`. */
@@ -149,7 +149,7 @@ export const seekRun = (
     }
     const event = stepRun(run, untilUs)
     if (event === 'nothing-due') {
-      if (us !== Number.POSITIVE_INFINITY) advanceClockAndEndIfDue(run, untilUs)
+      if (us !== Number.POSITIVE_INFINITY) idleRunUntil(run, untilUs)
       break
     }
     if (event === 'stepped-without-event') continue

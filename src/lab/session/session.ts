@@ -5,11 +5,11 @@ import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/c
 import type { PanelPageContext } from '../panels/data-source.ts'
 import type { PanelPicture } from '../panels/picture.ts'
 import { panelDataSourcesOf } from '../panels/resolve-panels.ts'
+import { createRun } from '../run/create-run.ts'
 import { isCommandDoneOrAwaitingCondition } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { currentRunPosition, isAnythingDue } from '../run/scheduler.ts'
-import { startRun } from '../run/start-run.ts'
 import { createRewindableRun, type RewindableRun, type SeekTarget, seekRun } from './rewindable-run.ts'
 import { formatRunCode } from './run-code.ts'
 import {
@@ -59,7 +59,7 @@ export class LabSession extends RunView {
 
   /** Creates a session positioned before the first event. The run is open-ended unless `untilUs` is given. */
   static create(lab: Lab, inputs: RunInputs = {}): LabSession {
-    return new LabSession(createRewindableRun(startRun(lab, inputs, { collectsDisplayData: true })), EMPTY_UNDO_STACK)
+    return new LabSession(createRewindableRun(createRun(lab, inputs, { collectsDisplayData: true })), EMPTY_UNDO_STACK)
   }
 
   #goTo(target: SeekTarget, undoStack: UndoStack = this.#undoStack): LabSession {

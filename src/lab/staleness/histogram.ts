@@ -47,7 +47,7 @@ export const mergeHistograms = (a: LatencyHistogram, b: LatencyHistogram): Laten
  * The duration at a quantile, in ms and to three significant digits, by the nearest-rank method. `fraction` is from 0
  * to 1, so 0.5 gives the median.
  */
-export const histogramPercentileMs = (histogram: LatencyHistogram, fraction: number): number => {
+export const histogramQuantileMs = (histogram: LatencyHistogram, fraction: number): number => {
   const total = sum(histogram)
   let remaining = Math.max(1, Math.ceil(total * fraction))
   const bin = histogram.findIndex(count => {

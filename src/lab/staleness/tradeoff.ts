@@ -9,7 +9,7 @@ import type { SimSpec } from '../../sim/spec.ts'
 import type { Lab, TradeoffChartSetup } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
-import { fractionAtMost, histogramPercentileMs } from './histogram.ts'
+import { fractionAtMost, histogramQuantileMs } from './histogram.ts'
 import { runStalenessTrials } from './wars.ts'
 import { warsModelOfLab } from './wars-model-of-lab.ts'
 
@@ -71,8 +71,8 @@ const estimateWriteThenRead = (
   ]
   return {
     writePlusReadMs:
-      histogramPercentileMs(writeMs, 0.5) +
-      histogramPercentileMs(readMs, 0.5) +
+      histogramQuantileMs(writeMs, 0.5) +
+      histogramQuantileMs(readMs, 0.5) +
       toWriter +
       fromWriter +
       toReader +

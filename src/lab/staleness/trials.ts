@@ -1,5 +1,5 @@
 import { wilsonInterval } from '../run/wilson-interval.ts'
-import { histogramPercentileMs, type LatencyHistogram, mergeHistograms } from './histogram.ts'
+import { histogramQuantileMs, type LatencyHistogram, mergeHistograms } from './histogram.ts'
 
 /**
  * The delays between a write's return and the start of a read, in ms, for which `StalenessReport` gives the probability
@@ -70,7 +70,7 @@ export const stalenessReport = ({
     const [lo, hi] = wilsonInterval(hits, count)
     return { tMs, p: hits / count, lo, hi }
   }),
-  t999Ms: histogramPercentileMs(freshAfterMs, 0.999),
-  read999Ms: histogramPercentileMs(readMs, 0.999),
-  write999Ms: histogramPercentileMs(writeMs, 0.999),
+  t999Ms: histogramQuantileMs(freshAfterMs, 0.999),
+  read999Ms: histogramQuantileMs(readMs, 0.999),
+  write999Ms: histogramQuantileMs(writeMs, 0.999),
 })

@@ -95,7 +95,7 @@ export const describeCommand = (command: Command): string => {
  * label from the lab file is used instead in two cases: the key cycles a knob, or its command is a client's request,
  * for which `describeCommand` has only script syntax.
  */
-export const describeCommandResolvingKeys = (lab: Lab, command: Command): string => {
+export const describeCommandExpandingKeyPress = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)
   const pressed = labKeyBindingOf(lab, command)
   const first = pressed?.commands[0]?.do

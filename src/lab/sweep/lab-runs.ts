@@ -10,7 +10,7 @@ import { wilsonInterval } from '../run/wilson-interval.ts'
 import {
   addToHistogram,
   createLatencyHistogram,
-  histogramPercentileMs,
+  histogramQuantileMs,
   type LatencyHistogram,
   mergeHistograms,
 } from '../staleness/histogram.ts'
@@ -198,7 +198,7 @@ export interface LatencyPercentiles {
 export const latencyPercentilesOf = (histogram: LatencyHistogram): LatencyPercentiles | null => {
   if (histogram.every(count => count === 0)) return null
   const [p50 = 0, p90 = 0, p99 = 0, p999 = 0] = [0.5, 0.9, 0.99, 0.999].map(fraction =>
-    histogramPercentileMs(histogram, fraction),
+    histogramQuantileMs(histogram, fraction),
   )
   return { p50, p90, p99, p999 }
 }

@@ -146,8 +146,8 @@ const checkOverAllOrders = (
 }
 
 const checkVariant = (lab: Lab, claim: Claim, run: ResolvedRunDefinition): ClaimVariantResult => {
-  if (claim.findingInAllInterleavings !== null)
-    return checkOverAllOrders(lab, claim, run, claim.findingInAllInterleavings)
+  if (claim.findingToCountInInterleavings !== null)
+    return checkOverAllOrders(lab, claim, run, claim.findingToCountInInterleavings)
   const results = runSeeds(lab, claim, run)
   const value = measuredValue(claim, results.values)
   return {

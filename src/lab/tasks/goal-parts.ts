@@ -9,7 +9,7 @@ import type { RunView } from '../run/run-view.ts'
 export interface GoalPartState {
   readonly description: string
   /** Whether the part's condition holds right now. It can become false again. */
-  readonly done: boolean
+  readonly holds: boolean
   /** The part's `progressTemplate`, filled in; null if there is no template, or nothing to measure yet. */
   readonly progressText: string | null
 }
@@ -34,7 +34,7 @@ const interpolateMeasures = (text: string, context: ConditionContext): string | 
 export const goalPartStates = (goal: Goal, context: ConditionContext): readonly GoalPartState[] =>
   goal.parts.map(({ description, when, progressTemplate }) => ({
     description,
-    done: conditionHolds(when, context),
+    holds: conditionHolds(when, context),
     progressText: progressTemplate === null ? null : interpolateMeasures(progressTemplate, context),
   }))
 

@@ -18,7 +18,7 @@ const holdsIn = (run: RunView, { rightWhen }: PredictionQuestion['options'][numb
  * Simulates a prediction's run, and returns the index of the right option: the one that comes true. Returns -1 if none
  * does. The lab file never states the right answer.
  */
-export const trueOptionIndex = (lab: Lab, prediction: PredictionQuestion): number => {
+export const findRightOptionIndex = (lab: Lab, prediction: PredictionQuestion): number => {
   const run = runOf(lab, prediction)
   return prediction.options.findIndex(option => holdsIn(run, option))
 }

@@ -5,11 +5,11 @@ import type { Condition } from '../language/condition.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
 import { isStaticNodeSet } from '../language/node-set.ts'
 import { type ConditionContext, conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
+import { createRun } from '../run/create-run.ts'
 import { selectedStatisticOf } from '../run/measure.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
-import { advanceClockAndEndIfDue, stepRun } from '../run/scheduler.ts'
-import { startRun } from '../run/start-run.ts'
+import { idleRunUntil, stepRun } from '../run/scheduler.ts'
 import { goalPartStates } from './goal-parts.ts'
 
 /** Findings that their detector may report and later retract, because they depend on whether a write survives. */
@@ -110,9 +110,9 @@ export interface GoalAttemptResult {
 export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttemptResult => {
   const untilUs = inputs.untilUs ?? lab.untilUs
   const findings = [goal, ...goal.deadEnds].flatMap(({ when }) => findingsMentionedIn(when))
-  const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings })
+  const run = createRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings })
   for (;;) {
-    if (stepRun(run, untilUs) === 'nothing-due') advanceClockAndEndIfDue(run, untilUs)
+    if (stepRun(run, untilUs) === 'nothing-due') idleRunUntil(run, untilUs)
     const view = new RunView(run)
     const isReached = run.goals[goal.id] !== undefined
     if (isReached || run.ended || whyGoalIsUnreachable(goal, view) !== null) return { isReached, run: view }

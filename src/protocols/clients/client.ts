@@ -28,7 +28,6 @@ import {
   createRetryState,
   creditRetryBudget,
   type InFlightAttempt,
-  prepareRetry,
   type RetryState,
   type RetryTimer,
   recordAttemptReply,
@@ -37,6 +36,7 @@ import {
   retryNoteSentences,
   retryOptions,
   retryPolicyIgnoresClock,
+  scheduleRetry,
   serverAfterTimeout,
   startAttemptTimer,
   tryAcquireBreakerPermit,
@@ -205,7 +205,7 @@ const retryOrGiveUp = (
 ): void => {
   memory.server = serverAfterTimeout(failedServer, memory.server, serversOf(memory.config))
   operation.currentAttempt = null
-  const next = prepareRetry(memory, operation.request.id, operation.retries, out)
+  const next = scheduleRetry(memory, operation.request.id, operation.retries, out)
   if (next === 'retries used up' || next === 'budget spent') {
     const reason = next === 'retries used up' ? failureReason : `${failureReason}, retry budget spent`
     completeOperation(memory, operation, { outcome: 'unknown', reason }, out)

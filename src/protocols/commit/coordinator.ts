@@ -28,7 +28,7 @@ import { msToDelay, timerSubject } from '../shared/timer.ts'
 import {
   announceWhenDurable,
   markDiskChanged,
-  releaseSyncedAnnouncements,
+  releaseHeldMessages,
   type TwoPhaseCommitDiskSyncState,
   traceDecisionWhenDurable,
   twoPhaseCommitAwaitSyncOption,
@@ -185,7 +185,7 @@ const on = (
       state.memory.config = event.config
       break
     case 'synced':
-      releaseSyncedAnnouncements(state.memory, out)
+      releaseHeldMessages(state.memory, out)
       break
     default:
       assertNever(event)

@@ -76,5 +76,5 @@ export const traceDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId
  * Handles the `synced` event: sends the votes, decisions and replies that were held back for this disk sync, and adds
  * the held `decided` notes to the trace.
  */
-export const releaseSyncedAnnouncements = (memory: Memory, out: Out): void =>
+export const releaseHeldMessages = (memory: Memory, out: Out): void =>
   handleSyncCompleted(memory, messageAndNoteOutbox(memory, out))

@@ -20,7 +20,7 @@ import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../shared/un
 import {
   announceWhenDurable,
   markDiskChanged,
-  releaseSyncedAnnouncements,
+  releaseHeldMessages,
   type TwoPhaseCommitDiskSyncState,
   traceDecisionWhenDurable,
   twoPhaseCommitAwaitSyncOption,
@@ -145,7 +145,7 @@ const on = (
       memory.config = event.config
       break
     case 'synced':
-      releaseSyncedAnnouncements(memory, out)
+      releaseHeldMessages(memory, out)
       break
     default:
       assertNever(event)

@@ -38,11 +38,11 @@ import {
   createRetryState,
   creditRetryBudget,
   type InFlightAttempt,
-  prepareRetry,
   type RetryTimer,
   recordAttemptReply,
   recordAttemptTimeout,
   retryNoteSentences,
+  scheduleRetry,
   serverAfterTimeout,
   startAttemptTimer,
   tryAcquireBreakerPermit,
@@ -349,7 +349,7 @@ const handleTimeout = (
   recordAttemptTimeout(memory, attempt, now)
   memory.currentBackend = serverAfterTimeout(attempt.to, memory.currentBackend, memory.config.downstream)
   progress.inFlight = null
-  const next = prepareRetry(memory, worker, progress.downstreamAttemptCount - 1, out)
+  const next = scheduleRetry(memory, worker, progress.downstreamAttemptCount - 1, out)
   if (next === 'now') callBackend(memory, worker, progress, now, out)
   else if (next !== 'after a pause') finishJob(memory, worker, progress, null, now, out)
 }

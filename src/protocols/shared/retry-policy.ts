@@ -200,7 +200,7 @@ export const recordAttemptReply = (
  * - `after a pause`: the caller must send it when the timer `pause:<requestId>`, which is set here, fires.
  * - `retries used up` or `budget spent`: there is no retry, for that reason.
  */
-export const prepareRetry = (
+export const scheduleRetry = (
   { config, retry }: Caller,
   requestId: string,
   retriesSoFar: number,
@@ -212,7 +212,8 @@ export const prepareRetry = (
     retry.budgetMillitokens -= RETRY_COST_MILLITOKENS
   }
   if (config.backoff === 'none') return 'now'
-  const backoffUs = Math.min(MAX_BACKOFF_US, BASE_BACKOFF_US * 2 ** retriesSoFar)
+  // A shift overflows after 30 doublings, and five already exceed the maximum backoff.
+  const backoffUs = Math.min(MAX_BACKOFF_US, BASE_BACKOFF_US * (1 << Math.min(retriesSoFar, 5)))
   out.setTimer(`pause:${requestId}`, { minUs: config.jitter === 'full' ? 0 : backoffUs, maxUs: backoffUs })
   return 'after a pause'
 }

@@ -136,7 +136,7 @@ const onJudgingProgress = (
 }
 
 /** Handles the messages that concern an exercise: those that open it, and the judge's results. */
-export const onExerciseAppMessage = (
+export const dispatchExerciseMessage = (
   model: AppModel,
   message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'judging-progress' | 'exercise-replayed'>,
 ): AppUpdateResult => {

@@ -1,6 +1,6 @@
 import { editState } from '../edit-state.ts'
-import { isAtEndOfMainPathOrLesson } from '../lesson/lesson-state.ts'
-import { pauseStageRunKeepingAutoPause } from '../stage/stage-run.ts'
+import { isLastPage } from '../lesson/lesson-state.ts'
+import { pauseStageRunIfPlaying } from '../stage/stage-run.ts'
 import { type AppModel, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /**
@@ -24,14 +24,14 @@ export const goBack = (model: AppModel): AppModel => {
       const { state } = screen
       const isRoute = state.lesson.route !== undefined
       // A route goes on after a lesson's last page, to its next lesson or its quiz.
-      const hasMoreToRead = isRoute || !isAtEndOfMainPathOrLesson(state)
-      draft.lastLesson = hasMoreToRead ? { ...state, run: pauseStageRunKeepingAutoPause(state.run) } : null
+      const hasMoreToRead = isRoute || !isLastPage(state)
+      draft.lastLesson = hasMoreToRead ? { ...state, run: pauseStageRunIfPlaying(state.run) } : null
       if (isRoute) draft.notice = 'You left the route. In it, backspace goes back a page.'
       else if (hasMoreToRead && state.page > 0) draft.notice = 'You left the lesson. In it, backspace goes back a page.'
     }
     if (screen.kind === 'incident') draft.suspendedIncidents[screen.state.simulation.incident.id] = screen.state
     if (screen.kind !== 'sandbox') return
-    draft.sandboxes[screen.state.labId] = screen.state
+    draft.suspendedSandboxes[screen.state.labId] = screen.state
     if (screen.state.run.session.eventCount > 0)
       draft.notice = 'This run is kept until you quit. It resumes when you open the same sandbox again.'
   })

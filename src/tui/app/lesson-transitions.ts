@@ -6,24 +6,24 @@ import { offeredOptionalPages, SKIP_OPTIONAL_PAGES_MENU_VALUE } from '../home/op
 import { inheritedRunWithGoalsSolved } from '../lesson/expected-run.ts'
 import type { LessonScreenTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import { currentPageOf, initialLessonStateAt, resumePageIndex } from '../lesson/lesson-state.ts'
+import { currentPageOf, initialLessonStateAt, pageIndexToResume } from '../lesson/lesson-state.ts'
 import { progressEventForCurrentPage } from '../lesson/turn-page.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
 import { findTrackToRecap } from '../review/track-recap.ts'
 import { lessonBeforeExercise, nextPlannedExercise } from '../workshop/plan-order.ts'
-import { withSavedVotes } from '../workshop/vote.ts'
+import { withSavedVote } from '../workshop/vote.ts'
 import type { AppMessageOf, AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, withWorkshopChanges } from './model.ts'
 import { openIncident } from './open.ts'
-import { leaveRouteStop } from './route-transitions.ts'
+import { openAdjacentRoutePage } from './route-transitions.ts'
 
 /**
  * Restores what the learner answered on an earlier visit to the current page: their answers to its quiz, or their
  * workshop vote on its prediction.
  */
 const withSavedAnswers = (state: LessonState, model: AppModel): LessonState =>
-  resumeLessonQuiz(withSavedVotes(state, model), model)
+  resumeLessonQuiz(withSavedVote(state, model), model)
 
 /**
  * Applies the result of a lesson's key or tick handler. Beyond `applyScreenTransition`, it can open an incident, change
@@ -49,7 +49,7 @@ const navigateOutOfLesson = (
 ): AppUpdateResult => {
   const route = findRoute(model.course, state.lesson.route)
   if (route !== undefined && (goesForwardFromLastPage || goesBackFromFirstPage))
-    return leaveRouteStop(model, route, state, goesForwardFromLastPage ? 1 : -1)
+    return openAdjacentRoutePage(model, route, state, goesForwardFromLastPage ? 1 : -1)
   return goesForwardFromLastPage ? afterLastPage(model, state) : [model, []]
 }
 
@@ -74,7 +74,7 @@ export const applyExerciseTransition = (model: AppModel, transition: ExerciseTra
   const { id } = transition.state.judgingSetup.exercise
   // A plan lists each exercise under the lesson that it follows, so the next activity is looked up from that lesson.
   // Without a plan there is no such lesson.
-  const lesson = transition.advancesInPlan ? lessonBeforeExercise(model, id) : undefined
+  const lesson = transition.advancesInWorkshopPlan ? lessonBeforeExercise(model, id) : undefined
   if (lesson === undefined) return applyScreenTransition(model, 'exercise', transition)
   return advanceAfterLesson(popScreen(model), lesson, id)
 }
@@ -139,7 +139,7 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const { lab, shouldShow, route } = message
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
-  const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
+  const pageIndex = page === undefined ? pageIndexToResume(lesson, model.progress) : resolvePageIndex(lesson, page)
   const previousRun = shouldSolveEarlierGoals(model, message, lesson, pageIndex)
     ? inheritedRunWithGoalsSolved(lesson, lab, pageIndex)
     : null

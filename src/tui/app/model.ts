@@ -54,7 +54,7 @@ export interface AppModel extends ScreenContext {
    */
   readonly lastLesson: LessonState | null
   /** The sandboxes that the learner has left, kept so that they can be resumed. */
-  readonly sandboxes: { readonly [labId: string]: SandboxState }
+  readonly suspendedSandboxes: { readonly [labId: string]: SandboxState }
   /** The incidents that the learner has navigated away from, by id, kept so that they can be resumed. */
   readonly suspendedIncidents: { readonly [id: string]: IncidentState }
   /** The run code that the share dialogue shows, or null if it is closed. The dialogue captures key presses. */
@@ -72,7 +72,7 @@ export const createAppModel = (
     AppModel,
     | 'screens'
     | 'lastLesson'
-    | 'sandboxes'
+    | 'suspendedSandboxes'
     | 'suspendedIncidents'
     | 'glossary'
     | 'atlas'
@@ -87,7 +87,7 @@ export const createAppModel = (
   atlas: [],
   schedule: [],
   lastLesson: null,
-  sandboxes: {},
+  suspendedSandboxes: {},
   suspendedIncidents: {},
   sharedRunCode: null,
   focus: 'prose',
@@ -194,7 +194,8 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
  * Only one job runs at a time, that of the topmost screen that has one. So opening the help menu does not stop an
  * exercise's judge, but a sweep on a higher screen does.
  */
-export const backgroundWork = (model: AppModel): BackgroundWork | undefined => model.screens.flatMap(workOf).at(-1)
+export const currentBackgroundWork = (model: AppModel): BackgroundWork | undefined =>
+  model.screens.flatMap(workOf).at(-1)
 
 /** Whether something on the screen is playing, and so needs timer ticks. Nothing plays while it is covered. */
 export const isScreenPlaying = (model: AppModel): boolean => {

@@ -60,7 +60,7 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePageRef)
  *
  * The route's last page is followed by its summary (if any), its quiz, and the menu of where to go next.
  */
-export const leaveRouteStop = (
+export const openAdjacentRoutePage = (
   model: AppModel,
   route: Route,
   state: LessonState,
@@ -89,7 +89,7 @@ export const onRouteOverviewKey = (
       : openRouteEnd(model, route)
   if (keyName === 'backspace' && part === 'summary')
     return openRoute(popScreen(model), route.id, pagesOfRoute(route).at(-1))
-  const scrolledRows = scrollWindowOfRouteOverview(state, model).topAfter(keyName)
+  const scrolledRows = scrollWindowOfRouteOverview(state, model).topAfterKey(keyName)
   return [replaceCurrentScreen(model, { kind: 'route-overview', state: { ...state, scrolledRows } }), []]
 }
 

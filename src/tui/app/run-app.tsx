@@ -14,7 +14,7 @@ import type { TerminalKey } from '../terminal/key.ts'
 import type { Terminal } from '../terminal/open-terminal.ts'
 import { App } from './app.tsx'
 import type { AppMessage } from './app-message.ts'
-import { type AppModel, type BackgroundWork, backgroundWork, currentScreen, isScreenPlaying } from './model.ts'
+import { type AppModel, type BackgroundWork, currentBackgroundWork, currentScreen, isScreenPlaying } from './model.ts'
 import { TypeAheadGuard } from './type-ahead-guard.ts'
 import { isMenuVisible, updateApp } from './update.ts'
 
@@ -161,7 +161,7 @@ export const runApp = (
       .drawWhenReady(() => renderer.render(<App model={model} send={dispatch} />), isNewPage)
       .catch(crash)
   const syncBackgroundWork = async (): Promise<void> => {
-    const wanted = backgroundWork(model)
+    const wanted = currentBackgroundWork(model)
     if (wanted?.job === runningWork.job) return
     runningWork.stop.abort()
     runningWork = { job: wanted?.job, stop: new AbortController() }
@@ -205,7 +205,7 @@ export const runApp = (
   return {
     key: key => {
       if (!typeAheadGuard.allows(keyActionOf(key.id, ['everywhere']))) return
-      if (isMenuVisible(model) && InkInput.handles(key.id)) renderer.press(key.id)
+      if (isMenuVisible(model) && InkInput.handles(key.id)) renderer.pressMenuKey(key.id)
       else dispatch({ type: 'key', ...key })
     },
     paste: text => dispatch({ type: 'paste', text }),

@@ -2,7 +2,7 @@ import { onAtlasSystemKey, onComparisonKey } from '../atlas/atlas-keys.ts'
 import { exerciseHandlesEscape, onExerciseKey } from '../exercise/exercise-keys.ts'
 import { tickExercise } from '../exercise/exercise-state.ts'
 import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts'
-import { helpTextScrollOffsetAfterKey } from '../home/further-reading-screen.tsx'
+import { scrolledRowsAfterKey } from '../home/further-reading-screen.tsx'
 import type { MenuState } from '../home/menus.ts'
 import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import type { PressedKey } from '../keymap.ts'
@@ -89,7 +89,7 @@ const HANDLERS_BY_SCREEN: {
 const onMenuKey = (model: AppModel, menu: MenuState, key: PressedKey): AppModel => {
   const focused: AppModel = { ...model, focus: 'prose' }
   if (menu.kind !== 'help') return focused
-  const scrolledRows = helpTextScrollOffsetAfterKey(menu, underlyingScreenOf(model).lesson, key, model)
+  const scrolledRows = scrolledRowsAfterKey(menu, underlyingScreenOf(model).lesson, key, model)
   return replaceCurrentScreen(focused, { ...menu, scrolledRows })
 }
 

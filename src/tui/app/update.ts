@@ -1,5 +1,5 @@
 import { keyActionOf, type PressedKey } from '../keymap.ts'
-import { exerciseKeyOffers } from '../lesson/exercise-offer.ts'
+import { exerciseOffersOf } from '../lesson/exercise-offer.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
 import { effectsToScheduleReview } from '../review/review.ts'
 import { isSameJsonIncludingKeyOrder } from '../same-json.ts'
@@ -17,8 +17,8 @@ import { onWorkshopKey, pasteUnlockCode } from '../workshop/workshop-keys.ts'
 import type { AppMessage, AppMessageOf, AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
 import {
+  dispatchExerciseMessage,
   onCourseChanged,
-  onExerciseAppMessage,
   onFindingSearchProgress,
   onProgressSaved,
   onQuizQuestionLoaded,
@@ -89,7 +89,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
     case 'lesson-loaded':
       return onLessonLoaded(model, message)
     case 'lab-opened': {
-      const saved = model.sandboxes[message.lab.id]
+      const saved = model.suspendedSandboxes[message.lab.id]
       // Resume the saved sandbox only if the lab's file is unchanged since the learner left it. Even the order of its
       // keys counts, because that gives the order of the knobs.
       const isSame =
@@ -121,7 +121,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
     case 'exercise-opened':
     case 'judging-progress':
     case 'exercise-replayed':
-      return onExerciseAppMessage(model, message)
+      return dispatchExerciseMessage(model, message)
     case 'notice':
       return [{ ...model, notice: message.sentence }, []]
   }
@@ -191,7 +191,7 @@ const offerKeyToGlobalActions = (model: AppModel, screen: AppScreen, key: Presse
   const { onKey, handlesEscape } = currentScreenHandlers(model)
   if (action === 'leave' && !handlesEscape) return [goBack(model), []]
   const offer =
-    screen.kind === 'lesson' && exerciseKeyOffers(screen.state, model).find(candidate => candidate.key === key.id)
+    screen.kind === 'lesson' && exerciseOffersOf(screen.state, model).find(candidate => candidate.key === key.id)
   if (offer) return [model, [{ type: 'open-exercise', id: offer.id }]]
   return onKey(key)
 }

@@ -31,7 +31,7 @@ const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments)
   initialSandboxStateForDemo(
     {
       title: 'The experiment',
-      about: `Alice and n1 are cut off, and later the network heals. ${preset.says}`,
+      about: `Alice and n1 are cut off, and later the network heals. ${preset.description}`,
       hint: 'To try it yourself, press ! for a fresh start. Then use the letters below, and space to let time pass. Press e to play the whole experiment.',
     },
     session.lab,

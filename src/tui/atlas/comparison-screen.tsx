@@ -64,12 +64,12 @@ const drawComparison = (
   return [
     ...halves(({ system, preset, partitioned }) => [
       centreLine(line(system.name, 'title'), half),
-      centreLine(line(preset.setting), half),
+      centreLine(line(preset.name), half),
       ...(layout.isSideBySide ? drawExperimentMap(partitioned, row, half, layout.isWide ? 13 : 8, theme) : []),
     ]),
     blankLine,
     ...table,
-    ...(layout.isWide ? [blankLine, ...halves(({ preset }) => wrapText(preset.says, half))] : []),
+    ...(layout.isWide ? [blankLine, ...halves(({ preset }) => wrapText(preset.description, half))] : []),
   ]
 }
 
@@ -79,7 +79,7 @@ export const ComparisonScreen = ({ context, state }: ScreenComponentProps<AtlasC
     context={context}
     title="The same cut"
     indicator={<StyledText style="dim">{PARTITION_EXPERIMENT_CAPTION}</StyledText>}
-    fullWidth={context.theme.screenReader ? describeComparison(state) : drawComparison(state, context)}
+    fullWidthLines={context.theme.screenReader ? describeComparison(state) : drawComparison(state, context)}
     keys={state.leftAndRight.flatMap(({ system }, index) =>
       system.presets.length > 1
         ? [{ key: `${index + 1}`, label: `next setting on the ${index === 0 ? 'left' : 'right'}` }]

@@ -58,10 +58,10 @@ const presetRows = (
     const isChosen = option === preset
     const name: Line = [
       { text: `${isChosen ? theme.glyph.pointer : ' '} ${index + 1} `, style: 'key' },
-      { text: option.setting, style: isChosen ? 'strong' : 'plain' },
+      { text: option.name, style: isChosen ? 'strong' : 'plain' },
     ]
     return isChosen || isSideBySide
-      ? [alignLeftAndRight(name, line(withLabels ? option.label : '', 'dim'), stageColumns - 1, theme)]
+      ? [alignLeftAndRight(name, line(withLabels ? option.pacelcClass : '', 'dim'), stageColumns - 1, theme)]
       : []
   })
 
@@ -92,7 +92,7 @@ const experimentPanels = (
   return [
     rowsPanel(presetRows(experiments, layout, theme)),
     rowsPanel([...wrapText(line(setUp, 'strong'), width), ...table]),
-    ...(isPartitioned ? [rowsPanel(wrapText(experiments.preset.says, width))] : []),
+    ...(isPartitioned ? [rowsPanel(wrapText(experiments.preset.description, width))] : []),
     map,
   ]
 }
@@ -113,7 +113,7 @@ const panelsOf = (
   if (page === 'settings')
     return [
       rowsPanel(presetRows(experiments, layout, theme, true)),
-      ...paragraphs(experiments.preset.says, explainPacelcClasses([experiments.preset])),
+      ...paragraphs(experiments.preset.description, explainPacelcClasses([experiments.preset])),
     ]
   if (page === 'comparedWith') return section('How it was compared', HOW_REAL_SYSTEMS_WERE_TESTED)
   if (page === 'leftOut') return section('In every model', ATLAS_MODEL_CAVEATS, OVERLAPPING_REQUESTS_CAVEAT)

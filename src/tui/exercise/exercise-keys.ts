@@ -28,7 +28,7 @@ export interface ExerciseTransition extends ScreenTransition<ExerciseState> {
    * Whether to open the next lesson or exercise in a workshop's plan. It has no effect unless the learner is following
    * such a plan.
    */
-  readonly advancesInPlan?: boolean
+  readonly advancesInWorkshopPlan?: boolean
 }
 
 const switchMode = (state: ExerciseState, mode: ExerciseState['mode']): ExerciseTransition => ({
@@ -68,7 +68,7 @@ const onFullWidthTextKey = (
   if (action !== 'next' && action !== 'toggle-playback') return { state }
   if (state.scrolledRows < maxScroll) return scrollBy(rows - 2)
   return state.mode === 'solution'
-    ? (openNextExerciseOfProject(state, context) ?? { state, leaves: 'back', advancesInPlan: true })
+    ? (openNextExerciseOfProject(state, context) ?? { state, leaves: 'back', advancesInWorkshopPlan: true })
     : leave
 }
 
@@ -141,7 +141,7 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
       if (before.awaitsResetConfirmation) return { state, effects: [{ type: 'reset-exercise', judgingSetup }] }
       return { state: { ...state, awaitsResetConfirmation: true }, notice: resetNotice(state) }
     case 'next-exercise-or-activity':
-      return openNextExerciseOfProject(state, context) ?? { state, advancesInPlan: true }
+      return openNextExerciseOfProject(state, context) ?? { state, advancesInWorkshopPlan: true }
   }
   if (showsFullWidthText(state)) return onFullWidthTextKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return switchMode(state, 'solution')

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import { nextExerciseInProject } from '../../course/exercises/exercise.ts'
-import { labelOfWhatFollows } from '../home/optional-pages.ts'
+import { activityAfterLesson } from '../home/optional-pages.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { lessonBeforeExercise, shortLabelOfWhatFollows } from '../workshop/plan-order.ts'
+import { lessonBeforeExercise, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
 import { drawExerciseStage, tabKeyDestinationInExercise } from './exercise-stage.ts'
 import { type ExerciseState, hasPassedExercise, showsFullWidthText } from './exercise-state.ts'
 import { fullWidthTextLines } from './full-width-text.ts'
@@ -25,8 +25,8 @@ const LAST_KEYS = [...hint('esc', 'back'), ...hint('?', 'more')]
 /** The footer label for the next lesson or exercise of a workshop's plan, or null if there is none. */
 const nextInPlanLabel = (context: ScreenContext, exercise: string): string | null => {
   const lesson = lessonBeforeExercise(context, exercise)
-  const following = lesson === undefined ? null : labelOfWhatFollows(context, lesson, exercise)
-  return following === null ? null : shortLabelOfWhatFollows(context, following)
+  const following = lesson === undefined ? null : activityAfterLesson(context, lesson, exercise)
+  return following === null ? null : shortLabelOfNextActivity(context, following)
 }
 
 /**
@@ -64,7 +64,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
     return (
       <Screen
         {...common}
-        fullWidth={lines.slice(scrolledRows, scrolledRows + rows)}
+        fullWidthLines={lines.slice(scrolledRows, scrolledRows + rows)}
         keys={[...hint('enter', next), ...hint('e', 'edit'), ...advanceHints]}
         commonKeyHints={[
           ...hint('← →', 'step', mode === 'step'),
@@ -80,7 +80,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
   return (
     <Screen
       {...common}
-      {...(mode === 'timeline' && hasRun ? { fullWidth: stage } : { stage })}
+      {...(mode === 'timeline' && hasRun ? { fullWidthLines: stage } : { stage })}
       screenReaderGetsFullStage
       prose={<VerdictProse state={state} isWide={isWide} />}
       keys={[

@@ -106,13 +106,13 @@ const toStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
   cursorAt(cursor.replay, cursor.showsSummary, positionAmongVisibleSteps(cursor) + direction, direction < 0)
 
 /** Moves the cursor forwards by one tick of playback, which normally covers `us` of simulated time. */
-const advanceCursor = (cursor: ReplayCursor, { us, maxStoryLines }: PlaybackTickOptions): ReplayCursor => {
+const advanceCursor = (cursor: ReplayCursor, { simulatedUs, maxStoryLines }: PlaybackTickOptions): ReplayCursor => {
   const { replay, nowUs, showsSummary } = cursor
   const position = positionAmongVisibleSteps(cursor)
   const gapStartUs = cursorAt(replay, showsSummary, position).nowUs
   const gapEndUs = cursorAt(replay, showsSummary, position + 1).nowUs
   const skipsMiddleOfGap = nowUs - gapStartUs >= GAP_MARGIN_US
-  const targetUs = Math.max(nowUs + us, skipsMiddleOfGap ? gapEndUs - GAP_MARGIN_US : 0)
+  const targetUs = Math.max(nowUs + simulatedUs, skipsMiddleOfGap ? gapEndUs - GAP_MARGIN_US : 0)
   // A tick passes only a few steps of the story, so that the learner can see which line of their code each one ran.
   const furthest = cursorAt(replay, showsSummary, position + maxStoryLines)
   if (furthest.nowUs <= targetUs) return furthest

@@ -1,5 +1,5 @@
 import { formatNodeId } from '../../check/format.ts'
-import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
+import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
 import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import { formatValueSnapshot, formatValueSnapshotToFit } from '../../exercise/replay/format-snapshot.ts'
 import type { RecordedClusterState } from '../../exercise/run/recording.ts'
@@ -40,7 +40,7 @@ const MAX_SCREEN_READER_VALUE_LENGTH = 200
 
 /** The ids of the machines whose program the learner writes. The judge supplies the other machines' programs. */
 export const machinesRunningLearnerCode = ({ machines }: Exercise): readonly string[] =>
-  Object.keys(machines).filter(id => machines[id]?.runs === RUNS_LEARNER_CODE)
+  Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_CODE_KEYWORD)
 
 /** A client's id formatted as a person's name, or a server's id as it is. */
 export const machineDisplayName = ({ machines }: Exercise, id: string): string =>

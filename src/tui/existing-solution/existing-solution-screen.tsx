@@ -26,7 +26,7 @@ export const ExistingSolutionScreen = ({
     <Screen
       context={context}
       title={sanitizeLine(state.title)}
-      fullWidth={[
+      fullWidthLines={[
         line('You have worked on this exercise in another folder.'),
         ...optionLines(1, 'Continue with that file', state.existingPath, columns),
         ...optionLines(2, 'Start again here, and leave that file as it is', state.freshPath, columns),

@@ -42,13 +42,15 @@ const scrollWindowOfOpenText = (
  * How many rows a page's further reading, or its lesson's sources, are scrolled down after this key. The help menu
  * opens both texts. Returns 0 if neither is open.
  */
-export const helpTextScrollOffsetAfterKey = (
+export const scrolledRowsAfterKey = (
   helpMenu: HelpMenuState,
   state: LessonState | null,
   key: PressedKey,
   context: ScreenContext,
 ): number =>
-  state === null || helpMenu.openText === null ? 0 : scrollWindowOfOpenText(helpMenu, state, context).topAfter(key.id)
+  state === null || helpMenu.openText === null
+    ? 0
+    : scrollWindowOfOpenText(helpMenu, state, context).topAfterKey(key.id)
 
 /**
  * Shows the text that was opened from the help menu: a page's further reading or its lesson's sources. The text scrolls

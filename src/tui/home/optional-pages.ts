@@ -3,7 +3,7 @@ import { lessonProgress } from '../../course/learner/progress.ts'
 import { findTrackToRecap, TRACK_RECAP_TITLE } from '../review/track-recap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
-import { nextPlannedExercise, type WhatFollowsLabel } from '../workshop/plan-order.ts'
+import { type NextActivity, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { lessonToOpenAfter } from './next-lesson.ts'
 
 /** The `value` of the menu entry that moves on from a lesson without opening any of its optional pages. */
@@ -23,11 +23,11 @@ export const offeredOptionalPages = ({ course }: ScreenContext, lesson: string):
  * Null if the home screen comes next. If the learner has just done one of the lesson's exercises, pass its id as
  * `finishedExercise`.
  */
-export const labelOfWhatFollows = (
+export const activityAfterLesson = (
   context: ScreenContext,
   lesson: string,
   finishedExercise?: string,
-): WhatFollowsLabel | null => {
+): NextActivity | null => {
   if (nextPlannedExercise(context, lesson, finishedExercise))
     return { label: finishedExercise === undefined ? 'the exercise' : 'another exercise' }
   if (findTrackToRecap(context, lesson)) return { label: TRACK_RECAP_TITLE }
@@ -39,7 +39,7 @@ export const labelOfWhatFollows = (
 export const optionalPageMenuEntries = (context: ScreenContext, lesson: string): DescribedMenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
   const { event: filledCircle, open: emptyCircle } = context.theme.glyph
-  const next = labelOfWhatFollows(context, lesson)?.label ?? 'all lessons'
+  const next = activityAfterLesson(context, lesson)?.label ?? 'all lessons'
   return [
     {
       value: SKIP_OPTIONAL_PAGES_MENU_VALUE,

@@ -8,7 +8,7 @@ import {
   availableMitigations,
   type IncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
-import { REMEDY_NAMES, type RemedyName, remedyTargetsOneDb } from '../../course/incidents/shop.ts'
+import { isRemedyForOneDb, REMEDY_NAMES, type RemedyName } from '../../course/incidents/shop.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -86,7 +86,7 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
   if (phase.kind === 'cause' && guess !== undefined) return toPhase(state, { kind: 'remedy', guess })
   if (phase.kind === 'db' && db !== undefined) return tryRemedy(state, phase.guess, phase.remedy, db)
   if (phase.kind !== 'remedy' || remedy === undefined) return { state }
-  return remedyTargetsOneDb(remedy)
+  return isRemedyForOneDb(remedy)
     ? toPhase(state, { ...phase, kind: 'db', remedy })
     : tryRemedy(state, phase.guess, remedy)
 }

@@ -8,7 +8,7 @@ import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 import { sessionWithGoalSolved } from './expected-run.ts'
 import { createPredictionRun, currentPageOf, type LessonState } from './lesson-state.ts'
-import { createPuzzleRun, simulateScenariosAndSelectOne } from './puzzle-state.ts'
+import { createPuzzleRun, withScenarioResults } from './puzzle-state.ts'
 
 const layout = layoutOf({ columns: 80, rows: 24 })
 const theme = createTheme({ colour: false, unicode: true })
@@ -36,7 +36,7 @@ const finalRuns = ({ task, lab, run }: LessonState): readonly StageRun[] => {
   if (task.kind !== 'puzzle') return [advanceRunTo(run, Math.min(lab.untilUs, run.session.nowUs + MAX_PLAYED_US))]
   if (task.puzzle.kind === 'break') return [stageRunWithSession(fresh, sessionWithGoalSolved(task.lab, task.puzzle))]
   const { settings } = task.puzzle.solution
-  const tried = simulateScenariosAndSelectOne(task, settings)
+  const tried = withScenarioResults(task, settings)
   return tried.scenarioResults.map(({ run: finishedRun }, scenarioIndex) =>
     advanceRunTo(createPuzzleRun({ ...tried, scenarioIndex }, settings, false), finishedRun.nowUs),
   )

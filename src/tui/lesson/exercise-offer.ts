@@ -3,7 +3,7 @@ import { DEFAULT_WORKSPACE_NAME } from '../../exercise/judging-setup.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { currentPageOf, isAtEndOfMainPathOrLesson, type LessonState } from './lesson-state.ts'
+import { currentPageOf, isLastPage, type LessonState } from './lesson-state.ts'
 
 /** A key with its label for the footer, and the `id` of the exercise that the key opens. */
 type ExerciseOffer = KeyHint & { readonly id: string }
@@ -13,12 +13,12 @@ type ExerciseOffer = KeyHint & { readonly id: string }
  * footer. `e` opens a single exercise, and `b` (build) one from a project, which is a series of exercises. Nothing is
  * offered on other pages, or during a quiz question.
  */
-export const exerciseKeyOffers = (
+export const exerciseOffersOf = (
   state: LessonState,
   { course, progress, hasExplicitExerciseFolder }: ScreenContext,
 ): readonly ExerciseOffer[] => {
   const { lesson, task } = state
-  if (!isAtEndOfMainPathOrLesson(state) || (task.kind === 'questions' && task.quiz !== null)) return []
+  if (!isLastPage(state) || (task.kind === 'questions' && task.quiz !== null)) return []
   const ofLesson = course.exercises.filter(({ after }) => after === lesson.id)
   const firstUnsolvedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
     exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]

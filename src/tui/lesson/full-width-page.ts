@@ -47,7 +47,7 @@ export const onFullWidthPageKey = (
 ): ScreenTransition<LessonState> | null => {
   if (!takesWholeWidth(currentPageOf(state)) || LESSON_ACTIONS.includes(action)) return null
   if (action !== 'up' && action !== 'down') return { state }
-  return { state: { ...state, scrolledRows: scrollWindowOfFullWidthPage(state, context).topAfter(action) } }
+  return { state: { ...state, scrolledRows: scrollWindowOfFullWidthPage(state, context).topAfterKey(action) } }
 }
 
 /**

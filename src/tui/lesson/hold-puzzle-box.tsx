@@ -16,7 +16,7 @@ export const ConditionMark = ({ holds }: { readonly holds: boolean | undefined }
   return <StyledText style={holds ? 'ok' : 'bad'}>{`${holds ? glyph.ok : glyph.bad} `}</StyledText>
 }
 
-const isSolved = ({ best: bestScore }: PuzzleTaskState): boolean => bestScore !== null
+const isSolved = ({ fewestMoves: bestScore }: PuzzleTaskState): boolean => bestScore !== null
 
 interface Props {
   readonly task: PuzzleTaskState
@@ -43,8 +43,8 @@ const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPar
   const holdsInAllItsScenarios = scenarioNumbers.every(number => scenarioResults[number - 1]?.isReached)
   // A scenario stops as soon as one condition fails, which leaves the others undecided.
   const isLeftUndecided = isScenarioOver(task, run) && !isJudged && !holdsInAllItsScenarios
-  const heldSoFar = isLeftUndecided && conditionState?.done
-  const mark = <ConditionMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.done : undefined)} />
+  const heldSoFar = isLeftUndecided && conditionState?.holds
+  const mark = <ConditionMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.holds : undefined)} />
   return (
     <HangingIndent marker={heldSoFar ? <StyledText style="ok">{`${glyph.half} `}</StyledText> : mark}>
       <StyledText>

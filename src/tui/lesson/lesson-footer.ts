@@ -12,8 +12,8 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { hasLiveContent } from '../stage/requested-sections.ts'
 import { type TabDestination, tabHints, tabKeyDestination } from '../stage/tab-cycle.ts'
-import { shortLabelOfWhatFollows, type WhatFollowsLabel } from '../workshop/plan-order.ts'
-import { currentPageOf, isAtEndOfMainPathOrLesson, isFirstPage, type LessonState } from './lesson-state.ts'
+import { type NextActivity, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
+import { currentPageOf, isFirstPage, isLastPage, type LessonState } from './lesson-state.ts'
 import type { PuzzleTaskState } from './puzzle-state.ts'
 
 /**
@@ -83,13 +83,13 @@ const exitKeyHints = (
 }
 
 const puzzleKeyHints = (
-  { puzzle, scenarioResults, best, tipsShown }: PuzzleTaskState,
+  { puzzle, scenarioResults, fewestMoves, tipsShown }: PuzzleTaskState,
   isPlaying: boolean,
 ): readonly KeyHint[] => {
   const { scenarios, tips } = puzzle
   const runLabel = scenarios.length > 0 && scenarioResults.length === 0 ? 'try every day' : 'run'
   return [
-    { key: 'enter', priority: 5, label: best === null ? 'skip' : 'next' },
+    { key: 'enter', priority: 5, label: fewestMoves === null ? 'skip' : 'next' },
     { key: 'space', priority: 3, label: isPlaying ? 'stop' : runLabel, short: isPlaying ? 'stop' : 'run' },
     { key: 't', priority: 3, label: tipsShown < tips.length ? 'tip' : 'solution' },
     ...(scenarios.length > 0
@@ -106,13 +106,13 @@ const puzzleKeyHints = (
 const enterLabelsOf = (
   state: LessonState,
   context: ScreenContext,
-  afterLesson: WhatFollowsLabel | null,
+  afterLesson: NextActivity | null,
 ): { readonly label: string; readonly short: string } => {
   const isAsking = state.task.kind === 'questions' && state.task.quiz !== null
-  if (isAtEndOfMainPathOrLesson(state) && !isAsking)
+  if (isLastPage(state) && !isAsking)
     return afterLesson === null
       ? { label: HOME_LABEL, short: HOME_LABEL }
-      : { label: `next: ${afterLesson.label}`, short: shortLabelOfWhatFollows(context, afterLesson) }
+      : { label: `next: ${afterLesson.label}`, short: shortLabelOfNextActivity(context, afterLesson) }
   const nextPage = state.lesson.pages[state.page + 1]
   return {
     label: nextPage?.task.kind === 'puzzle' && !nextPage.skipped ? 'your turn: a puzzle' : 'next',
@@ -137,7 +137,7 @@ const invitesPlayback = (state: LessonState): boolean => {
 export const lessonCommonKeyHints = (
   state: LessonState,
   context: ScreenContext,
-  afterLesson: WhatFollowsLabel | null,
+  afterLesson: NextActivity | null,
 ): readonly KeyHint[] => {
   const { task, run, stageMode } = state
   const page = currentPageOf(state)

@@ -16,7 +16,7 @@ import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage
 import {
   createStageRun,
   isAutoPaused,
-  pauseStageRunKeepingAutoPause,
+  pauseStageRunIfPlaying,
   playStageRun,
   type StageRun,
   tickStageRun,
@@ -79,7 +79,7 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
     !areGoalsUnreachable(state, state.run.session)
   )
     return {
-      state: refreshTip({ ...next, run: pauseStageRunKeepingAutoPause(run) }),
+      state: refreshTip({ ...next, run: pauseStageRunIfPlaying(run) }),
       notice: unreachedGoalNotice(goal, session, currentPageOf(state).offeredKeys),
     }
   if (newlyReached.length === 0) return { state: isSameRun(run, state.run) ? next : refreshTip(next), ...noticeField }
@@ -90,7 +90,7 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
     notice: newlyReached.some(({ successExplanation }) => successExplanation !== null)
       ? null
       : (noticeField.notice ?? null),
-    state: withTaskChanges({ ...next, run: pauseStageRunKeepingAutoPause(run) }, task, {
+    state: withTaskChanges({ ...next, run: pauseStageRunIfPlaying(run) }, task, {
       reached,
       tipsShown: 0,
       tipText: null,
@@ -140,7 +140,7 @@ const skipWarningOf = (state: LessonState): string | null => {
   const isUnfinished =
     task.kind === 'predict' ||
     (task.kind === 'goal' && firstOpenGoal(state) !== undefined) ||
-    (task.kind === 'puzzle' && task.best === null) ||
+    (task.kind === 'puzzle' && task.fewestMoves === null) ||
     (task.kind === 'incidents' && task.incidents.some(id => !task.solved.includes(id)))
   return isUnfinished ? SKIP_WARNINGS[task.kind] : null
 }
@@ -160,7 +160,7 @@ const resetSkipWarning = (state: LessonState): LessonState => ({ ...state, hasWa
  * Handles the enter key, which moves to the next question or page. If the page's goal, prediction, puzzle or incidents
  * are unfinished, the first press only warns, and the next one skips them.
  */
-export const advanceLesson = (state: LessonState, progress: Progress): LessonScreenTransition => {
+export const onEnterKeyInLesson = (state: LessonState, progress: Progress): LessonScreenTransition => {
   const { task } = state
   if (task.kind === 'questions' && task.quiz !== null) {
     const { results } = task.quiz
@@ -236,7 +236,7 @@ const onQuestionsPageKey = (
   if (isAsking && isFinished && action === 'next' && task.quiz !== null && isAnswerInputEmpty(task.quiz.input))
     return warnOrSkip(state, SKIP_WARNINGS.questions, progress)
   if (isAsking) return answerQuestion(resetSkipWarning(state), id, progress)
-  if (action === 'next') return advanceLesson(state, progress)
+  if (action === 'next') return onEnterKeyInLesson(state, progress)
   const again =
     task.quiz === null && id === QUIZ_RETRY_KEY
       ? startQuiz(wronglyAnsweredQuestions(task.results), { id: RETRY_QUIZ_ID })
@@ -274,7 +274,7 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (task.kind === 'questions') return onQuestionsPageKey(state, key, progress)
   // The app switches the stage's mode on `tab`. The key gets here only if there is no other mode to switch to.
   if (action === 'next-mode') return { state }
-  if (action === 'next') return advanceLesson(state, progress)
+  if (action === 'next') return onEnterKeyInLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
   if (task.kind === 'puzzle' && action !== undefined && action !== 'share')
     return onPuzzleKeyAction({ ...resetSkipWarning(state), task }, action)

@@ -10,7 +10,7 @@ import { findRoute } from '../../course/route/route.ts'
 import { displayedPageNumber, pagesCountedForNumbering } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { labelOfWhatFollows, offeredOptionalPages } from '../home/optional-pages.ts'
+import { activityAfterLesson, offeredOptionalPages } from '../home/optional-pages.ts'
 import type { Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { Prose, WrappedText } from '../prose/prose.tsx'
@@ -24,16 +24,16 @@ import { RouteProgressIndicator } from '../route/route-progress-indicator.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf, type Size } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { sequenceDiagramLanesOfRun } from '../stage/diagrams-of-run.ts'
+import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
 import { storyViewOf } from '../stage/stage.ts'
 import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
-import type { WhatFollowsLabel } from '../workshop/plan-order.ts'
+import type { NextActivity } from '../workshop/plan-order.ts'
 import { answerExplanationFooter, instructorNotice } from '../workshop/projector.ts'
-import { hintsDuringVote } from '../workshop/vote.ts'
+import { footerDuringVote } from '../workshop/vote.ts'
 import type { WorkshopFooter } from '../workshop/workshop.ts'
 import { wrapText } from '../wrap-text.ts'
-import { exerciseKeyOffers } from './exercise-offer.ts'
+import { exerciseOffersOf } from './exercise-offer.ts'
 import { correctionOfMissedPrediction, taskExplanationOf } from './explanation.ts'
 import { scrollWindowOfFullWidthPage } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
@@ -169,7 +169,7 @@ const activityAfterLastPage = (
   context: ScreenContext,
   { id, route: routeId }: Lesson,
   { optional }: Page,
-): WhatFollowsLabel | null => {
+): NextActivity | null => {
   const route = findRoute(context.course, routeId)
   if (route !== undefined) {
     const next = route.stops[route.stops.findIndex(({ lesson }) => lesson === id) + 1]
@@ -179,7 +179,7 @@ const activityAfterLastPage = (
   if (optional && lessonProgress(context.progress, id).status !== 'finished') return { label: 'the main lesson' }
   return !optional && offeredOptionalPages(context, id).length > 0
     ? { label: 'going deeper' }
-    : labelOfWhatFollows(context, id)
+    : activityAfterLesson(context, id)
 }
 
 /**
@@ -199,7 +199,7 @@ const tipTextOf = (task: LessonState['task']): string | null => {
  * question. Null at other times.
  */
 const workshopFooterOf = ({ task }: LessonState, { workshop: { role } }: ScreenContext): WorkshopFooter | null =>
-  hintsDuringVote(task, role) ?? (role === 'instructor' ? answerExplanationFooter(task) : null)
+  footerDuringVote(task, role) ?? (role === 'instructor' ? answerExplanationFooter(task) : null)
 
 /**
  * The text for the footer's notice row. Several may compete for that row, and they are tried in order of priority. Tips
@@ -228,7 +228,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   // On a tall screen the footer is too far from the prose to be noticed. So the correction of a wrong prediction and
   // the explanation, which normally go in the footer, go directly below the prose.
   const textsBelowProse = layout.isTall ? [correction, taskExplanationOf(state)].filter(text => text !== null) : []
-  const exerciseHints = exerciseKeyOffers(state, context)
+  const exerciseHints = exerciseOffersOf(state, context)
   const frameProps = {
     context,
     title: workshop.role === 'alone' ? lesson.title : `${lessonNumber}. ${lesson.title}`,
@@ -240,17 +240,17 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   }
   if (takesWholeWidth(page)) {
     const { lines, keys } = scrollWindowOfFullWidthPage(state, context)
-    return <Screen {...frameProps} fullWidth={lines} keys={keys.concat(exerciseHints)} />
+    return <Screen {...frameProps} fullWidthLines={lines} keys={keys.concat(exerciseHints)} />
   }
   if (state.stageMode === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
     const rows = drawStoryWithSequenceDiagram(
       storyViewOf(run),
-      sequenceDiagramLanesOfRun(run),
+      sequenceDiagramViewOfRun(run),
       size.columns - 2,
       layout.rows,
       theme,
     )
-    return <Screen {...frameProps} fullWidth={rows} />
+    return <Screen {...frameProps} fullWidthLines={rows} />
   }
   const prose = (
     <>
@@ -266,7 +266,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
         page={page}
         glossary={context.glossary}
         size={size}
-        takenRows={maxRowsOfTexts(textsBelowProse, layout) + 1}
+        feedbackRows={maxRowsOfTexts(textsBelowProse, layout) + 1}
       />
     </>
   )

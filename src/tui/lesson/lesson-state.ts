@@ -14,7 +14,7 @@ import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { LabSession } from '../../lab/session/session.ts'
-import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
+import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 import { editState } from '../edit-state.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
@@ -23,7 +23,7 @@ import { type AnsweredQuestion, type QuizState, startQuiz } from '../quiz/quiz-s
 import { isSameJsonIncludingKeyOrder } from '../same-json.ts'
 import {
   createStageRun,
-  pauseStageRunKeepingAutoPause,
+  pauseStageRunIfPlaying,
   type StageRun,
   setupEndUsOf,
   stageRunWithSession,
@@ -124,7 +124,7 @@ export const withTaskChanges = <T extends PageTaskState>(
  * Whether the lesson ends after this page. Pages that a workshop or a route leaves out (`skipped`) are ignored.
  * Optional pages count only for a learner who is already on one, so a lesson also ends with its last required page.
  */
-export const isAtEndOfMainPathOrLesson = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean => {
+export const isLastPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean => {
   const isOnOptionalPage = lesson.pages[page]?.optional
   const laterPages = lesson.pages.slice(page + 1).filter(({ skipped }) => !skipped)
   return isOnOptionalPage ? laterPages.length === 0 : laterPages.every(({ optional }) => optional)
@@ -201,7 +201,7 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
     case 'answer': {
       const prediction = predictionOf(lab, task.prediction)
       const chosenIndex = savedPredictionOptionIndex(prediction, lesson.id, progress)
-      return { kind: 'answer', prediction, chosenIndex, correctIndex: trueOptionIndex(lab, prediction) }
+      return { kind: 'answer', prediction, chosenIndex, correctIndex: findRightOptionIndex(lab, prediction) }
     }
     case 'questions':
       return {
@@ -286,12 +286,12 @@ const openingRunOf = (page: Page, task: PageTaskState, lab: Lab, before: StageRu
     const canReuseRun = before?.session.ended && areShallowEqual(before.session.commands, declaredRun.commands)
     const run = canReuseRun ? before : createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
     const finished = stageRunWithSession(run, run.session.advanceTo(declaredRun.untilUs))
-    return pauseStageRunKeepingAutoPause(
+    return pauseStageRunIfPlaying(
       stageRunWithSession(finished, seekToCondition(finished.session, page.jumpToCondition)),
     )
   }
   if (page.startScript === null && before !== null)
-    return { ...pauseStageRunKeepingAutoPause(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
+    return { ...pauseStageRunIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
   const setup = parseKnobsAndScript(page.startScript ?? '', lab.names)
   const run = createStageRun(lab, setup, page.showsBackgroundTraffic)
   if (page.jumpToCondition === null)
@@ -366,7 +366,7 @@ export const initialLessonStateAt = (
  * excerpt, which is a lesson that a route or a workshop has shortened. All excerpts of a lesson share one saved
  * position, separate from that of the full lesson.
  */
-export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
+export const pageIndexToResume = (lesson: Lesson, progress: Progress): number => {
   const { page, excerptPage, status, pagesRead } = lessonProgress(progress, lesson.id)
   const isMidwayThroughOptionalPage = lesson.pages.some(
     ({ id, optional }) => optional && id === page && !pagesRead.includes(id),

@@ -16,7 +16,7 @@ import { fullWidthPageFitErrors } from './full-width-page.ts'
 import { PageProse } from './lesson-screen.tsx'
 import { initialLessonStateAt, type LessonState } from './lesson-state.ts'
 import { isSolvableByHand } from './play-solution.ts'
-import { createPuzzleRun, type PuzzleTaskState, simulateScenariosAndSelectOne } from './puzzle-state.ts'
+import { createPuzzleRun, type PuzzleTaskState, withScenarioResults } from './puzzle-state.ts'
 
 /**
  * A problem with a page, such as text that does not fit. `problem` is a message that tells the lesson's author what to
@@ -107,9 +107,9 @@ const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progr
  * it" puzzle shows a best score (any number will do here), and a "make it hold" puzzle shows a scenario's measurements.
  */
 const afterSolving = (state: LessonState, task: PuzzleTaskState): LessonState => {
-  if (task.puzzle.kind === 'break') return { ...state, task: { ...task, best: 2 } }
+  if (task.puzzle.kind === 'break') return { ...state, task: { ...task, fewestMoves: 2 } }
   const { settings } = task.puzzle.solution
-  const testedTask = simulateScenariosAndSelectOne(task, settings)
+  const testedTask = withScenarioResults(task, settings)
   const start = createPuzzleRun(testedTask, settings, false)
   const session = start.session.advanceTo(testedTask.scenarioResults[testedTask.scenarioIndex]?.run.nowUs ?? 0)
   return { ...state, task: testedTask, run: { ...start, session } }

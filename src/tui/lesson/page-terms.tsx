@@ -16,7 +16,7 @@ interface Props {
   readonly glossary: readonly GlossaryEntry[]
   readonly size: Size
   /** The rows that feedback, such as a prediction's right answer, takes above the glossary. */
-  readonly takenRows: number
+  readonly feedbackRows: number
 }
 
 /** No page is taller than this, because every page must fit a terminal of 80x24. */
@@ -27,7 +27,7 @@ const { rows: MAX_PAGE_ROWS } = layoutOf({ columns: 80, rows: 24 })
  * tall screen without a screen reader. Pages with a prediction or questions show none, because a definition could give
  * away the answer.
  */
-export const PageGlossaryTerms = memo(({ page, glossary, size, takenRows: feedbackRows }: Props): ReactNode => {
+export const PageGlossaryTerms = memo(({ page, glossary, size, feedbackRows }: Props): ReactNode => {
   const theme = useTheme()
   const { isTall, rows, proseColumns: width } = layoutOf(size)
   const { kind } = page.task

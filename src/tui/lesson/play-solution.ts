@@ -39,5 +39,5 @@ export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTaskState
   }
   state = { ...state, run: playStageRun(state.run) }
   watch(MAX_WATCH_MS)
-  return state.task.best !== null
+  return state.task.fewestMoves !== null
 }

@@ -7,7 +7,7 @@ import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
 import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
-import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
+import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 
 /** The faults that a page may show before the learner predicts. Any other fault waits until the run is played. */
 const PREVIEWED_FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
@@ -64,7 +64,7 @@ export const describeRelevantKnobs = (
     const value = valueInEarlierSolutions(lab, knob, earlierPages) ?? knob.initial
     if (value === knob.initial) return false
     const variant = { ...prediction, run: { ...run, settings: withValue(knob, value) } }
-    return trueOptionIndex(lab, variant) !== trueOptionIndex(lab, prediction)
+    return findRightOptionIndex(lab, variant) !== findRightOptionIndex(lab, prediction)
   }
   const descriptions = lab.knobs.flatMap(knob => {
     const { key, name, initial, label, values } = knob

@@ -31,7 +31,7 @@ import {
   isScenarioOver,
   NEW_ATTEMPT_FIELDS,
   type PuzzleTaskState,
-  simulateScenariosAndSelectOne,
+  withScenarioResults,
 } from './puzzle-state.ts'
 import { explainKeysPressedTooSoon } from './tips.ts'
 
@@ -75,9 +75,9 @@ const recordSolution = (state: PuzzleLessonState): PuzzleTransition => {
   const notice = scenario
     ? `Solved: your settings pass every test. This is day ${task.scenarioIndex + 1}: ${scenario.description.replace(/\.?$/, '.')}`
     : `Solved in ${formatCount(moves, 'move')}. ${comparison}`
-  if (task.best !== null && task.best <= moves) return { state, notice }
+  if (task.fewestMoves !== null && task.fewestMoves <= moves) return { state, notice }
   return {
-    state: { ...state, task: { ...task, best: moves, tipsShown: 0 } },
+    state: { ...state, task: { ...task, fewestMoves: moves, tipsShown: 0 } },
     notice,
     events: [
       {
@@ -179,7 +179,7 @@ const testSettingsAndPlay = (
   requestedIndex?: number,
 ): PuzzleTransition => {
   const wasAlreadyTested = state.task.scenarioResults.length > 0
-  const taskWithResults = wasAlreadyTested ? state.task : simulateScenariosAndSelectOne(state.task, settings)
+  const taskWithResults = wasAlreadyTested ? state.task : withScenarioResults(state.task, settings)
   const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
   const picksScenarioToWatch = wasAlreadyTested && requestedIndex !== undefined
   const explanation = passesAll && !picksScenarioToWatch ? taskWithResults.puzzle.explanation : null

@@ -19,7 +19,7 @@ export interface PuzzleTaskState {
   readonly lab: Lab
   readonly puzzle: Puzzle
   /** The learner's best score, in moves (commands and changed knobs); null while the puzzle is unsolved. */
-  readonly best: number | null
+  readonly fewestMoves: number | null
   /** How many of the puzzle's tips the learner has opened. The last of those is on the screen. */
   readonly tipsShown: number
   /** Whether the stage is playing the solution, which does not count as solving the puzzle. */
@@ -57,7 +57,7 @@ export const initialPuzzleTaskState = (lab: Lab, { puzzleMoves, tipsOpened }: Le
     kind: 'puzzle',
     lab,
     puzzle: lab.puzzle,
-    best: puzzleMoves,
+    fewestMoves: puzzleMoves,
     hasSeenSolution,
     tipsShown: 0,
     ...NEW_ATTEMPT_FIELDS,
@@ -86,7 +86,7 @@ export const createPuzzleRun = (
  * `scenarioIndex`, the scenario to show, becomes the first that fails. If all pass, it becomes the scenario that the
  * puzzle's explanation refers to, or else the last.
  */
-export const simulateScenariosAndSelectOne = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
+export const withScenarioResults = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
   const scenarioResults = task.puzzle.scenarios.map(scenario =>
     attemptGoal(task.lab, scenario.goal, runDefinitionForScenario(scenario, settings)),
   )

@@ -30,19 +30,21 @@ const GoalBox = ({
   const { glyph } = useTheme()
   const partStates = goalPartStates(goal, state.run.session)
   const isPartUnreachable = goal.parts.map(({ when }) => !isReached && isPermanentlyFalse(when, state.run.session))
-  const symbol = isReached ? glyph.ok : partStates.some(({ done }) => done) ? glyph.half : glyph.open
+  const symbol = isReached ? glyph.ok : partStates.some(({ holds }) => holds) ? glyph.half : glyph.open
   return (
     <Box flexDirection="column">
       <HangingIndent marker={<StyledText style={isReached ? 'ok' : 'plain'}>{`${symbol} `}</StyledText>}>
         <StyledText style="strong">{goal.description}</StyledText>
-        {isReached && partStates.some(({ done }) => !done) ? <StyledText style="dim"> (done before)</StyledText> : null}
+        {isReached && partStates.some(({ holds }) => !holds) ? (
+          <StyledText style="dim"> (done before)</StyledText>
+        ) : null}
       </HangingIndent>
-      {partStates.map(({ description, done, progressText }, index) => (
+      {partStates.map(({ description, holds, progressText }, index) => (
         <Box key={description} paddingLeft={2} flexDirection="column">
-          <HangingIndent marker={<ConditionMark holds={done || (isPartUnreachable[index] ? false : undefined)} />}>
+          <HangingIndent marker={<ConditionMark holds={holds || (isPartUnreachable[index] ? false : undefined)} />}>
             <StyledText>{withNoBreakSpaces(description)}</StyledText>
           </HangingIndent>
-          {progressText === null || done || isReached ? null : (
+          {progressText === null || holds || isReached ? null : (
             <Box paddingLeft={2}>
               <StyledText style="dim">{progressText}</StyledText>
             </Box>
@@ -68,11 +70,11 @@ const BreakPuzzleBox = ({ task, state }: { readonly task: Task<'puzzle'>; readon
   const bestKnown = countPuzzleMoves(lab, puzzle.solution)
   return (
     <Box flexDirection="column" rowGap={1}>
-      <GoalBox goal={puzzle} isReached={task.best !== null} state={state} />
+      <GoalBox goal={puzzle} isReached={task.fewestMoves !== null} state={state} />
       <Box columnGap={2} flexWrap="wrap">
         <StyledText style="strong">{isShowingSolution ? 'The solution' : moves}</StyledText>
         <StyledText style="dim">{`best known: ${bestKnown}`}</StyledText>
-        {task.best === null ? null : <StyledText style="dim">{`your best: ${task.best}`}</StyledText>}
+        {task.fewestMoves === null ? null : <StyledText style="dim">{`your best: ${task.fewestMoves}`}</StyledText>}
       </Box>
     </Box>
   )

@@ -42,16 +42,16 @@ const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
  * The phrases with which advice on a goal asks its reader to play the run. A learner reads "Let it run". An instructor
  * at the projector is told which key to press instead.
  */
-export interface LetItRunWording {
+export interface PlaybackPhrases {
   /** Asks the reader to play the run, as in "Let it run". */
   readonly play: string
   /** Asks the reader to play the run up to a line of the story: the start of `Let it run until you read "…"`. */
   readonly playUntil: string
 }
 
-const LEARNER_PHRASES: LetItRunWording = { play: 'Let it run', playUntil: 'Let it run until' }
+const LEARNER_PHRASES: PlaybackPhrases = { play: 'Let it run', playUntil: 'Let it run until' }
 
-const formatAdvice = (advice: GoalAdvice, { play, playUntil }: LetItRunWording): string => {
+const formatAdvice = (advice: GoalAdvice, { play, playUntil }: PlaybackPhrases): string => {
   switch (advice.do) {
     case 'set-knob':
       return `Press ${advice.key}${REPEAT_PHRASES[advice.times] ?? ` ${advice.times} times`}.`
@@ -179,7 +179,7 @@ export const describeGoalAdvice = (
   goal: Goal,
   session: LabSession,
   offeredKeys: readonly string[],
-  playbackPhrases: LetItRunWording = LEARNER_PHRASES,
+  playbackPhrases: PlaybackPhrases = LEARNER_PHRASES,
 ): string | null => {
   const advice = adviceForGoal(goal, session, offeredKeys)
   return advice === null ? null : formatAdvice(advice, playbackPhrases)

@@ -3,7 +3,7 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { areInSameOptionalGroup, mainPath } from '../../course/lesson/main-path.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { inheritedRunWithGoalsSolved } from './expected-run.ts'
-import { currentPageOf, initialLessonStateAt, isAtEndOfMainPathOrLesson, type LessonState } from './lesson-state.ts'
+import { currentPageOf, initialLessonStateAt, isLastPage, type LessonState } from './lesson-state.ts'
 
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
 export interface PageTurnResult extends ScreenTransition<LessonState> {
@@ -68,7 +68,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
   const jumpTarget = pageToRejoinMainPath(state, direction, progress)
   const finish: readonly NewProgressEvent[] = lesson.isExcerpt ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
-  if (direction === 1 && jumpTarget === null && isAtEndOfMainPathOrLesson(state))
+  if (direction === 1 && jumpTarget === null && isLastPage(state))
     return { state, events: [read, ...finish], goesForwardFromLastPage: true }
   let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction

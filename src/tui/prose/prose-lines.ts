@@ -21,10 +21,10 @@ export const withNoBreakSpaces = (text: string): string =>
 
 /** Converts parsed prose into styled text that is safe to print. */
 export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
-  inlines.map(({ text, style, hue }) => ({
+  inlines.map(({ text, style, colour }) => ({
     text: withNoBreakSpaces(sanitizeLine(text)),
     // Only a link to the stage has a `hue`. The link is highlighted in that colour, to match its target.
-    ...(style && { style: hue === undefined ? STYLES[style] : (['highlight', hue] as const) }),
+    ...(style && { style: colour === undefined ? STYLES[style] : (['highlight', colour] as const) }),
   }))
 
 /**

@@ -12,7 +12,7 @@ export interface ScrollWindow {
    * The index of the first visible line after this key. Up and down scroll by a screenful, less `OVERLAP_ROWS`. The
    * result may be past the end, which `scrollWindowOf` corrects.
    */
-  topAfter(key: string): number
+  topAfterKey(key: string): number
 }
 
 /** How many rows stay visible from one screenful to the next. */
@@ -30,6 +30,6 @@ export const scrollWindowOf = (lines: readonly Line[], { size, theme }: ScreenCo
       ...(top > 0 ? [{ key: '↑', label: 'more above' }] : []),
       ...(top < lastTop ? [{ key: '↓', label: 'more below' }] : []),
     ],
-    topAfter: key => (key === 'up' ? Math.max(0, top - step) : key === 'down' ? top + step : top),
+    topAfterKey: key => (key === 'up' ? Math.max(0, top - step) : key === 'down' ? top + step : top),
   }
 }

@@ -3,7 +3,7 @@ import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { QuizQuestion, SelfContainedQuestion } from '../../course/quiz/quiz-question.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
-import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
+import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 
 /**
  * A quiz question that states its right answer, with the extras that the screen needs to show it. Most questions are
@@ -30,7 +30,7 @@ export const toGradableQuestion = (lesson: Lesson, lab: Lab, question: QuizQuest
   if (question.kind !== 'run') return question
   const prediction = lab.predictions.find(candidate => candidate.id === question.prediction)
   if (!prediction) throw new Error(`${lesson.id} quizzes on ${question.prediction}, which the lab does not have`)
-  const truth = trueOptionIndex(lab, prediction)
+  const truth = findRightOptionIndex(lab, prediction)
   return {
     ...question,
     kind: 'single',

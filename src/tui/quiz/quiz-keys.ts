@@ -68,7 +68,7 @@ export const QUIZ_ROUND_KEY = 'r'
 /** The key that asks the wrongly answered questions again once a quiz is over. */
 export const QUIZ_RETRY_KEY = '!'
 
-export const topicQuizBindsKey = ({ currentQuestion: quiz }: TopicQuizState, id: string): boolean =>
+export const topicQuizBindsKey = ({ oneQuestionQuiz: quiz }: TopicQuizState, id: string): boolean =>
   id === QUIZ_ROUND_KEY || id === QUIZ_RETRY_KEY || (quiz !== null && answerInputBindsKey(quiz.input, id))
 
 const withQuestionLoading = (state: TopicQuizState): ScreenTransition<TopicQuizState> => ({
@@ -104,7 +104,7 @@ export const onTopicQuizKey = (
   const { course, progress } = context
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
     return withQuestionLoading(startOrResumeQuizRound(state.topic, course, progress))
-  const { currentRef, currentQuestion: quiz } = state
+  const { currentRef, oneQuestionQuiz: quiz } = state
   const isOnResultScreen = currentRef === null
   if (isOnResultScreen) return onResultKey(state, key, context)
   if (action === 'leave') {
@@ -117,7 +117,7 @@ export const onTopicQuizKey = (
   const isUnanswered = quiz.feedback === null
   if (isUnanswered) {
     const next = onCurrentQuestionKey(quiz, id, ownerIdOfQuestion(currentRef), progress)
-    return { state: { ...state, currentQuestion: next.quiz }, events: next.events }
+    return { state: { ...state, oneQuestionQuiz: next.quiz }, events: next.events }
   }
   if (id === 'space') return { state: playQuizPredictionRun(state) }
   if (action !== 'next') return { state }
@@ -130,6 +130,6 @@ export const onTopicQuizKey = (
  * the question is a prediction, plays its run.
  */
 export const onQuizProgressSaved = (state: TopicQuizState, events: readonly NewProgressEvent[]): TopicQuizState =>
-  state.currentQuestion !== null && confirmsAnswerSaved(events, state.currentQuestion)
-    ? playQuizPredictionRun({ ...state, currentQuestion: withGradedAnswer(state.currentQuestion) })
+  state.oneQuestionQuiz !== null && confirmsAnswerSaved(events, state.oneQuestionQuiz)
+    ? playQuizPredictionRun({ ...state, oneQuestionQuiz: withGradedAnswer(state.oneQuestionQuiz) })
     : state

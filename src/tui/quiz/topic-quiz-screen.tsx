@@ -37,7 +37,7 @@ const titleOf = ({ topic, currentRef, resultsBeforeRetry }: TopicQuizState): str
 
 /** Names the lesson that teaches the current question, if any. Null until the question is answered. */
 const describeTeachingLesson = (
-  { currentRef, currentQuestion: quiz }: TopicQuizState,
+  { currentRef, oneQuestionQuiz: quiz }: TopicQuizState,
   { course }: ScreenContext,
 ): string | null => {
   if (currentRef === null || !quiz?.feedback) return null
@@ -57,7 +57,7 @@ const resultKeyHints = (state: TopicQuizState, context: ScreenContext): readonly
 }
 
 const commonKeyHintsOf = (state: TopicQuizState): readonly KeyHint[] => {
-  const { currentQuestion: quiz, currentRef, predictionPage } = state
+  const { oneQuestionQuiz: quiz, currentRef, predictionPage } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   if (currentRef === null) return [...round, { key: 'enter', label: 'leave the quiz' }]
   const stop = { key: 'esc', label: 'stop for now' }
@@ -77,7 +77,7 @@ const roundLabel = (state: TopicQuizState): string => {
  * come from, such as a track, a lesson, a route or the spaced-repetition review.
  */
 export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQuizState>): ReactNode => {
-  const { currentQuestion: quiz, currentRef, questionRefs, topic, predictionPage, questionIndex } = state
+  const { oneQuestionQuiz: quiz, currentRef, questionRefs, topic, predictionPage, questionIndex } = state
   const { size, theme } = context
   const layout = layoutOf(size)
   const position = `question ${questionIndex + 1}${questionRefs.length > 0 ? ` of ${questionRefs.length}` : ''}`
@@ -95,7 +95,7 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
           context.notice ??
           (topic === SPACED_REVIEW_TOPIC ? describeReviewStatus(context.schedule, context.nowMs) : null)
         }
-        fullWidth={drawTopicQuizResult(state, context)}
+        fullWidthLines={drawTopicQuizResult(state, context)}
         keys={resultKeyHints(state, context)}
       />
     )

@@ -44,7 +44,7 @@ export interface TopicQuizState {
    * The current question, as a quiz of one question, so that a lesson's code for asking and grading serves here too.
    * Null while that question is loading, and on the result screen.
    */
-  readonly currentQuestion: QuizState | null
+  readonly oneQuestionQuiz: QuizState | null
   /** For a prediction: its lesson, opened at the page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
   /**
@@ -97,7 +97,7 @@ export const initialTopicQuizState = (
   questionIndex: 0,
   weakLessonsPage: 0,
   currentRef: questionRefAt(topic, questionRefs, 0, progress),
-  currentQuestion: null,
+  oneQuestionQuiz: null,
   results: [],
 })
 
@@ -152,7 +152,7 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
  * more questions than that has rounds. One can start from the result screen, or replace the full quiz as long as no
  * half-entered answer would be lost.
  */
-export const canStartQuizRound = ({ topic, id, currentRef, currentQuestion: quiz }: TopicQuizState): boolean => {
+export const canStartQuizRound = ({ topic, id, currentRef, oneQuestionQuiz: quiz }: TopicQuizState): boolean => {
   const isOnResultScreen = currentRef === null
   const isFullQuiz = id === topic.id
   const isQuestionUntouched = quiz !== null && isAnswerInputEmpty(quiz.input)
@@ -164,7 +164,7 @@ export const effectsToLoadQuestion = ({ currentRef }: TopicQuizState): readonly 
   currentRef === null ? [] : [{ type: 'load-question', questionRef: currentRef }]
 
 const isLoadingQuestion = (state: TopicQuizState, ref: QuestionRef): boolean =>
-  state.currentQuestion === null && isDeepStrictEqual(state.currentRef, ref)
+  state.oneQuestionQuiz === null && isDeepStrictEqual(state.currentRef, ref)
 
 /** Shows a question that has been loaded, unless the quiz is no longer waiting for it. */
 export const withLoadedQuestion = (
@@ -178,12 +178,12 @@ export const withLoadedQuestion = (
   const attempts = countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)
   // The code that asks and grades questions works on a quiz, so this question becomes a quiz of its own.
   const quiz = startQuiz([asked], { id: state.id, timesAsked: [attempts] }) ?? null
-  return { ...state, currentQuestion: quiz, predictionPage: question.predictionPage }
+  return { ...state, oneQuestionQuiz: quiz, predictionPage: question.predictionPage }
 }
 
 /** Moves from an answered question to the next one, or to the result screen. */
 export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => {
-  const { topic, questionRefs, currentRef, currentQuestion: quiz } = state
+  const { topic, questionRefs, currentRef, oneQuestionQuiz: quiz } = state
   if (currentRef === null || quiz === null) return state
   const questionIndex = state.questionIndex + 1
   // This list has one entry, since the inner quiz has one question.
@@ -197,16 +197,16 @@ export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): Top
     questionIndex,
     results: [...state.results, ...results],
     currentRef: questionRefAt(topic, questionRefs, questionIndex, progress),
-    currentQuestion: null,
+    oneQuestionQuiz: null,
   }
 }
 
 /** Stops the quiz early. All answers so far count, including one whose feedback is still on the screen. */
 export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => ({
-  ...(state.currentQuestion?.feedback ? advanceTopicQuiz(state, progress) : state),
+  ...(state.oneQuestionQuiz?.feedback ? advanceTopicQuiz(state, progress) : state),
   currentRef: null,
   predictionPage: undefined,
-  currentQuestion: null,
+  oneQuestionQuiz: null,
 })
 
 /**

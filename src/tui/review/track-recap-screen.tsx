@@ -78,7 +78,7 @@ export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackR
       // A small screen has room for only one pane, so it shows the mistake and leaves out the prose.
       {...(layout.isSideBySide || mistake === undefined
         ? { stage: mistakeLines }
-        : { stage: [], fullWidth: mistakeLines })}
+        : { stage: [], fullWidthLines: mistakeLines })}
       keys={mistakes.length > 1 ? [{ key: '← →', label: 'your other surprises' }] : []}
       commonKeyHints={[
         { key: 'enter', label: next === null ? 'all lessons' : `next: ${next.title}` },

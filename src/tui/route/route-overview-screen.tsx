@@ -23,7 +23,7 @@ export const RouteOverviewScreen = ({ context, state }: ScreenComponentProps<Rou
     <Screen
       context={context}
       title={sanitizeLine(route.title)}
-      fullWidth={lines}
+      fullWidthLines={lines}
       keys={keys}
       commonKeyHints={[...navigationKeys, { key: 'esc', label: 'leave route', short: 'leave' }]}
     />

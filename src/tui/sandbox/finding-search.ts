@@ -42,7 +42,7 @@ export type FindingSearchProgress =
 /**
  * The sandbox's mode while the learner chooses from a paged menu which finding to look for, or while the search runs.
  */
-export type SandboxSearchState =
+export type SandboxSearchMode =
   | { readonly kind: 'finding-menu'; readonly page: number }
   | { readonly kind: 'searching'; readonly job: FindingSearchJob; readonly status: string }
 
@@ -126,7 +126,7 @@ const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSwee
  * Handles a digit in the menu of findings. 0 turns the page. Any other digit starts the search for that finding, which
  * begins by repeating the run with other seeds.
  */
-export const onFindingMenuDigit = (page: number, digit: number, session: LabSession): SandboxSearchState => {
+export const onFindingMenuDigit = (page: number, digit: number, session: LabSession): SandboxSearchMode => {
   if (digit === 0) return { kind: 'finding-menu', page: page + 1 }
   const finding = findingsOnMenuPage(page)[digit - 1]
   if (finding === undefined) return { kind: 'finding-menu', page }

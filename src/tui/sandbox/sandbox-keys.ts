@@ -5,7 +5,7 @@ import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { counterfactualWithoutCommand } from '../../lab/session/counterfactual.ts'
 import type { LabSession } from '../../lab/session/session.ts'
-import { describeCommandResolvingKeys } from '../../lab/story/describe-command.ts'
+import { describeCommandExpandingKeyPress } from '../../lab/story/describe-command.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Layout } from '../screen/layout.ts'
@@ -13,8 +13,8 @@ import { layoutOf } from '../screen/layout.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { applyRunControlAction, onLabKey, playAfterLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
 import { hitTestStage } from '../stage/stage.ts'
-import { pauseStageRunKeepingAutoPause, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
-import type { SandboxSearchState } from './finding-search.ts'
+import { pauseStageRunIfPlaying, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import type { SandboxSearchMode } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
@@ -108,8 +108,8 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
     divergence === null
       ? 'It makes no difference so far.'
       : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
-  const run = pauseStageRunKeepingAutoPause({ ...original, session: without, story: without.story })
-  const notice = `Without "${describeCommandResolvingKeys(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
+  const run = pauseStageRunIfPlaying({ ...original, session: without, story: without.story })
+  const notice = `Without "${describeCommandExpandingKeyPress(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
   return change(state, { selection: null, counterfactual: { index, original }, run }, notice)
 }
 
@@ -131,7 +131,7 @@ const onSelectionKey = (state: SandboxState, { id, action }: PressedKey): Sandbo
 
 const onFindingSearchKey = (
   state: SandboxState,
-  search: SandboxSearchState,
+  search: SandboxSearchMode,
   { id, action }: PressedKey,
 ): SandboxTransition => {
   if (action === 'search-for-finding' || action === 'leave') return change(state, { mode: NORMAL_SANDBOX_MODE })
@@ -190,7 +190,7 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
 }
 
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
-  const paused: SandboxState = { ...state, run: pauseStageRunKeepingAutoPause(state.run) }
+  const paused: SandboxState = { ...state, run: pauseStageRunIfPlaying(state.run) }
   if (action === 'next') return moveSelection(paused, 1)
   if (action === 'select-by-letter') return change(paused, { mode: { kind: 'selecting-by-letter' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.run.session) })
@@ -234,5 +234,5 @@ export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y
   // The stage does not report clicks on links.
   const selection =
     selectableItems(state.run).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null
-  return { ...state, selection, menuPage: 0, run: pauseStageRunKeepingAutoPause(state.run) }
+  return { ...state, selection, menuPage: 0, run: pauseStageRunIfPlaying(state.run) }
 }

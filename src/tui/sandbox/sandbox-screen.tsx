@@ -14,7 +14,7 @@ import type { KeyHint } from '../screen/keys.tsx'
 import type { Size } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { sequenceDiagramLanesOfRun } from '../stage/diagrams-of-run.ts'
+import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
 import { drawStage, storyViewOf, useDrawableRun } from '../stage/stage.ts'
 import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { StoryView } from '../stage/story-rows.ts'
@@ -22,7 +22,7 @@ import { tabHints } from '../stage/tab-cycle.ts'
 import { PaintedRows } from '../terminal/rows.tsx'
 import { drawSandboxControls, sandboxFooterKeyHints } from './controls.ts'
 import { DemoProse } from './demo-prose.tsx'
-import { labelsOnFindingMenuPage, type SandboxSearchState } from './finding-search.ts'
+import { labelsOnFindingMenuPage, type SandboxSearchMode } from './finding-search.ts'
 import { sandboxStageOptions, tabKeyDestinationInSandbox } from './sandbox-stage.ts'
 import { COMMANDS_PER_MENU_PAGE, currentCommandMenuPage, type SandboxState } from './sandbox-state.ts'
 import { drawSweep } from './sweep.ts'
@@ -166,7 +166,7 @@ const commonKeyHintsOf = (state: SandboxState, context: ScreenContext): readonly
 }
 
 /** Shows either the menu of findings to search for, such as a stale read, or the progress of the search. */
-const FindingSearchPane = ({ search }: { readonly search: SandboxSearchState }): ReactNode => (
+const FindingSearchPane = ({ search }: { readonly search: SandboxSearchMode }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
     {search.kind === 'finding-menu' ? (
       <>
@@ -208,7 +208,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     if (isFullWidth)
       return drawStoryWithSequenceDiagram(
         story,
-        sequenceDiagramLanesOfRun(visible),
+        sequenceDiagramViewOfRun(visible),
         size.columns - 2,
         layout.rows,
         theme,
@@ -223,7 +223,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     () => paintLines(drawSandboxControls({ lab, commandLog, settings }, size, theme), theme),
     [lab, commandLog, settings, size, theme],
   )
-  if (isFullWidth) return <Screen {...common} fullWidth={rows} />
+  if (isFullWidth) return <Screen {...common} fullWidthLines={rows} />
   return (
     <Screen
       {...common}

@@ -15,8 +15,8 @@ import {
   tickStageRunWithoutAutoPause,
 } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
-import type { SandboxSearchState } from './finding-search.ts'
-import type { SandboxSweepState } from './sweep.ts'
+import type { SandboxSearchMode } from './finding-search.ts'
+import type { SandboxSweepMode } from './sweep.ts'
 
 /** Describes a demo: a ready-made run from the atlas or `netsplit gallery` that plays by itself in the sandbox. */
 export interface SandboxDemo {
@@ -35,8 +35,8 @@ export interface SandboxDemo {
 export type SandboxMode =
   | { readonly kind: 'normal' }
   | { readonly kind: 'selecting-by-letter' }
-  | SandboxSweepState
-  | SandboxSearchState
+  | SandboxSweepMode
+  | SandboxSearchMode
 
 /** The mode in which keys act on the run. */
 export const NORMAL_SANDBOX_MODE: SandboxMode = { kind: 'normal' }

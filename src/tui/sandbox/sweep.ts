@@ -18,7 +18,7 @@ import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
 /** The sandbox's mode while its stage shows the charts of a sweep: the same run repeated with many seeds. */
-export interface SandboxSweepState {
+export interface SandboxSweepMode {
   readonly kind: 'sweep'
   readonly sweep: LabSweepRequest
   /** The combined results of the seeds that have been run so far; null until the first batch is done. */
@@ -38,7 +38,7 @@ export const createSweepMode = ({
   initialSettings: settings,
   commands,
   nowUs,
-}: LabSession): SandboxSweepState => ({
+}: LabSession): SandboxSweepMode => ({
   kind: 'sweep',
   sweep: { lab, inputs: { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }, count: SWEEP_RUN_COUNT },
   results: null,
@@ -105,7 +105,7 @@ const fitCharts = (charts: readonly ChartView[], rows: number): readonly ChartVi
  * and the request latencies. The charts update while the sweep runs.
  */
 export const drawSweep = (
-  { sweep, results }: SandboxSweepState,
+  { sweep, results }: SandboxSweepMode,
   { rows, stageColumns }: Layout,
   theme: Theme,
 ): readonly Line[] => {

@@ -29,7 +29,7 @@ interface ScreenProps {
   /** Whether a screen reader gets the whole stage. By default it gets only the rows that would be visible on screen. */
   readonly screenReaderGetsFullStage?: boolean
   /** Rows that span the full width and replace both the prose and the stage. */
-  readonly fullWidth?: readonly Line[]
+  readonly fullWidthLines?: readonly Line[]
   /** Whether the full-width lines start in the very first column and may end in the last, without the usual margins. */
   readonly edgeToEdge?: boolean
   /** A message in its own row above the key hints. Omit it to show the context's notice, or pass null to show none. */
@@ -95,7 +95,7 @@ export const paneTopRowAllowingForNotice = (context: ScreenContext): number =>
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */
 export const Screen = (props: ScreenProps): ReactNode => {
-  const { context, title, indicator, fullWidth, edgeToEdge = false } = props
+  const { context, title, indicator, fullWidthLines, edgeToEdge = false } = props
   const { size, theme, focus } = context
   const layout = layoutOf(size)
   const { asideLines, noticeLines, noticeRows, keyLines, paneTopRow, rows } = layOutFooter(props)
@@ -103,7 +103,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
   const stage = typeof props.stage === 'function' ? props.stage(rows) : (props.stage ?? NO_STAGE)
   // A screen reader always gets both panes, one after the other.
   const showsBothPanes = layout.isSideBySide || theme.screenReader
-  const switchesPanes = !showsBothPanes && fullWidth === undefined && stage.length > 0
+  const switchesPanes = !showsBothPanes && fullWidthLines === undefined && stage.length > 0
   const commonKeyHints =
     switchesPanes && props.commonKeyHints.every(({ key }) => key !== 'tab')
       ? [
@@ -111,12 +111,12 @@ export const Screen = (props: ScreenProps): ReactNode => {
           ...props.commonKeyHints,
         ]
       : props.commonKeyHints
-  const showsProse = fullWidth === undefined && (showsBothPanes || focus === 'prose' || stage.length === 0)
+  const showsProse = fullWidthLines === undefined && (showsBothPanes || focus === 'prose' || stage.length === 0)
   // A stage that is too tall keeps its last rows, which show the latest events.
   const keptRows = theme.screenReader && props.screenReaderGetsFullStage ? stage.length : rows
   const painted = useMemo(
-    () => paintLines(fullWidth ?? stage.slice(-keptRows), theme),
-    [fullWidth, stage, keptRows, theme],
+    () => paintLines(fullWidthLines ?? stage.slice(-keptRows), theme),
+    [fullWidthLines, stage, keptRows, theme],
   )
   const showsStage = stage.length > 0 && (showsBothPanes || focus === 'stage')
   return (
@@ -133,7 +133,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
         overflow="hidden"
         flexDirection={theme.screenReader ? 'column' : 'row'}
       >
-        {fullWidth === undefined ? null : (
+        {fullWidthLines === undefined ? null : (
           <PaintedRows rows={painted} width={edgeToEdge ? size.columns : size.columns - 2} height={layout.rows} />
         )}
         {showsProse ? (

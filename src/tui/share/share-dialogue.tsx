@@ -27,7 +27,7 @@ export const ShareDialogue = ({ context, state: code }: ScreenComponentProps<str
     <Screen
       context={context}
       title="This run as one line of text"
-      fullWidth={[...rows, ...below]}
+      fullWidthLines={[...rows, ...below]}
       edgeToEdge
       keys={SHARE_OPTIONS.map(({ label }, index) => ({ key: `${index + 1}`, label }))}
       commonKeyHints={[{ key: 'esc', label: 'back' }]}

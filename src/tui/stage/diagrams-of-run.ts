@@ -41,7 +41,7 @@ const sequenceDiagramOf = memoizeLast(
  * The sequence diagram beside the story, with a vertical line (lane) for each server and client. The view holds no
  * arrows, because they are drawn from the story's lines.
  */
-export const sequenceDiagramLanesOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
+export const sequenceDiagramViewOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
   sequenceDiagramOf(session.lab, session.servers, session.clients)
 
 /**
@@ -50,7 +50,7 @@ export const sequenceDiagramLanesOfRun = ({ session }: DrawableRun): SequenceDia
  * out, because a question can ask about those events.
  */
 export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
-  lanes: sequenceDiagramLanesOfRun(run).lanes.map(lane => {
+  lanes: sequenceDiagramViewOfRun(run).lanes.map(lane => {
     const { siblings: concurrentValues } = run.session.details(lane.id as NodeId)
     if (concurrentValues === undefined) return lane
     return { ...lane, storedValues: concurrentValues.length === 0 ? ['nothing'] : concurrentValues }

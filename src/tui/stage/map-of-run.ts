@@ -34,7 +34,9 @@ const faultOf = (session: LabSession, id: NodeId): MapCard['fault'] => {
   if (status !== 'up') return status
   const state = session.world.nodes[id]
   const misbehaves =
-    state?.byzantine !== undefined || (state?.sendOmission ?? 0) > 0 || (state?.receiveOmission ?? 0) > 0
+    state?.byzantine !== undefined ||
+    (state?.sendOmissionProbability ?? 0) > 0 ||
+    (state?.receiveOmissionProbability ?? 0) > 0
   return misbehaves ? 'misbehaving' : null
 }
 

@@ -47,7 +47,7 @@ export type Playback<Run> = ActivePlayback<Run> | PausedPlayback<Run>
 /** How far a run should advance in one tick (one frame of the animation). */
 export interface PlaybackTickOptions {
   /** The simulated time to cover, in microseconds. */
-  readonly us: number
+  readonly simulatedUs: number
   /** Whether playback is hurrying through a period with nothing to see, and should halt at the next visible event. */
   readonly isFastForwarding: boolean
   /**
@@ -170,12 +170,12 @@ const advanceAtPace = <Run>(
   const maxStoryLines = Math.floor(speedup)
   const pace = paceUsPerS(driver, run)
   if (pace !== null) {
-    const us = Math.max(1, Math.round((pace * elapsedMs) / 1000))
-    const next = driver.advance(run, { us, isFastForwarding: false, maxStoryLines })
+    const simulatedUs = Math.max(1, Math.round((pace * elapsedMs) / 1000))
+    const next = driver.advance(run, { simulatedUs, isFastForwarding: false, maxStoryLines })
     return { ...run, ...next.run, quietMs: 0, sinceStoryLineMs: run.sinceStoryLineMs + elapsedMs }
   }
   const us = Math.round((QUIET_US_PER_S * 2 ** Math.min(6, run.quietMs / 500) * elapsedMs) / 1000)
-  const next = driver.advance(run, { us, isFastForwarding: true, maxStoryLines })
+  const next = driver.advance(run, { simulatedUs: us, isFastForwarding: true, maxStoryLines })
   return { ...run, ...next.run, quietMs: next.isAtVisibleEvent ? 0 : run.quietMs + elapsedMs }
 }
 

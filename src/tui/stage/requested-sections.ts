@@ -16,7 +16,7 @@ type DiagramOrChart = 'panel' | 'lanes' | 'tradeoff' | 'bars'
 export type StageSection = 'map' | 'story' | DiagramOrChart
 
 /** Whether the section is a diagram or a chart, as opposed to the map and the story, which are shown by default. */
-export const isExtraSection = (section: StageSection): section is DiagramOrChart =>
+export const isDiagramOrChart = (section: StageSection): section is DiagramOrChart =>
   section !== 'map' && section !== 'story'
 
 const sectionOf = (entry: ShowEntry): StageSection | undefined => {

@@ -5,7 +5,7 @@ import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { PanelPageContext } from '../../lab/panels/data-source.ts'
 import type { Layout } from '../screen/layout.ts'
 import { chartsOfRun, chartsPanel } from './charts.ts'
-import { sequenceDiagramLanesOfRun, spaceTimeViewOfRun } from './diagrams-of-run.ts'
+import { sequenceDiagramViewOfRun, spaceTimeViewOfRun } from './diagrams-of-run.ts'
 import { buildMapViewOfRun, type MapSelectionState } from './map-of-run.ts'
 import { clusterMapPanel } from './map-panel.ts'
 import type { MapView } from './map-view.ts'
@@ -13,7 +13,7 @@ import type { Panel } from './panel.ts'
 import { panelFromPicture } from './picture-panel.ts'
 import {
   hasLiveContent,
-  isExtraSection,
+  isDiagramOrChart,
   mandatorySections,
   requestedSections,
   type StageSection,
@@ -23,7 +23,7 @@ import { spaceTimePanel } from './space-time-diagram.ts'
 import type { DrawableRun } from './stage-run.ts'
 import { MIN_STORY_ROWS, storyPanel } from './story-panel.ts'
 import type { StoryView } from './story-rows.ts'
-import { tradeoffChartPanel, tradeoffPointsOfRun } from './tradeoff.ts'
+import { tradeoffChartPanel, tradeoffPointsToShow } from './tradeoff.ts'
 
 /** What the stage's panels are built from: a run, and the options for showing it. */
 export interface StageContext {
@@ -48,7 +48,8 @@ export interface PanelWithSection extends Panel {
 
 const asksFor = ({ showList }: StageContext, section: StageSection): boolean =>
   requestedSections(showList).includes(section)
-const asksForDiagramOrChart = ({ showList }: StageContext): boolean => requestedSections(showList).some(isExtraSection)
+const asksForDiagramOrChart = ({ showList }: StageContext): boolean =>
+  requestedSections(showList).some(isDiagramOrChart)
 
 /** The map's usual height, which it has in an 80x24 terminal. Lab authors write their cards' texts to fit it. */
 const DEFAULT_MAP_ROWS = 11
@@ -111,7 +112,7 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
       .flatMap(name => context.run.session.picture(name, pageContextOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, panelFromPicture(picture))),
   lanes: ({ run }) => [spaceTimePanel(spaceTimeViewOfRun(run))],
-  tradeoff: ({ run }) => [tradeoffChartPanel(tradeoffPointsOfRun(run.session))],
+  tradeoff: ({ run }) => [tradeoffChartPanel(tradeoffPointsToShow(run.session))],
   bars: context => {
     const { session } = context.run
     const charts = chartsOfRun(session, shownNamesOfKind(context.showList, 'chart'))
@@ -120,7 +121,7 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
   story: context => {
     const { run, story, layout } = context
     if (context.showList.includes('logs')) return [storyPanel(story, null)]
-    const diagram = sequenceDiagramLanesOfRun(run)
+    const diagram = sequenceDiagramViewOfRun(run)
     const isAlone = SECTIONS_IN_ORDER.every(section => section === 'story' || !asksFor(context, section))
     const hasRoom =
       layout.isWide && minSequenceDiagramWidth(diagram.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')

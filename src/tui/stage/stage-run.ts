@@ -78,7 +78,7 @@ export const pauseStageRun = (run: StageRunData): PausedPlayback<StageRunData> =
  * Pauses a playing run, and leaves a paused one as it is. That matters if the run paused by itself for lack of anything
  * to show: it still resumes when the learner presses one of the lab's keys, which it would not after `pauseStageRun`.
  */
-export const pauseStageRunKeepingAutoPause = (run: StageRun): PausedPlayback<StageRunData> =>
+export const pauseStageRunIfPlaying = (run: StageRun): PausedPlayback<StageRunData> =>
   run.playing ? pauseStageRun(run) : run
 
 /** Whether playback paused by itself because there was nothing more to see. */
@@ -210,11 +210,11 @@ type TickEndCondition = (run: RunView) => boolean
 
 const advance = (
   run: StageRunData,
-  { us, isFastForwarding }: PlaybackTickOptions,
+  { simulatedUs, isFastForwarding }: PlaybackTickOptions,
   shouldEndTick?: TickEndCondition,
 ): ReturnType<PlaybackDriver<StageRunData>['advance']> => {
   const { session, showsBackgroundTraffic } = run
-  const next = session.advanceTo(session.nowUs + us, {
+  const next = session.advanceTo(session.nowUs + simulatedUs, {
     events: MAX_EVENTS_PER_TICK,
     isAt: (event, runView) =>
       (isFastForwarding && isEventVisibleOnMap(event, showsBackgroundTraffic)) || (shouldEndTick?.(runView) ?? false),

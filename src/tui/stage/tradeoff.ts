@@ -18,7 +18,7 @@ interface ShownPoint extends TradeoffChartPoint {
  * The points of the lab's tradeoff chart, or none if the lab has no such chart. The chart varies one knob, such as the
  * read quorum, and has an estimated point for each value. The point for the session's current value has `isChosen`.
  */
-export const tradeoffPointsOfRun = ({ lab, settings }: LabSession): readonly ShownPoint[] =>
+export const tradeoffPointsToShow = ({ lab, settings }: LabSession): readonly ShownPoint[] =>
   estimateTradeoffChartPoints(lab, settings).map(point => ({
     ...point,
     isChosen: point.knobValue === (settings[lab.tradeoffChart?.knob.name ?? ''] ?? lab.tradeoffChart?.knob.initial),

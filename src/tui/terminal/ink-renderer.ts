@@ -12,7 +12,7 @@ export interface TerminalRenderer {
   /** Draws the element. The first call draws at once. After that, calls in one turn of the event loop share a frame. */
   render(element: ReactElement): void
   /** Passes `up`, `down` or `enter` to the Ink menu that is shown, which cannot read the terminal itself. */
-  press(key: string): void
+  pressMenuKey(key: string): void
 }
 
 /**
@@ -43,7 +43,7 @@ export const createInkRenderer = (terminal: Terminal): TerminalRenderer => {
       if (!ink) draw()
       else if (!scheduled) setImmediate(draw)
     },
-    press: key => input.press(key),
+    pressMenuKey: key => input.press(key),
   }
 }
 

@@ -83,7 +83,7 @@ export const BannerScreen = ({ context, state }: ScreenComponentProps<LessonStat
       context={context}
       title={state.lesson.title}
       indicator={<StyledText>{`page ${displayedPageNumber(state.lesson, currentPageOf(state))}`}</StyledText>}
-      fullWidth={drawLargeText(largeText, tone, { columns: size.columns - 2, rows: layoutOf(size).rows }, theme)}
+      fullWidthLines={drawLargeText(largeText, tone, { columns: size.columns - 2, rows: layoutOf(size).rows }, theme)}
       notice={notice ?? caption}
       commonKeyHints={keys}
     />

@@ -29,7 +29,7 @@ export const GoToScreen = ({ context, state: typed }: ScreenComponentProps<strin
     <Screen
       context={context}
       title="Go to a lesson and page"
-      fullWidth={[
+      fullWidthLines={[
         [
           {
             text: `For lesson 1, page ${examplePage}, type 1.${examplePage} and press enter.${course.exercises.length > 0 ? ' For exercise 1, type e1.' : ''}`,

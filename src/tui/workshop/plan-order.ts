@@ -26,7 +26,7 @@ export const lessonBeforeExercise = (context: ScreenContext, exercise: string): 
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
 /** What the learner goes on to after finishing a lesson or an exercise: a lesson, an exercise or a track's recap. */
-export interface WhatFollowsLabel {
+export interface NextActivity {
   /** Its name on the screen: a title, or a phrase such as "the exercise". */
   readonly label: string
   /** True for a lesson. Its `label` is then the lesson's title, which a crowded footer shortens to "next lesson". */
@@ -38,7 +38,7 @@ export interface WhatFollowsLabel {
  * workshop's plan mixes lessons and exercises, so there the label says which kind comes, as in "next lesson" or "the
  * exercise".
  */
-export const shortLabelOfWhatFollows = ({ course }: ScreenContext, { label, isLesson }: WhatFollowsLabel): string => {
+export const shortLabelOfNextActivity = ({ course }: ScreenContext, { label, isLesson }: NextActivity): string => {
   if (!course.isWorkshopSelection) return 'next'
   return isLesson ? 'next lesson' : label.toLowerCase()
 }

@@ -1,15 +1,15 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import type { OptionFeedback } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
-import { advanceLesson, firstOpenGoal, type LessonScreenTransition } from '../lesson/lesson-keys.ts'
+import { firstOpenGoal, type LessonScreenTransition, onEnterKeyInLesson } from '../lesson/lesson-keys.ts'
 import { currentPageOf, type LessonState, type PageTaskState } from '../lesson/lesson-state.ts'
-import { describeGoalAdvice, type LetItRunWording } from '../lesson/tips.ts'
+import { describeGoalAdvice, type PlaybackPhrases } from '../lesson/tips.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
 import type { WorkshopFooter } from './workshop.ts'
 
-const INSTRUCTOR_WORDING: LetItRunWording = { play: 'Press space to run', playUntil: 'Press → until' }
+const INSTRUCTOR_WORDING: PlaybackPhrases = { play: 'Press space to run', playUntil: 'Press → until' }
 
 /** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
@@ -71,7 +71,7 @@ export const onInstructorQuestionKey = (
 ): LessonScreenTransition | null => {
   const { task } = state
   if (task.kind !== 'questions' || task.quiz === null) return null
-  if (key.action === 'next' && showsUntouchedQuestion(state)) return advanceLesson(state, progress)
+  if (key.action === 'next' && showsUntouchedQuestion(state)) return onEnterKeyInLesson(state, progress)
   const option = gradedOptions(task)[Number(key.id) - 1]
   if (option === undefined) return null
   return {

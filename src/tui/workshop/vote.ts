@@ -24,7 +24,7 @@ const roundsVoted = (task: PageTaskState, role: WorkshopRole): number | null =>
  * Restores the learner's latest vote when they return to a prediction's page. A workshop votes in two rounds, before
  * and after a discussion, so the round of that vote is restored too.
  */
-export const withSavedVotes = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
+export const withSavedVote = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
   const { task, lesson } = state
   const awaitsFirstVote = task.kind === 'predict' && roundsVoted(task, workshop.role) === 0
   if (!awaitsFirstVote) return state
@@ -65,7 +65,7 @@ export const onVoteKey = (
  * The footer to show while a workshop votes on the answer to a prediction. Null if no vote is in progress. To "hold up"
  * a vote is to fill one's own screen with it in large letters, for the room to see.
  */
-export const hintsDuringVote = (task: PageTaskState, role: WorkshopRole): WorkshopFooter | null => {
+export const footerDuringVote = (task: PageTaskState, role: WorkshopRole): WorkshopFooter | null => {
   const rounds = roundsVoted(task, role)
   if (rounds === null || task.kind !== 'predict') return null
   const digits = task.order.map((_, index) => index + 1).join(' ')

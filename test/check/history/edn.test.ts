@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { type Edn, EdnReader, type InputSyntax } from '../../../src/check/history/edn.ts'
+import { type Edn, EdnReader, type EdnReaderSyntax } from '../../../src/check/history/edn.ts'
 import { canonicalEdn, ednToJson } from '../../../src/check/history/edn-json.ts'
 import { canonicalJson, copyJson } from '../../../src/kernel/json.ts'
 
-const read = (text: string, syntax?: InputSyntax) => [...new EdnReader(text, 'h', syntax).values()]
+const read = (text: string, syntax?: EdnReaderSyntax) => [...new EdnReader(text, 'h', syntax).values()]
 const inherited = Object.getOwnPropertyNames(Object.prototype)
 const word = fc.constantFrom(...inherited, 'null', 'a.b/c', 'ok?', '->x', 'a#', 'λ')
 

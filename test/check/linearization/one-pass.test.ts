@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { checkInInvocationOrder } from '../../../src/check/linearization/invocation-order.ts'
-import { nonLinearizableOpsOfSet } from '../../../src/check/linearization/set-order.ts'
+import { findGrowOnlySetConflict } from '../../../src/check/linearization/set-order.ts'
 import { type ObjectModel, objectModels, withoutResponse } from '../../../src/check/model.ts'
 import { multiRegisterModel } from '../../../src/check/transaction.ts'
 import type { History, Operation } from '../../../src/kernel/operation.ts'
@@ -17,7 +17,7 @@ test('a set is decided as brute force decides it, and the answers at odds suffic
   const model = objectModels.set
   fc.assert(
     fc.property(randomHistory('set', 4, 2), fc.constantFrom('', '', '1'), (operations, initial) => {
-      const clash = nonLinearizableOpsOfSet({ key: '', model, initial, operations })
+      const clash = findGrowOnlySetConflict({ key: '', model, initial, operations })
       expectRight(clash, operations, model, initial)
       const loosened = operations.map(one =>
         one.outcome === 'ok' && !clash.includes(one) ? withoutResponse(one) : one,

@@ -80,7 +80,8 @@ describe('when the machine in charge is cut off', () => {
     expect(seconds).toBeLessThanOrEqual(most)
     // Cassandra takes each retry for a new write, and only at level ALL does Bob have to retry.
     expect(session.findingsOf('duplicate-applied').length > 0).toBe(id === 'cassandra-all')
-    if (presets.get(id)?.label === 'PC/EC') expect(session.verdict('linearizable')).toMatchObject({ answer: 'holds' })
+    if (presets.get(id)?.pacelcClass === 'PC/EC')
+      expect(session.verdict('linearizable')).toMatchObject({ answer: 'holds' })
   })
 
   test('the story tells of the cut and of its end', () => {

@@ -2,7 +2,7 @@ import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, type Mock, vi } from 'vitest'
 import { ContentError } from '../../../src/course/loading/content-error.ts'
-import { createCourseChangeSubscriber } from '../../../src/course/loading/course-watcher.ts'
+import { createCourseFolderWatcher } from '../../../src/course/loading/course-watcher.ts'
 import { folderWith } from '../../cli/folder-with.ts'
 import { readCourse } from '../../support/read-course.ts'
 
@@ -25,7 +25,7 @@ it.each(['routes/short.yaml', 'exercises/likes/exercise.yaml', 'exercises/likes/
   async file => {
     const folder = folderWith({ 'exercises/likes/exercise.yaml': '', [file]: '' })
     const listener = vi.fn()
-    createCourseChangeSubscriber(folder, course, () => course)(listener)
+    createCourseFolderWatcher(folder, course, () => course)(listener)
     await saveUntilReload(join(folder, file), listener)
     expect(listener.mock.lastCall?.[0]).toBe(course)
   },
@@ -39,7 +39,7 @@ it('notices the correction of a new lesson that has never loaded', async () => {
     return course
   }
   const listener = vi.fn()
-  createCourseChangeSubscriber(folder, course, read)(listener)
+  createCourseFolderWatcher(folder, course, read)(listener)
   await saveUntilReload(join(folder, 'course.yaml'), listener)
   expect(listener.mock.lastCall?.[0]).toBeInstanceOf(ContentError)
   await saveUntilReload(file, listener)

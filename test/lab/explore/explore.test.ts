@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { runToCompletion } from '../../../src/check/interruptible-work.ts'
+import { runToCompletion } from '../../../src/check/interruptible-computation.ts'
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { type ExplorationResult, type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../src/lab/explore/requests.ts'
-import { tryRemovingMessageHolds } from '../../../src/lab/explore/seed-search.ts'
+import { trySeedsWithoutHoldCommands } from '../../../src/lab/explore/seed-search.ts'
 import { formatScript, parseScript } from '../../../src/lab/language/script-text.ts'
 import { reproducesFinding } from '../../../src/lab/session/shrink-commands.ts'
 import type { DurationDistributionMs } from '../../../src/sim/spec.ts'
@@ -153,6 +153,6 @@ test('nobody holds a message back where the network is late often enough by itse
   expect(commandsOf(lab, result, finding)).toMatch(/^write\(alice x 1\)@\d+ read\(bob x\)@\d+$/)
 
   const held = { commands: parseScript('write(alice x 1)@10 hold(n1>n2#1)@10 read(bob x)@20', lab.names) }
-  const { commands = [] } = runToCompletion(tryRemovingMessageHolds({ lab, finding }, held))
+  const { commands = [] } = runToCompletion(trySeedsWithoutHoldCommands({ lab, finding }, held))
   expect(formatScript(commands)).not.toContain('hold')
 })

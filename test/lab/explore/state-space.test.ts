@@ -47,7 +47,7 @@ const statesOfTwoPhase = (managers: number): number => {
     requests: [],
     faults: [],
     maxFaults: 0,
-    keepsMessages: true,
+    allowsRedelivery: true,
   }
   const search = new StateSpaceSearch(new StateSpace(createSearchOrigin(lab, {}, 0), bounds), reach, 'exhaustive')
   expect([...search.counterexamples()].every(found => found === null)).toBe(true)

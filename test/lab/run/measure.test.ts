@@ -117,7 +117,7 @@ describe('the measures of a run', () => {
       servers: ['n1', 'n2', 'n3'].map(nodeId),
       clients: [],
       nowUs: 0,
-      downtimeMs: () => 0,
+      yearlyDowntimeMs: () => 0,
       groups: {},
       status: () => 'up' as const,
       view: (node: string) => ({ role: 'follower', term: terms[node], values: {}, facts: [] }) as NodeView,

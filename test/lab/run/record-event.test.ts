@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
+import { createRun } from '../../../src/lab/run/create-run.ts'
 import { RunView } from '../../../src/lab/run/run-view.ts'
 import { advanceRunByOneEvent } from '../../../src/lab/run/scheduler.ts'
-import { startRun } from '../../../src/lab/run/start-run.ts'
 import { hasActiveFault } from '../../../src/sim/simulator.ts'
 import { raftLab } from '../mini-labs.ts'
 
@@ -11,7 +11,7 @@ test.each([
   'w@400 m@450 cut(leader)@600 w@610 b@1100 r@1300 h@1500',
   'w@500 pause(leader 400)@515 b@600 k@1000',
 ])('the shortcuts for routine events change nothing in %s', script => {
-  const run = startRun(
+  const run = createRun(
     raftLab,
     { commands: parseScript(script, raftLab.names) },
     { tracksGoalsAndLinearizability: false },

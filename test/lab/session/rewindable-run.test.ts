@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { startRun } from '../../../src/lab/run/start-run.ts'
+import { createRun } from '../../../src/lab/run/create-run.ts'
 import { createRewindableRun, seekRun } from '../../../src/lab/session/rewindable-run.ts'
 import { raftLab } from '../mini-labs.ts'
 
 it('keeps no more snapshots and events of a long run than of a short one', () => {
-  let recording = createRewindableRun(startRun(raftLab, {}, { findings: [], tracksGoalsAndLinearizability: false }))
+  let recording = createRewindableRun(createRun(raftLab, {}, { findings: [], tracksGoalsAndLinearizability: false }))
   const sizes: number[] = []
   for (const minutes of [1, 3, 5]) {
     recording = seekRun(recording, [], { us: minutes * 60e6 })

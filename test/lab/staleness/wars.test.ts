@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { addToHistogram, createLatencyHistogram, histogramPercentileMs } from '../../../src/lab/staleness/histogram.ts'
+import { addToHistogram, createLatencyHistogram, histogramQuantileMs } from '../../../src/lab/staleness/histogram.ts'
 import { type LatencyProfileName, warsModelOfProfile } from '../../../src/lab/staleness/latency-profiles.ts'
 import { createSamplingTable, sampleDurationMs } from '../../../src/lab/staleness/sampling-table.ts'
 import {
@@ -110,7 +110,7 @@ describe('a percentile', () => {
     for (const ms of [0, 0.0123, 1, 9.99, 41.3, 999, 1350, 86_400_000]) {
       const histogram = createLatencyHistogram()
       addToHistogram(histogram, ms)
-      expect(histogramPercentileMs(histogram, 0.999)).toBe(ms)
+      expect(histogramQuantileMs(histogram, 0.999)).toBe(ms)
     }
   })
 })

@@ -8,7 +8,7 @@ import { wilsonInterval } from '../../../src/lab/run/wilson-interval.ts'
 import { LabSession } from '../../../src/lab/session/session.ts'
 import { checkClaim, readFigure } from '../../../src/lab/tasks/claim.ts'
 import { explainUnreachedGoal, goalErrors } from '../../../src/lab/tasks/goal.ts'
-import { predictionDefinitionErrors, trueOptionIndex } from '../../../src/lab/tasks/prediction.ts'
+import { findRightOptionIndex, predictionDefinitionErrors } from '../../../src/lab/tasks/prediction.ts'
 import { raftDefinition, raftLab, registerDefinition, registry } from '../mini-labs.ts'
 
 const first = <T>(list: readonly T[]): T => {
@@ -107,7 +107,7 @@ describe('a goal', () => {
 describe('a prediction', () => {
   it('has exactly the option right that its run makes true', () => {
     expect(predictionDefinitionErrors(raftLab, first(raftLab.predictions))).toEqual([])
-    expect(trueOptionIndex(raftLab, first(raftLab.predictions))).toBe(1)
+    expect(findRightOptionIndex(raftLab, first(raftLab.predictions))).toBe(1)
   })
 
   it('says so when the option that comes true is meant to be a misconception', () => {

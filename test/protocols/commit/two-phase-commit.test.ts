@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { runToCompletion } from '../../../src/check/interruptible-work.ts'
+import { runToCompletion } from '../../../src/check/interruptible-computation.ts'
 import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { explore } from '../../../src/lab/explore/explore.ts'

@@ -77,8 +77,8 @@ test.each(SIZES)('all texts fit at $columns x $rows', size => {
         ].map(text => [text]),
       ].filter(texts => height(texts, proseColumns) > rows),
       ...[[failure.source, 'a heading', ...sources]].filter(texts => height(texts, stageColumns) > rows),
-      ...presets.map(({ says }) => says).filter(says => wrapText(says, stageColumns - 1).length > 3),
-      ...presets.map(({ setting, label }) => `> 1 ${setting} ${label}`).filter(row => row.length >= stageColumns),
+      ...presets.map(({ description }) => description).filter(says => wrapText(says, stageColumns - 1).length > 3),
+      ...presets.map(({ name, pacelcClass }) => `> 1 ${name} ${pacelcClass}`).filter(row => row.length >= stageColumns),
     ])
   expect(tooLong).toEqual([])
 })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { INCIDENT_CAUSES } from '../../../src/course/incidents/causes.ts'
 import { incidentOf, localDateOf } from '../../../src/course/incidents/incident.ts'
-import { fillDbPlaceholders, REMEDY_NAMES, remedyTargetsOneDb } from '../../../src/course/incidents/shop.ts'
+import { fillDbPlaceholders, isRemedyForOneDb, REMEDY_NAMES } from '../../../src/course/incidents/shop.ts'
 import { wrapText } from '../../../src/tui/wrap-text.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -11,7 +11,7 @@ const text = (trial: Trial): string => trial.rows.join('\n')
 /** The keys that name the cause and apply its remedy. */
 const solution = (id: string): string => {
   const { cause, candidateCauses, affectedDb } = incidentOf(id)
-  const where = remedyTargetsOneDb(cause.remedy) ? ` ${affectedDb.slice(2)}` : ''
+  const where = isRemedyForOneDb(cause.remedy) ? ` ${affectedDb.slice(2)}` : ''
   return `enter ${candidateCauses.indexOf(cause) + 1} ${REMEDY_NAMES.indexOf(cause.remedy) + 1}${where}`
 }
 

@@ -6,7 +6,7 @@ import { parseYamlFile } from '../../../src/course/loading/yaml-file.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
 import { timedPagesOf } from '../../../src/course/workshop/page-times.ts'
 import { lessonToContinue } from '../../../src/tui/home/next-lesson.ts'
-import { currentPageOf, resumePageIndex } from '../../../src/tui/lesson/lesson-state.ts'
+import { currentPageOf, pageIndexToResume } from '../../../src/tui/lesson/lesson-state.ts'
 import { parseTiny, refusal, tinyLesson } from '../../course/tiny-lesson.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -37,7 +37,7 @@ it('skips optional pages and questions, and offers them once the lesson is finis
 it('resumes on an optional page of a finished lesson', () => {
   const { lesson, model } = open(4).press('enter enter').choose('6')
   expect(lessonToContinue(model.course, model.progress).id).toBe(ID)
-  expect(resumePageIndex(lesson.lesson, model.progress)).toBe(5)
+  expect(pageIndexToResume(lesson.lesson, model.progress)).toBe(5)
 })
 
 it('moves on without them', () => {

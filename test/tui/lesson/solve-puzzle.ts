@@ -17,5 +17,5 @@ export const solvePuzzle = (trial: Trial): Trial => {
     trial.press(key)
     lastUs = atUs
   }
-  return run().play(() => trial.events.some(({ kind }) => kind === 'puzzle-solved') && task.best === null)
+  return run().play(() => trial.events.some(({ kind }) => kind === 'puzzle-solved') && task.fewestMoves === null)
 }

@@ -7,7 +7,7 @@ import type { Certainty } from '../../../src/course/quiz/grade.ts'
 import { pickReviewQuestions, reviewDayOf } from '../../../src/course/review/due.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import { menuViewOf } from '../../../src/tui/home/menus.ts'
-import { isAtEndOfMainPathOrLesson } from '../../../src/tui/lesson/lesson-state.ts'
+import { isLastPage } from '../../../src/tui/lesson/lesson-state.ts'
 import { ownerIdOfQuestion } from '../../../src/tui/quiz/topic-quiz.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -108,7 +108,7 @@ test('a track ends with what the learner first believed, and then the next track
   const oneLastPage = { ...last, pages: last.pages.filter(({ id }) => id === 'to-remember') }
   const { lab } = trial.openLesson(last.id).lesson
   trial.press('escape').send({ type: 'lesson-loaded', lesson: oneLastPage, lab, shouldShow: true })
-  expect(isAtEndOfMainPathOrLesson(trial.lesson)).toBe(true)
+  expect(isLastPage(trial.lesson)).toBe(true)
   expect(textOf(trial.press('enter'))).toContain('Next: Looking back')
   const [, believed, known] = textOf(trial.choose('move-on')).split(/You first believed|Now you know/)
   expect(believed).toContain(said.slice(0, 20))

@@ -6,11 +6,11 @@ const KEYS = { number: '4 enter 2', multiple: '1 enter 2' } as Record<string, st
 export const answerQuiz = (trial: Trial): number => {
   let count = 0
   for (let steps = 0; steps < 100 && trial.screen.kind === 'quiz'; steps++) {
-    const { currentQuestion } = trial.screen.state
-    if (currentQuestion === null) trial.press('escape')
-    else if (currentQuestion.feedback !== null) trial.press('enter')
+    const { oneQuestionQuiz } = trial.screen.state
+    if (oneQuestionQuiz === null) trial.press('escape')
+    else if (oneQuestionQuiz.feedback !== null) trial.press('enter')
     else {
-      trial.press(KEYS[currentQuestion.input.format] ?? '1 2')
+      trial.press(KEYS[oneQuestionQuiz.input.format] ?? '1 2')
       count++
     }
   }

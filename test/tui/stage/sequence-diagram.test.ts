@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { sequenceDiagramLanesOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
+import { sequenceDiagramViewOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
 import { drawSequenceDiagram } from '../../../src/tui/stage/sequence-diagram.ts'
 import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
@@ -14,7 +14,7 @@ it('a lane shows for how long its machine is down or frozen', () => {
   const running = createStageRun(lab, { commands })
   const acts = running.session.advanceTo(3_040_000).story.filter(({ kind }) => kind === 'action')
   const [, ...rows] = drawSequenceDiagram(
-    sequenceDiagramLanesOfRun(running),
+    sequenceDiagramViewOfRun(running),
     acts,
     undefined,
     60,

@@ -28,7 +28,7 @@ const section = (heading: string, ...texts: readonly string[]): readonly string[
 ]
 
 const presetLines = (preset: AtlasPreset): readonly string[] => {
-  const { lab, label, says } = preset
+  const { lab, pacelcClass, description } = preset
   const results = [...runFaultFreeExperiment(preset).rows, ...runPartitionExperiment(preset).rows]
   const rows = results.map((result, index) => [
     result.phase === results[index - 1]?.phase ? '' : result.phase,
@@ -36,7 +36,7 @@ const presetLines = (preset: AtlasPreset): readonly string[] => {
     formatExperimentResponse(result),
   ])
   return [
-    ...section(`${lab.title} (${label})`, says),
+    ...section(`${lab.title} (${pacelcClass})`, description),
     ...formatTable(rows, ['left', 'left', 'left']),
     '',
     `  Run it: netsplit lab ${lab.id}`,
@@ -74,7 +74,7 @@ const systemListLines = (atlas: readonly AtlasSystem[]): readonly string[] => [
   'Real systems',
   ...formatTable(
     atlas.flatMap(({ id, presets }) =>
-      presets.map(({ setting, label }, index) => [index === 0 ? id : '', setting, label]),
+      presets.map(({ name, pacelcClass }, index) => [index === 0 ? id : '', name, pacelcClass]),
     ),
     ['left', 'left', 'left'],
   ),
@@ -93,9 +93,9 @@ const experimentJson = ({ session, rows }: AtlasExperiment) => ({
 const systemJson = ({ mentionedAs: _, presets, ...system }: AtlasSystem) => ({
   ...system,
   presets: presets.map(preset => ({
-    setting: preset.setting,
-    label: preset.label,
-    says: preset.says,
+    setting: preset.name,
+    label: preset.pacelcClass,
+    says: preset.description,
     lab: preset.lab.id,
     withoutCut: experimentJson(runFaultFreeExperiment(preset)),
     withCut: experimentJson(runPartitionExperiment(preset)),

@@ -13,7 +13,7 @@ import type { CommandContext } from '../../context.ts'
 import { idsOfTracksAndLessons, requireKnownName, requireLearnTarget } from '../../names.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { quoted, quotedPath, UsageError } from '../../usage-error.ts'
-import { formatProgressStatusLine } from '../sweep/format-sweep.ts'
+import { formatProgressBarLine } from '../sweep/format-sweep.ts'
 import { formatGradesCsv, formatGradesJson, formatGradesText } from './format-grades.ts'
 import { type ExerciseGrade, type GradingTask, gradeFromVerdict, prepareForGrading } from './grades.ts'
 import { exerciseNamesOf } from './solution-file-name.ts'
@@ -51,8 +51,7 @@ const selectExercises = (name: string, course: Course): readonly Exercise[] => {
   }
   const chosen = resolveChosenCourse(name, course)
   const lessons = allLessons(chosen.index).map(({ id }) => id)
-  const offered =
-    chosen.prescribedExercises ?? chosen.index.exercises.filter(({ after = '' }) => lessons.includes(after))
+  const offered = chosen.listedExercises ?? chosen.index.exercises.filter(({ after = '' }) => lessons.includes(after))
   if (offered.length === 0)
     throw new UsageError(`${quoted(name)} has no exercise; give --about an id from "netsplit exercise --list"`)
   return offered.flatMap(({ id }) => exercisesOf(chosen).filter(exercise => exercise.id === id))
@@ -92,11 +91,11 @@ const judgeAll = async (
       const { exercise } = task
       const job = { kind: 'judge', exercise, source, seed, runs: runs ?? exercise.runs, cores: 1 } as const
       grades.set(task, gradeFromVerdict(task, await runJudgeJob(job, { signal })))
-      if (!signal.aborted) show(formatProgressStatusLine(grades.size, total, context.unicode))
+      if (!signal.aborted) show(formatProgressBarLine(grades.size, total, context.unicode))
     }
   }
   try {
-    show(formatProgressStatusLine(0, total, context.unicode))
+    show(formatProgressBarLine(0, total, context.unicode))
     await Promise.all(controllers.map(work))
   } finally {
     show('')

@@ -1,6 +1,6 @@
 import type { FindingName } from '../../../check/finding.ts'
 import { allDetectors } from '../../../check/findings/detectors.ts'
-import type { InterruptibleWork } from '../../../check/interruptible-work.ts'
+import type { InterruptibleComputation } from '../../../check/interruptible-computation.ts'
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
@@ -9,15 +9,15 @@ import {
   countLabInterleavings,
   type ExploreOptions,
   explore,
-  shrinkCommandsAsExploration,
+  shrinkRunInterruptibly,
 } from '../../../lab/explore/explore.ts'
 import { describeRequestShortage } from '../../../lab/explore/request-shortage.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../lab/explore/requests.ts'
 import { MODEL_CHECKER_FAULT_KINDS, type ModelCheckerFaultKind } from '../../../lab/explore/transitions.ts'
 import { formatScript } from '../../../lab/language/script-text.ts'
+import { createRun } from '../../../lab/run/create-run.ts'
 import { runLab } from '../../../lab/run/run-lab.ts'
 import type { RunInputs } from '../../../lab/run/run-state.ts'
-import { startRun } from '../../../lab/run/start-run.ts'
 import { formatRunCode } from '../../../lab/session/run-code.ts'
 import { isConclusiveFinding } from '../../../lab/session/shrink-commands.ts'
 import type { StoryLine } from '../../../lab/story/story.ts'
@@ -108,7 +108,7 @@ const requireOneOf = <Name extends string>(word: string, names: readonly Name[],
 const MAX_STATES = 8_000_000
 
 const requireNoWorkload = ({ lab, settings }: LabWithRunInputs): void => {
-  if (startRun(lab, { settings }).workloadStates.length > 0)
+  if (createRun(lab, { settings }).workloadStates.length > 0)
     throw new UsageError(
       `the lab ${lab.id} has a workload that never stops, so its runs cannot all be searched; turn it off with a switch, as in --set load=off`,
     )
@@ -135,9 +135,9 @@ const replayCounterexample = (lab: Lab, inputs: RunInputs, finding: FindingName)
 const shrinkRun = (
   { lab, seed, settings, commands, endUs }: LabWithRunInputs,
   finding: FindingName,
-): InterruptibleWork<ExploreReport> => {
+): InterruptibleComputation<ExploreReport> => {
   const inputs = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }
-  return mapInterruptibleComputation(shrinkCommandsAsExploration(lab, inputs, finding), ({ shrunk, hasFinished }) => ({
+  return mapInterruptibleComputation(shrinkRunInterruptibly(lab, inputs, finding), ({ shrunk, hasFinished }) => ({
     kind: 'shrunk',
     found: shrunk && replayCounterexample(lab, shrunk, finding),
     hasFinished,
@@ -147,7 +147,7 @@ const shrinkRun = (
 const searchInterleavings = (
   search: ExploreOptions,
   countsInterleavings: boolean,
-): InterruptibleWork<ExploreReport> => {
+): InterruptibleComputation<ExploreReport> => {
   const { lab, finding } = search
   const interleavingCounts = countsInterleavings ? (countLabInterleavings(search) ?? 'too-many') : undefined
   const reason = describeRequestShortage(search)
@@ -174,7 +174,7 @@ const searchInterleavings = (
 export const exploreLabInterruptibly = (
   run: LabWithRunInputs,
   options: ExploreCommandOptions,
-): InterruptibleWork<ExploreReport> => {
+): InterruptibleComputation<ExploreReport> => {
   const { lab, seed, settings, commands } = run
   const findings = allDetectors.map(({ name }) => name)
   const finding = requireOneOf(options.finding, findings, 'finding')
@@ -199,15 +199,15 @@ export const exploreLabInterruptibly = (
   return searchInterleavings(search, options.countsInterleavings)
 }
 
-function* finishedComputation<Result>(result: Result): InterruptibleWork<Result> {
+function* finishedComputation<Result>(result: Result): InterruptibleComputation<Result> {
   yield () => result
   return result
 }
 
 function* mapInterruptibleComputation<From, To>(
-  computation: InterruptibleWork<From>,
+  computation: InterruptibleComputation<From>,
   transform: (value: From) => To,
-): InterruptibleWork<To> {
+): InterruptibleComputation<To> {
   for (;;) {
     const { done, value } = computation.next()
     if (done) return transform(value)

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { mkdir, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { courseYamlWithLesson } from '../../../course/lesson/new-lesson.ts'
+import { addLessonToCourseYaml } from '../../../course/lesson/new-lesson.ts'
 import { readContentFile } from '../../../course/loading/read-content-file.ts'
 import { findFile } from '../../../files/list-files.ts'
 import { systemErrorCode } from '../../../files/read-file.ts'
@@ -20,7 +20,10 @@ const TEMPLATE_FOLDER = fileURLToPath(new URL('../lessons/template/my-lessons/fi
 export const scaffoldLesson = async (folder: string, name: string): Promise<string> => {
   const courseFile = findFile(folder, 'course.yaml')
   const hasCourse = courseFile !== null
-  const { lessonId, courseYaml } = courseYamlWithLesson(hasCourse ? readContentFile(folder, 'course.yaml') : null, name)
+  const { lessonId, courseYaml } = addLessonToCourseYaml(
+    hasCourse ? readContentFile(folder, 'course.yaml') : null,
+    name,
+  )
   const lessonFolder = join(folder, lessonId)
   if (existsSync(lessonFolder)) throw new UsageError(`${quotedPath(lessonFolder)} already exists; choose another name`)
   try {

@@ -60,7 +60,7 @@ const formatInterval = ({ lo, hi }: { readonly lo: number; readonly hi: number }
   `${formatEstimate(lo, digits).replace(' %', '')} to ${formatEstimate(hi, digits)}`
 
 /** The status line during a sweep or while grading: a progress bar, `done` of `total`, and a hint about ctrl+c. */
-export const formatProgressStatusLine = (done: number, total: number, unicode: boolean): string => {
+export const formatProgressBarLine = (done: number, total: number, unicode: boolean): string => {
   const { shade } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const filled = bar(done / total, unicode)
   return `${filled}${shade.repeat(BAR_COLUMNS - filled.length)} ${formatWithCommas(done)} of ${formatWithCommas(total)}. Ctrl+c shows the result so far.`

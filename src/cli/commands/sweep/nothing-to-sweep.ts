@@ -1,6 +1,6 @@
 import type { Lab } from '../../../lab/definition/lab.ts'
+import { createRun } from '../../../lab/run/create-run.ts'
 import type { RunInputs } from '../../../lab/run/run-state.ts'
-import { startRun } from '../../../lab/run/start-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 /**
@@ -10,7 +10,7 @@ import { UsageError } from '../../usage-error.ts'
  * - The lab has keys that send requests, so it expects somebody to press them. The error suggests up to two of them.
  */
 export const throwIfNothingToSweep = (lab: Lab, inputs: RunInputs): void => {
-  const isEmptyRun = [inputs.commands ?? [], lab.script, startRun(lab, inputs).workloadStates].every(
+  const isEmptyRun = [inputs.commands ?? [], lab.script, createRun(lab, inputs).workloadStates].every(
     ({ length }) => length === 0,
   )
   const requestKeys = lab.keys.filter(({ commands }) => commands.some(({ do: command }) => command.verb === 'request'))

@@ -11,7 +11,7 @@ import { UsageError } from '../../usage-error.ts'
 import {
   formatLabSweep,
   formatLabSweepCsv,
-  formatProgressStatusLine,
+  formatProgressBarLine,
   formatStalenessCsv,
   formatStalenessReport,
   type LabSweepReport,
@@ -33,10 +33,10 @@ const runWithProgressBar = async <Result extends { readonly count: number }>(
   const show = createStatusLine(io.stderr)
   try {
     let latest: Result | undefined
-    show(formatProgressStatusLine(0, trials, io.unicode))
+    show(formatProgressBarLine(0, trials, io.unicode))
     for await (const result of sweep(controller.signal)) {
       latest = result
-      show(formatProgressStatusLine(result.count, trials, io.unicode))
+      show(formatProgressBarLine(result.count, trials, io.unicode))
       if (controller.signal.aborted) break
     }
     return latest

@@ -1,4 +1,4 @@
-import { corePageCandidates } from '../../../course/lesson/core-pages.ts'
+import { mainPathWithoutPuzzle } from '../../../course/lesson/core-pages.ts'
 import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import {
   incidentNumbersOnPagesOf,
@@ -49,8 +49,8 @@ const INCIDENT_TASK = 'Find the cause in the evidence, and get the shop working 
  * too much. Optional pages and the puzzle do not count as skipped.
  */
 const aboutLesson = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string[] => {
-  const mainPathWithoutPuzzle = corePageCandidates(lesson.pages)
-  return pages.length < mainPathWithoutPuzzle.length ? [] : [wrapParagraph(lesson.about)]
+  const omitsPages = pages.length < mainPathWithoutPuzzle(lesson.pages).length
+  return omitsPages ? [] : [wrapParagraph(lesson.about)]
 }
 
 const lessonTasks = ({ lesson, number, pages }: LessonOrPuzzleActivity): readonly string[] =>

@@ -9,7 +9,7 @@ import { shuffle } from '../../../course/quiz/shuffle.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import type { Goal, PredictionQuestion } from '../../../lab/definition/tasks.ts'
-import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
+import { findRightOptionIndex } from '../../../lab/tasks/prediction.ts'
 import { type GradableQuestion, toGradableQuestions } from '../../../tui/quiz/gradable-question.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
 import { withFullStop } from '../notes/task-blocks.ts'
@@ -64,7 +64,7 @@ const predictionNotes = (
   misconceptions: Misconceptions,
 ): readonly InstructorNote[] => {
   const { id, options } = prediction
-  const truth = options[trueOptionIndex(lab, prediction)]
+  const truth = options[findRightOptionIndex(lab, prediction)]
   const shuffled = shuffle(options, id)
   return [
     ...shuffled.map((option, position) => optionNote(option, position, option === truth)),

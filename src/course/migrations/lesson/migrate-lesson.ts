@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { LabDefinition } from '../../../lab/definition/lab-schema.ts'
 import { CLAIM_FIGURES } from '../../../lab/tasks/claim.ts'
-import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
+import { findRightOptionIndex } from '../../../lab/tasks/prediction.ts'
 import { assembleLesson } from '../../lesson/assemble-lesson.ts'
 import { CLAIM_PLACEHOLDER } from '../../lesson/claim-placeholders.ts'
 import {
@@ -67,7 +67,7 @@ const migrateQuestions = (
  */
 const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuestion[]): Lesson => {
   const lab = resolveLabWithBuiltIns(lesson.lab)
-  const truths = lab.predictions.map(prediction => trueOptionIndex(lab, prediction))
+  const truths = lab.predictions.map(prediction => findRightOptionIndex(lab, prediction))
   const predictions = (lesson.lab.predictions ?? []).map((prediction, at) => {
     const stem = questions.find(question => question.prediction === prediction.id)?.stem ?? ''
     const options = prediction.options.map((option, index) =>

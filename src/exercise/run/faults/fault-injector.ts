@@ -3,7 +3,7 @@ import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { nodeId } from '../../../kernel/ids.ts'
 import type { SimAction } from '../../../sim/spec.ts'
 import type { ExerciseRecorder } from '../recorder.ts'
-import { type PinnableFault, waitsForTrigger } from '../scenario.ts'
+import { type ScenarioFault, waitsForTrigger } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 import type { FaultSampler } from './fault-sampler.ts'
@@ -41,7 +41,7 @@ export class FaultInjector {
    * Schedules the scenario's faults that have a fixed time. It skips those that wait for a message, an action of a
    * machine or a `world.note`.
    */
-  schedule(faults: readonly PinnableFault[]): void {
+  schedule(faults: readonly ScenarioFault[]): void {
     for (const fault of faults) {
       if (waitsForTrigger(fault)) continue
       // Apply a clock fault for time 0 at once, so that the machine boots with its clock already skewed. A scheduled
@@ -83,8 +83,7 @@ export class FaultInjector {
       const { machines, type, body, forMs = 0 } = fault
       this.#log.addFaultAndExtendRun(fault, forMs)
       this.#recorder?.recordEventFault(machines[0] ?? '', type, body)
-      for (const machine of machines)
-        simulation.deliverRequestOrCustomFault(machine, { originId: type, type, body, done: () => {} })
+      for (const machine of machines) simulation.deliverCommand(machine, { originId: type, type, body, done: () => {} })
     }
     return undefined
   }

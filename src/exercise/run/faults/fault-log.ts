@@ -1,5 +1,5 @@
 import type { Fault, Run } from '../../../../lessons/exercises/netsplit-judge.d.ts'
-import { type PinnableFault, waitsForTrigger } from '../scenario.ts'
+import { type ScenarioFault, waitsForTrigger } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 
 /**
@@ -17,10 +17,10 @@ export class FaultLog {
    * - A fault that the exercise's code triggers, such as "crash the leader once it is elected", is listed unchanged if
    *   it was triggered. A rerun reaches the same trigger by itself.
    */
-  readonly deterministicFaults: PinnableFault[]
+  readonly deterministicFaults: ScenarioFault[]
   readonly #simulation: ExerciseSimulation
 
-  constructor(simulation: ExerciseSimulation, faults: readonly PinnableFault[]) {
+  constructor(simulation: ExerciseSimulation, faults: readonly ScenarioFault[]) {
     this.#simulation = simulation
     this.deterministicFaults = faults.filter(fault => !waitsForTrigger(fault))
   }

@@ -3,12 +3,12 @@ import type { Exercise } from '../../../course/exercises/exercise.ts'
 import type { Word64 } from '../../../sim/fnv.ts'
 import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from '../../../sim/random.ts'
 import type { ExercisePacket, PacketFate } from '../packet.ts'
-import { type ExerciseScenario, isMessageFault, type PinnableFault, strikesAfterMachineAction } from '../scenario.ts'
+import { type ExerciseScenario, isMessageFault, type ScenarioFault, strikesAfterMachineAction } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 
 /** One kind of fault from the judge's API, as a scenario holds it: possibly pinned to one message or action. */
-type InScenario<Kind> = PinnableFault & Kind
+type InScenario<Kind> = ScenarioFault & Kind
 
 interface MessageFaultEntry {
   readonly fault: InScenario<MessageFault>
@@ -61,7 +61,7 @@ export class FaultSampler {
    * charge` stands for the `charge` calls from shop to bank that the request r3 has led to.
    */
   readonly #injectionPointCounts = new Map<string, number>()
-  readonly #strikeCounts = new Map<PinnableFault, number>()
+  readonly #strikeCounts = new Map<ScenarioFault, number>()
 
   constructor(exercise: Exercise, scenario: ExerciseScenario, simulation: ExerciseSimulation, log: FaultLog) {
     // A fault with `when` waits for a `world.note`, so it is not in force yet. If it strikes messages, `activate` adds
@@ -132,7 +132,7 @@ export class FaultSampler {
    * Returns the crash or pause that strikes after a machine's action, if any. The caller must inject that fault.
    * `typeOrKey` is the type of a message or note, a disk key, or '' for a disk sync.
    */
-  faultAfter(machine: string, action: MachineFault['after'], typeOrKey: string): PinnableFault | undefined {
+  faultAfter(machine: string, action: MachineFault['after'], typeOrKey: string): ScenarioFault | undefined {
     let injectionPointId: string | undefined
     for (const [drawIndex, fault] of this.#afterActionFaults.entries()) {
       if (fault.machine !== machine || fault.after !== action) continue

@@ -1,11 +1,11 @@
 import type { Fault } from '../../../../lessons/exercises/netsplit-judge.d.ts'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
-import type { PinnableFault } from '../scenario.ts'
+import type { ScenarioFault } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultInjector } from './fault-injector.ts'
 import type { FaultLog } from './fault-log.ts'
 
-type NoteTriggeredFault = PinnableFault & Required<Pick<Fault, 'when'>>
+type NoteTriggeredFault = ScenarioFault & Required<Pick<Fault, 'when'>>
 
 /** Replaces each placeholder `$n` in a fault with `machines[n]`, wrapping around at the end. */
 const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]): Fault =>
@@ -41,7 +41,7 @@ export class NoteTriggeredFaultScheduler {
     simulation: ExerciseSimulation,
     injector: FaultInjector,
     log: FaultLog,
-    faults: readonly PinnableFault[],
+    faults: readonly ScenarioFault[],
   ) {
     this.#exercise = exercise
     this.#simulation = simulation

@@ -11,7 +11,7 @@ import type { NoteLog } from '../note-log.ts'
 import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseScenario } from '../scenario.ts'
 import type { MachineEventHandler } from '../sim-spec.ts'
-import type { ExerciseSimulation, RequestOrCustomFault } from '../simulation.ts'
+import type { ExerciseSimulation, ScenarioCommand } from '../simulation.ts'
 import { createExerciseWorldApi, createMachineApi, createMachineRuntime, type ScenarioCommandHandlers } from './api.ts'
 import { MachineDisk } from './disk.ts'
 import { MachineProcess } from './machine-process.ts'
@@ -80,7 +80,7 @@ export class MachineIncarnation implements MachineEventHandler {
       if (event.type === 'started') this.#start()
       else if (event.type === 'message') this.#messaging.receive(network.packets[event.message]!)
       else if (event.type === 'timer') this.#timers.fire(Number(event.timer))
-      else if (event.type === 'configured') this.#handleCommand(simulation.requestsAndCustomFaults[event.config]!)
+      else if (event.type === 'configured') this.#handleCommand(simulation.commands[event.config]!)
       else if (event.type === 'synced') this.#disk.finishSync()
     } catch (error) {
       machineProcess.fail(error)
@@ -112,7 +112,7 @@ export class MachineIncarnation implements MachineEventHandler {
     machineProcess.realm.intrinsics.runAsync(() => main(machine, world), onStarted, machineProcess.fail)
   }
 
-  #handleCommand({ originId, type, body = {}, done }: RequestOrCustomFault): void {
+  #handleCommand({ originId, type, body = {}, done }: ScenarioCommand): void {
     const machineProcess = this.#process
     const { runAsync, parse } = machineProcess.realm.intrinsics
     const handler =

@@ -1,4 +1,4 @@
-import { RUNS_LEARNER_CODE } from '../../../course/exercises/exercise.ts'
+import { LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
 import type { Outbox } from '../../../kernel/protocol.ts'
 import { type CodeLocation, sanitizeAndTruncate } from '../../code/code-error.ts'
 import { findJsonProblem } from '../../code/json-problem.ts'
@@ -44,7 +44,7 @@ export class MachineProcess {
   ) {
     this.id = id
     this.realm = compiled.realm
-    this.isSolution = compiled.exercise.machines[id]?.runs === RUNS_LEARNER_CODE
+    this.isSolution = compiled.exercise.machines[id]?.runs === LEARNER_CODE_KEYWORD
     this.module = this.isSolution ? compiled.solution : compiled.machines
     this.#simulation = simulation
     this.#quota = quota

@@ -1,5 +1,5 @@
 import type { CallError } from '../../../../lessons/exercises/netsplit.d.ts'
-import { RUNS_LEARNER_CODE } from '../../../course/exercises/exercise.ts'
+import { LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
 import { formatSuggestion, isLikelyTypo } from '../../../kernel/suggestion.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
@@ -175,7 +175,7 @@ export class MachineMessaging {
   #reportUnknown({ from, type, line }: ExercisePacket): void {
     const { id, isSolution, realm } = this.#process
     const { solution, machines } = this.#compiled
-    const isFromSolution = this.#compiled.exercise.machines[from]?.runs === RUNS_LEARNER_CODE
+    const isFromSolution = this.#compiled.exercise.machines[from]?.runs === LEARNER_CODE_KEYWORD
     const name = sanitizeAndTruncate(type, 40)
     const known = [...this.handlers.keys()].map(other => sanitizeAndTruncate(other, 40))
     const similar = isSolution ? [...this.handlers].find(([other]) => isLikelyTypo(type, other)) : undefined

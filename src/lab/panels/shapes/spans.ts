@@ -89,15 +89,15 @@ export interface SpansShape {
   readonly axis: TimeAxis | OrderAxis
   readonly rows: readonly SpanRow[]
   /** Lines through all rows, each of which marks a moment such as a deadline. */
-  readonly rules?: readonly VerticalLine[] | undefined
+  readonly verticalLines?: readonly VerticalLine[] | undefined
   /** A line in the gap between two bars, which shows that the first ended before the second started. */
-  readonly gap?: PrecedenceLine | undefined
+  readonly precedenceLine?: PrecedenceLine | undefined
   /** Whether each row takes a single line of the screen, with no blank line between rows. */
   readonly isDense?: boolean | undefined
   /** The number of rows to keep room for, so that the height stays the same as rows are added. */
   readonly reservedRows?: number | undefined
   /** The number of earlier bars or marks that are left out of `rows`. The panel displays this number. */
-  readonly earlier?: number | undefined
+  readonly omittedCount?: number | undefined
 }
 
 /** From here on, a duration would round to `1000 ms`, so it is shown in seconds. */

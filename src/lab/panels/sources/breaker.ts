@@ -9,7 +9,7 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Shape } from '../picture.ts'
 import { requireServiceNode } from '../require-service-node.ts'
 import type { StateBox } from '../shapes/states.ts'
-import { type DiagramStateChange, markLatestArrow, updateLatestStateChange } from '../state-change.ts'
+import { type DiagramStateChange, latestStateChangeOf, markLatestArrow } from '../state-change.ts'
 
 const statusOf = ({ circuit }: BreakerDetails, nowUs: number): string => {
   if (circuit.is === 'closed') return `timeouts: ${circuit.failures}`
@@ -60,9 +60,7 @@ export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
   return {
     // The breaker changes only in an event of its node, or in an intervention (`act`) such as a crash.
     observe: (change, { cause }, run) =>
-      cause.type === 'act' || cause.node === node
-        ? updateLatestStateChange(change, breakerOf(run)?.circuit.is)
-        : change,
+      cause.type === 'act' || cause.node === node ? latestStateChangeOf(change, breakerOf(run)?.circuit.is) : change,
     picture: (run, _, change) => {
       const [details, clock] = [breakerOf(run), run.world.nodes[node]?.clock]
       const text = run.status(node) === 'down' ? `${node} is not running.` : 'There is none, so it blocks no calls.'

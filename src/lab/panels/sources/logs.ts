@@ -73,7 +73,7 @@ export const formatLogEntry = (
 }
 
 /** Creates the data source of a panel that shows the Raft logs of all servers, aligned by index. */
-export const createLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, LogsPanelState> = (
+export const createRaftLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, LogsPanelState> = (
   { title = 'logs', entries },
   lab,
   path,

@@ -132,7 +132,7 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
         ? roundedUpTimeAxis(fromUs, Math.max(fromUs, ...ops.map(op => endUs(op, run))))
         : { kind: 'order', text: 'time' },
     rows: rowsOf(ops, context, op => bars.get(op)!),
-    gap:
+    precedenceLine:
       culprit && witness && (witness.returnedUs ?? Infinity) < culprit.invokedUs
         ? {
             earlierBar: bars.get(witness)!,
@@ -140,7 +140,7 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
             text: `${displayNameOf(run.lab, witness.client)} is done`,
           }
         : undefined,
-    earlier: all.length - ops.length,
+    omittedCount: all.length - ops.length,
   }
   if (points === undefined) return [spans]
   if (run.verdict('linearizable').answer === 'violated')

@@ -186,7 +186,7 @@ const axisOf = (definition: Definition, allSeries: SeriesByRecorder, startUs: nu
  * have marks, which are symbols for single events. Vertical lines (`rules` in the lab file) cross all rows, each at a
  * fixed time or at the moment when its condition first holds.
  */
-export const createTimelinePanelDataSource: PanelDataSourceFactory<Definition, SeriesByRecorder> = (
+export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesByRecorder> = (
   definition,
   lab,
   path,
@@ -229,13 +229,13 @@ export const createTimelinePanelDataSource: PanelDataSourceFactory<Definition, S
             kind: 'spans',
             axis,
             rows: presentRows(run).map(row => spanRow(row, allSeries, run, pageContext, startUs, axis.toUs)),
-            rules: verticalLines.map(({ text, atMs, recorder }) => ({
+            verticalLines: verticalLines.map(({ text, atMs, recorder }) => ({
               text,
               tint: 'highlight',
               atUs: allSeries.get(recorder)?.entries[0]?.atUs ?? (atMs ?? Infinity) * 1000,
             })),
             isDense: definition.dense,
-            earlier: [...allSeries.values()].reduce((sum, { droppedCount }) => sum + droppedCount, 0),
+            omittedCount: [...allSeries.values()].reduce((sum, { droppedCount }) => sum + droppedCount, 0),
           },
           ...(lines.length > 0 ? [{ kind: 'text' as const, lines }] : []),
         ],

@@ -274,7 +274,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
       const traces = [...(before ?? [])]
       // A request that had to wait at a paused or busy client has a second `invoke` event, with `waited` set.
       const isNewRequest = cause.type === 'invoke' && !cause.waited
-      if (isNewRequest && matchesOperation(selector, cause.request.id, run, run.operationKinds))
+      if (isNewRequest && matchesOperation(selector, cause.request.id, run, run.kindAndOrdinalLookup))
         traces.push(createDistributedTrace(cause.request.id, cause.node, atUs))
       const after = traces.slice(-maxRequests).map(trace => distributedTraceAfterEvent(trace, event, maxCalls))
       return after.every((trace, index) => trace === before?.[index]) ? before : after
@@ -292,7 +292,9 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
         ...tracedRequests.flatMap(request => rowsOf(request, run, pageContext)),
         ...idle.map(id => idleRowOf(id, run)),
       ]
-      const rules = limitLine ? [{ atUs: limitLine.ms * 1000, text: limitLine.text, tint: 'highlight' as const }] : []
+      const verticalLines = limitLine
+        ? [{ atUs: limitLine.ms * 1000, text: limitLine.text, tint: 'highlight' as const }]
+        : []
       const count = traces.reduce((sum, { calls, omittedCallCount }) => sum + calls.length + omittedCallCount, 0)
       return {
         title,
@@ -300,9 +302,9 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
         shapes: [
           {
             kind: 'spans',
-            axis: axisOf(tracedRequests, rules[0]?.atUs ?? 0, axisMs * 1000),
+            axis: axisOf(tracedRequests, verticalLines[0]?.atUs ?? 0, axisMs * 1000),
             rows,
-            rules,
+            verticalLines,
             isDense: true,
             // Each request takes one row for itself, up to `maxCalls` for its calls, and one for the "40 more" summary.
             reservedRows: maxRequests * (maxCalls + 2),

@@ -33,7 +33,8 @@ const MAX_DESCRIBED_EVENTS = 12
 /** Marks the place where the axis skips time (see `TimeAxis.endAfterBreakUs`). */
 const BREAK = ' // '
 
-const headerRows = ({ rules = [] }: SpansShape): number => (rules.some(({ text }) => text !== '') ? 1 : 0)
+const headerRows = ({ verticalLines = [] }: SpansShape): number =>
+  verticalLines.some(({ text }) => text !== '') ? 1 : 0
 const headerAndAxisRows = (shape: SpansShape): number => headerRows(shape) + (shape.axis.kind === 'time' ? 2 : 1)
 const rowCount = ({ rows, reservedRows = 0 }: SpansShape): number => Math.max(rows.length, reservedRows)
 const maxSubrowHeight = ({ isDense, axis }: SpansShape): number => (isDense ? 1 : axis.kind === 'time' ? 2 : 3)
@@ -125,7 +126,7 @@ const drawBreak = (
 }
 
 /**
- * Draws a dashed line in the gap between two bars (`shape.gap`), to show that one precedes the other: it ended before
+ * Draws a dashed line in the gap between two bars, to show that one precedes the other: it ended before
  * the other began. The line runs from the upper bar down to the axis. Its text goes on the axis, unless time ticks take
  * that space.
  */
@@ -137,16 +138,18 @@ const drawPrecedenceLine = (
   theme: Theme,
 ): void => {
   const { scale, subrows, subrowHeight } = arranged
-  const { gap, axis } = shape
-  const [earlier, later] = gap ? [scale.placedBars.get(gap.earlierBar), scale.placedBars.get(gap.laterBar)] : []
-  if (gap === undefined || earlier === undefined) return
+  const { precedenceLine, axis } = shape
+  const [earlier, later] = precedenceLine
+    ? [scale.placedBars.get(precedenceLine.earlierBar), scale.placedBars.get(precedenceLine.laterBar)]
+    : []
+  if (precedenceLine === undefined || earlier === undefined) return
   const x = earlier.right
   const first = subrows.findIndex(({ placedBars }) => placedBars.some(placed => placed === earlier || placed === later))
   for (let y = headerRows(shape) + Math.max(0, first) * subrowHeight; y < bottom; y++)
     if (plot.isFree(x, y)) plot.put(x, y, theme.glyph.dashedVertical, 'dim')
   plot.put(x, bottom, theme.glyph.teeUp, 'dim')
   if (axis.kind === 'time') return
-  const text = ` ${sanitizeLine(gap.text)} `
+  const text = ` ${sanitizeLine(precedenceLine.text)} `
   const left = [x - stringWidth(text), x + 1].find(
     column => column >= 0 && plot.isFree(column, bottom, stringWidth(text)),
   )
@@ -170,7 +173,7 @@ const drawVerticalLines = (
   bottom: number,
   theme: Theme,
 ): void => {
-  for (const { atUs, text: raw, tint = 'dim' } of shape.rules ?? []) {
+  for (const { atUs, text: raw, tint = 'dim' } of shape.verticalLines ?? []) {
     const x = scale.columnOf(atUs)
     if (x === undefined) continue
     const text = sanitizeLine(raw)
@@ -207,7 +210,7 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   }
   drawVerticalLines(plot, shape, scale, y, theme)
   if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
-  const [earlier, more] = [scale.hiddenBarCount + (shape.earlier ?? 0), shape.rows.length - rows.length]
+  const [earlier, more] = [scale.hiddenBarCount + (shape.omittedCount ?? 0), shape.rows.length - rows.length]
   const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && formatCount(more, 'more row')]
   if (earlier + more > 0) plot.put(0, y, `${counts.filter(Boolean).join(', ')} `, 'dim')
   drawPrecedenceLine(plot, shape, arranged, y, theme)
@@ -222,7 +225,7 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
     .map(row => clipLine(row, width))
 }
 
-const describeSpans = ({ axis, rows, rules = [], earlier = 0 }: SpansShape): readonly Line[] => {
+const describeSpans = ({ axis, rows, verticalLines = [], omittedCount = 0 }: SpansShape): readonly Line[] => {
   const bars = rows.flatMap(({ label, bars }) => bars.map(bar => ({ ...bar, who: label.text.trim() })))
   const timeOf = (bar: (typeof bars)[number]): string => {
     const from = formatAxisDurationUs(bar.fromUs)
@@ -238,7 +241,7 @@ const describeSpans = ({ axis, rows, rules = [], earlier = 0 }: SpansShape): rea
       marks.map(({ atUs, text }) => ({ atUs, who: label.text, parts: [text, `at ${formatAxisDurationUs(atUs)}`] })),
     ),
   ].sort((a, b) => a.atUs - b.atUs)
-  const skipped = earlier + Math.max(0, events.length - MAX_DESCRIBED_EVENTS)
+  const skipped = omittedCount + Math.max(0, events.length - MAX_DESCRIBED_EVENTS)
   const points = bars.filter(bar => bar.pointUs !== undefined).sort((a, b) => a.pointUs! - b.pointUs!)
   const effects = points.slice(-MAX_DESCRIBED_EVENTS).map(({ who, text }) => `${who}, ${text}`)
   return [
@@ -249,7 +252,7 @@ const describeSpans = ({ axis, rows, rules = [], earlier = 0 }: SpansShape): rea
         : 'In order:',
     ...events.slice(-MAX_DESCRIBED_EVENTS).map(({ who, parts }) => `${who}: ${parts.filter(Boolean).join(', ')}.`),
     ...(effects.length > 1 ? [`They can take effect in this order: ${effects.join('; ')}.`] : []),
-    ...rules
+    ...verticalLines
       .filter(({ text, atUs }) => text !== '' && Number.isFinite(atUs))
       .map(({ text, atUs }) => `At ${formatAxisDurationUs(atUs)}: ${text}.`),
   ].map(text => line(sanitizeLine(text)))

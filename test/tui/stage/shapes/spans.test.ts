@@ -28,7 +28,7 @@ const shapes: fc.Arbitrary<SpansShape> = fc.record({
     { kind: 'time', fromUs: 0, toUs: 900, unitUs: 90, endAfterBreakUs: 3000 },
   ),
   rows: fc.array(fc.record({ label, bars: fc.array(bar, { maxLength: 4 }), marks })),
-  rules: marks,
+  verticalLines: marks,
   isDense: fc.boolean(),
 })
 

@@ -37,7 +37,7 @@ const runConstantsOf = (
  * Creates a run in its initial state, with the lab's script and `inputs.commands` scheduled. No event happens until
  * `advanceRunByOneEvent` is called.
  */
-export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions = {}): RunState => {
+export const createRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions = {}): RunState => {
   const constants = runConstantsOf(lab, inputs, options)
   const { spec, settings } = constants
   const nodes = spec.nodes.map(node => node.id)

@@ -9,7 +9,7 @@ import { effectToOpenRoutePage } from './route-transitions.ts'
  * that "Continue" leads to. A first-time user who is not on a route skips the home screen, and goes straight to that
  * page.
  */
-export const requestContinuePageAtStartup = (model: AppModel): AppUpdateResult => {
+export const defaultStartup = (model: AppModel): AppUpdateResult => {
   const { course, progress } = model
   const route = routeToContinue(course, progress)
   if (route !== undefined) {

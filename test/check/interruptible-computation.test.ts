@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkCausal, checkCausalInterruptibly } from '../../src/check/causal.ts'
-import { type InterruptibleWork, runToCompletion } from '../../src/check/interruptible-work.ts'
+import { type InterruptibleComputation, runToCompletion } from '../../src/check/interruptible-computation.ts'
 import { checkLinearizable, checkLinearizableInterruptibly } from '../../src/check/linearizable.ts'
 import { type ObjectModelName, objectModels, withoutResponse } from '../../src/check/model.ts'
 import { checkSequential, checkSequentialInterruptibly } from '../../src/check/sequential.ts'
@@ -13,7 +13,7 @@ import { op, randomHistory, uniqueHistory } from './histories.ts'
 const told = ({ steps: _, ...verdict }: ConsistencyVerdict) => verdict
 
 /** Everything that the work would have said if it had been stopped, and its result. */
-const course = (work: InterruptibleWork<ConsistencyVerdict>): readonly ConsistencyVerdict[] => {
+const course = (work: InterruptibleComputation<ConsistencyVerdict>): readonly ConsistencyVerdict[] => {
   const said: ConsistencyVerdict[] = []
   for (;;) {
     const next = work.next()

@@ -3,7 +3,7 @@
  * the result so far. To continue, the caller resumes the generator. To stop, the caller passes that function a reason,
  * such as "time is up", and uses what it returns.
  */
-export type InterruptibleWork<Result> = Generator<PartialResultBuilder<Result>, Result, void>
+export type InterruptibleComputation<Result> = Generator<PartialResultBuilder<Result>, Result, void>
 type PartialResultBuilder<Result> = (stopReason: string) => Result
 
 /** Runs a generator to its end, ignoring what it yields, and returns its result. */
@@ -21,7 +21,7 @@ export const runToCompletion = <Result>(computation: Generator<unknown, Result, 
  * Whoever stops the outer computation expects its kind of result, not that of `inner`. So at each pause of `inner`,
  * this discards what `inner` yielded and yields `buildOuterResult` instead.
  */
-export function* runNestedWork<Result, OuterResult>(
+export function* runInnerComputation<Result, OuterResult>(
   inner: Generator<unknown, Result, void>,
   buildOuterResult: PartialResultBuilder<OuterResult>,
 ): Generator<PartialResultBuilder<OuterResult>, Result, void> {

@@ -1,4 +1,4 @@
-import { type Exercise, RUNS_LEARNER_CODE } from '../../course/exercises/exercise.ts'
+import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 import type { FaultGroupTag, RunLogEntry } from './run-log-entry.ts'
 
@@ -16,7 +16,7 @@ const getOrAddGroup = (groups: Map<string, FaultGroupTag>, tag: FaultGroupTag): 
  * the summary hides. It also groups similar faults, which the summary tells in one sentence, such as "12 messages are
  * delayed". The log entries of such a group share a `FaultGroupTag`.
  */
-export class TrafficTracker {
+export class TrafficClassifier {
   readonly #delayedPackets = new Set<ExercisePacket>()
   readonly #machines: Exercise['machines']
   /** The latest body for each combination of sender, receiver, kind and type, to detect repeats. */
@@ -31,7 +31,7 @@ export class TrafficTracker {
   }
 
   isBetweenSolutionMachines({ from, to }: ExercisePacket): boolean {
-    return this.#machines[from]?.runs === RUNS_LEARNER_CODE && this.#machines[to]?.runs === RUNS_LEARNER_CODE
+    return this.#machines[from]?.runs === LEARNER_CODE_KEYWORD && this.#machines[to]?.runs === LEARNER_CODE_KEYWORD
   }
 
   recordDelay(packet: ExercisePacket): void {
@@ -72,7 +72,7 @@ export class TrafficTracker {
    * lost at the cut". Losses with the same phrase get the same tag, so that the summary counts them in one sentence.
    * The count starts afresh whenever a link or a machine goes down or comes back.
    */
-  unreachableGroup(verbPhrase: string): FaultGroupTag {
+  unreachableReceiverGroup(verbPhrase: string): FaultGroupTag {
     return getOrAddGroup(this.#unreachableReceiverGroups, { verbPhrase, cause: 'unreachable-receiver' })
   }
 
