@@ -52,8 +52,8 @@ const commentLines = (exercise: Exercise): readonly string[] =>
     : taskLines(exercise)
 
 /**
- * Reduces an exercise's instructions to their words in lower case and any `<` or `>`, so that rewrapping or
- * repunctuating them does not count as a change.
+ * Reduces an exercise's instructions to their words in lower case and any `<` or `>`, so that rewrapping them or
+ * changing their punctuation does not count as a change.
  *
  * The output must never change. The first line of each learner's file holds a hash of it, which later releases compare
  * with their own.

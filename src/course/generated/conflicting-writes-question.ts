@@ -48,8 +48,8 @@ export const expectedSurvivingValues = (setup: ConflictingWritesSetup): readonly
   const [aliceStamp, bobStamp] = stampsOf(setup)
   if (setup.resolution === 'last-writer-wins') return [aliceStamp > bobStamp ? alice : bob]
   // In a generated setup, Bob reads at least a second after Alice writes, so only the partition can hide her value.
-  const bobHasReadAlicesValue = setup.bobReadsAtMs !== null && setup.aliceWritesAtMs < setup.partitionAtMs
-  return bobHasReadAlicesValue ? [bob] : [alice, bob]
+  const bobHasSeenAlice = setup.bobReadsAtMs !== null && setup.aliceWritesAtMs < setup.partitionAtMs
+  return bobHasSeenAlice ? [bob] : [alice, bob]
 }
 
 const VALUE_PAIRS = [
