@@ -29,7 +29,7 @@ const reflectsWrite = (seen: Json, written: Json, { kind }: Operation): boolean 
 const hasFailed = (op: Operation): boolean => op.outcome === 'fail' || isCasMismatch(op)
 
 /**
- * Explains an aborted read (G1a in Adya): `reader` saw a value that only failed operations had tried to write. Returns a
+ * Explains an aborted read (Adya's G1a): `reader` saw a value that only failed operations had tried to write. Returns a
  * sentence that names the last of those failed writes, or undefined if `reader` saw no such value.
  */
 export const explainAbortedRead = (reader: Operation, history: History): string | undefined => {
