@@ -37,8 +37,8 @@ export class JournalFile {
   #fileIdentity = ''
   #readOffset = 0
   /**
-   * Tags the events that this process writes. A reset names the events to discard by these tags, because their
-   * positions in the file change when the journals of two computers are merged.
+   * A random id that is stored in every event that this process writes. When the learner resets their progress, the
+   * `reset` record lists the writer ids seen so far, and all events with those ids stop counting.
    */
   #writerId = randomId()
   /**
@@ -78,8 +78,8 @@ export class JournalFile {
       await this.#readNewLines(file)
       const isNew = this.#readOffset === 0
       do {
-        // A reset lists writer ids, and discards every event that is tagged with one, even a future event. So take a
-        // new id if ours is listed.
+        // Switch to a new writer id if the learner has reset their progress since we last wrote. A reset discards all
+        // events that carry the old id, so events that we wrote with that id from now on would be discarded too.
         if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
         const missing = withoutDiscardedEvents(this.records).filter(
           record => !this.#keysInFile.has(recordKeyOf(record)),
@@ -87,8 +87,8 @@ export class JournalFile {
         const records = [...missing, ...events.map(event => withWriterId(event, this.#writerId))]
         if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)
-        // Another process may have reset the progress meanwhile. It meant to discard our earlier events, but our id is
-        // on the new `events` too, so the loop writes those again under a new id.
+        // Retry if another process reset the progress while we were writing. That reset discards every event tagged
+        // with `#writerId`, including the `events` just written, so the next iteration writes them again with a new id.
       } while (this.#isWriterIdDiscarded())
       if (isNew) await this.#syncFolder()
     } finally {
@@ -141,10 +141,11 @@ export class JournalFile {
     const bytes = Buffer.alloc(stats.size - this.#readOffset)
     await file.read(bytes, 0, bytes.length, this.#readOffset)
     const lineEnd = bytes.lastIndexOf('\n') + 1
-    // Stop at the last newline, because another netsplit process may still be writing the line after it. But netsplit
-    // never writes a zero byte, so one after the newline means that another program has saved the file as UTF-16. Read
-    // such a file to the end, because cutting it at the newline byte could split a character.
-    const end = bytes.includes(0, lineEnd) ? bytes.length : lineEnd
+    // Read only up to the last newline, because another netsplit process may still be writing the line after it. The
+    // exception is a journal that another program, such as PowerShell, has saved as UTF-16. A newline is then the bytes
+    // 0A 00, so stopping after 0A would split the character.
+    const isUtf16 = bytes.includes(0, lineEnd)
+    const end = isUtf16 ? bytes.length : lineEnd
     const { records } = parseJournal(decodeText(bytes.subarray(0, end)).text)
     this.#addRecords(records)
     for (const record of records) this.#keysInFile.add(recordKeyOf(record))

@@ -70,17 +70,20 @@ export const journalWriterIdOf = ({ epoch }: JournalRecord): string => (typeof e
 export const withWriterId = (event: JournalRecord, writerId: string): JournalRecord => ({ ...event, epoch: writerId })
 
 /**
- * The writer ids whose events no longer count, because a `reset` record lists them. The list is stored as `epochs`, an
- * older name for writer ids that has to stay so that existing files can be read.
+ * The writer ids whose events no longer count, because the learner has reset their progress.
+ *
+ * Each netsplit process tags its events with a random writer id. A `reset` record lists, in its field `epochs`, the ids
+ * to discard. A reset cannot simply discard all earlier lines, because merging the journals of two computers reorders
+ * the lines.
  */
 export const discardedWriterIds = (records: readonly JournalRecord[]): ReadonlySet<string> =>
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
 /**
- * Drops the events that a reset has discarded, but keeps the `reset` records themselves.
+ * Filters out the events that the learner has discarded by resetting their progress. The `reset` records are kept.
  *
- * A reset does not discard the lines above it, because their order changes when the journals of two computers are
- * merged. It lists the ids of the processes that wrote the events, and applies wherever those events are in the file.
+ * An event is discarded if any `reset` record lists the event's writer id, the random tag of the netsplit process that
+ * wrote the event. A process that keeps running after a reset takes a new id, so its later events count.
  */
 export const withoutDiscardedEvents = (records: readonly JournalRecord[]): readonly JournalRecord[] => {
   const discarded = discardedWriterIds(records)

@@ -26,16 +26,15 @@ export interface ProgressStoreOptions {
 }
 
 /**
- * The wait for a save (`saveTimeoutMs`) is counted in this many ticks of an interval timer. The number is a rough
- * choice.
+ * The number of `setInterval` ticks into which the save timeout (`saveTimeoutMs`) is divided. A rough choice.
  *
- * A single timer would also run out while the process is suspended or busy, and the disk would get the blame. An
- * interval timer does not make up for missed ticks, so such a delay costs only one tick.
+ * We count ticks so that time during which the process is suspended or busy hardly counts towards the timeout. With a
+ * single `setTimeout`, suspending the process during a save could produce a false report that the disk does not answer.
  */
 const TICKS_PER_SAVE_TIMEOUT = 30
 /**
- * A large save, such as an import, may take longer before it times out: one more tick of the timer (100 ms by default)
- * for every this many events. They make about 50 kB, which even a slow disk writes in that time.
+ * Extends the timeout for large saves, such as an import. Each batch of this many events adds one tick (100 ms by
+ * default; see `TICKS_PER_SAVE_TIMEOUT`). A batch is about 50 kB, which even a slow disk writes in that time.
  */
 const EVENTS_PER_EXTRA_TICK = 250
 

@@ -35,11 +35,11 @@ export const readUserSettings = async (directory: string, report?: (notice: stri
 }
 
 /**
- * Saves the settings, and preserves unknown fields. Resolves to the problem, as a sentence for the user, or to null if
- * there was none. A file that is unreadable or has comments is never overwritten.
+ * Saves the settings to `settings.json`, preserving unknown fields. Resolves to null on success, or else to an error
+ * message for the user. A file that is unreadable or has comments is never overwritten.
  *
- * The `conf` package writes synchronously, and without write permission it retries for a whole second. The screen would
- * freeze meanwhile, so the tutor first makes sure that it can save progress in the same folder.
+ * Callers should first check that `directory` is writable. Otherwise the screen may freeze, because the `conf` package
+ * writes synchronously and retries a denied write for a whole second.
  */
 export const saveUserSettings = async (directory: string, settings: UserSettings): Promise<string | null> => {
   const path = pathOf(directory)
@@ -85,11 +85,13 @@ const openConf = async (directory: string, defaults?: UserSettings): Promise<Con
     cwd: directory,
     configName: 'settings',
     defaults: { ...defaults },
-    // The `conf` package decodes every file as UTF-8. If that has destroyed bytes of another encoding (they become
-    // U+FFFD), read the file again. Otherwise the text still goes through our own decoder, which removes a byte order
-    // mark and recognises UTF-16 that happens to be valid UTF-8.
-    deserialize: text =>
-      parseJsonObject(text.includes('\ufffd') ? readText(pathOf(directory)) : decodeTextOrThrow(Buffer.from(text))),
+    deserialize: textAsUtf8 => {
+      // Decode the file's bytes ourselves, because `conf` assumes UTF-8 and the file may be UTF-16 or have a byte order
+      // mark. `Buffer.from` recovers the bytes, unless `conf` has replaced invalid ones with U+FFFD. In that case,
+      // `readText` gets the original bytes from the disk.
+      const hasLostBytes = textAsUtf8.includes('\ufffd')
+      return parseJsonObject(hasLostBytes ? readText(pathOf(directory)) : decodeTextOrThrow(Buffer.from(textAsUtf8)))
+    },
   })
 }
 

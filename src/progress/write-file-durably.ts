@@ -2,12 +2,10 @@ import { realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { requireRegularFileWithinSize, systemErrorCode } from '../files/read-file.ts'
 
 /**
- * Writes and fsyncs a new file, and removes the file again if the write fails. Throws EEXIST if the file already
- * exists.
+ * Creates a file and fsyncs its contents, though not its folder. If the write fails, the partial file is removed.
  *
- * With `mayReplace`, an existing file is replaced atomically instead, by renaming a temporary file. A device or a
- * folder is never replaced. It causes an UnreadableFileError, which despite its name stands for any file that cannot be
- * used.
+ * By default, throws EEXIST if `path` already exists. With `mayReplace`, an existing regular file is replaced
+ * atomically, by renaming a temporary file over it. Throws if `path` is anything else, such as a folder or a device.
  */
 export const writeFileDurably = async (path: string, text: string, mayReplace = false): Promise<void> => {
   const target = mayReplace ? await resolveReplaceTarget(path) : path

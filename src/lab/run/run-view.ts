@@ -184,8 +184,9 @@ export class RunView implements ConditionContext {
   }
   // Whether any injected fault is active now.
   get faulty(): boolean {
-    // The answer is not cached at time 0, because it can change without any event once the clock moves on. A node that
-    // is down at 0 may be about to start, whereas one that is down later counts as a fault.
+    // Bypass the cache at time 0, when `hasActiveFault` ignores nodes that are down because they may not have started
+    // yet. Otherwise a node that crashed at time 0 would leave `false` in the cache, and still not count as a fault
+    // later.
     if (this.nowUs === 0) return hasActiveFault(this.spec, this.world)
     this.run.cachedHasActiveFault ??= hasActiveFault(this.spec, this.world)
     return this.run.cachedHasActiveFault
@@ -208,8 +209,8 @@ export class RunView implements ConditionContext {
     return this.run.world.history
   }
   /**
-   * A function that tells from an operation's id what kind it is, and which of its client's operations of that kind.
-   * For example, Alice's fifth operation may be her second write.
+   * A function that maps an operation's id to its kind and its ordinal among the client's operations of that kind. For
+   * example, if `alice#5` is Alice's second write, the result is `{ kind: 'write', nthOfKind: 2 }`.
    */
   get kindAndOrdinalLookup(): KindAndOrdinalLookup {
     return createKindAndOrdinalLookup(this.history)

@@ -117,9 +117,11 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
  * out which nodes a command acts on.
  */
 export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-without-event' | 'nothing-due' => {
-  // A command that has begun takes no simulated time to finish, so `limitUs` does not apply to its steps.
+  // Finish a command that has begun, regardless of `limitUs`, because its steps take no simulated time.
   if (run.commandSteps.length > 0) {
     const event = performNextCommandStep(run)
+    // Leave this event out of `run.latestInstant`, the count of simultaneous events by which commands are scheduled.
+    // Otherwise adding one command to a script would make other commands run an event too early.
     return event ? updateRunAfterEvent(run, event) : 'stepped-without-event'
   }
   const next = nextDue(run)
@@ -131,8 +133,8 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-w
   }
   const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.constants.spec, run.world)
   if (!event) return 'stepped-without-event'
-  // Count the events of this microsecond, so that a command can be timed between them. The events of commands are left
-  // out, so that adding a command does not shift the others.
+  // Count the events in this microsecond, so that a command can be scheduled as "at 500 ms, after the second event"
+  // (see `RunPosition.eventsBefore`).
   run.latestInstant = { us: next.us, events: run.latestInstant.us === next.us ? run.latestInstant.events + 1 : 1 }
   return updateRunAfterEvent(run, event)
 }
@@ -146,8 +148,8 @@ export const advanceRunByOneEvent = (run: RunState, limitUs: number): TraceEvent
 }
 
 /**
- * Lets time pass until `toUs` without any event. The run ends if that is its end time. The caller must first have
- * performed everything that is due by `toUs`.
+ * Advances the simulated time to `toUs`, and ends the run if `toUs` is its end time. No events are processed, so the
+ * caller must first step through everything that is due by `toUs`.
  */
 export const idleRunUntil = (run: RunState, toUs: number): void => {
   idleUntil(run.world, toUs)

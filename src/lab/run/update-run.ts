@@ -30,17 +30,20 @@ const recordReachedGoals = (run: RunState, view: RunView): void => {
 }
 
 /**
- * Passes an event to the detectors. To save time, each detector says until when it has no use for events that only send
- * messages and set timers. An event that `isSkippable` is kept from the detector until then.
+ * Passes an event to the detectors.
+ *
+ * As an optimisation, a detector can opt out of routine events, in which a node only sends messages and sets timers. If
+ * `isRoutine` is true, the event is not passed to the detectors that have currently opted out.
  */
-const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isSkippable: boolean): void => {
+const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isRoutine: boolean): void => {
   const { constants, detectorStates, detectorSkipsUntilUs } = run
+  const isSkippable = isRoutine && !run.ended
   for (let i = 0; i < detectorSkipsUntilUs.length; i++) {
     if (isSkippable && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
     const detector = constants.detectors[i] as Detector
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // Skipping starts only after time 0, so that every detector sees the first later event. A node that crashed at 0
-    // counts as a fault only from then on, and a detector that skipped the event would overlook that fault.
+    // Do not let a detector opt out at time 0. Nodes are still starting then, so a crashed node is not yet reported as
+    // a fault. The detector must see the first event after time 0 in order to notice the crash.
     if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.allowsSkippingUntilUs?.(detectorStates[i]) ?? 0
   }
 }
@@ -75,10 +78,12 @@ export const endRun = (run: RunState): void => {
 export const updateRunAfterEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   const { lab, spec } = run.constants
   run.event = event
-  // Most events are routine. Such an event starts and completes no operation, so some of the work below is left out.
+  // In most events, a node only sends messages and sets timers. These routine events cannot affect the workloads or the
+  // history, so the `isRoutine` checks below save time by skipping those updates.
   const isRoutine = onlySendsAndSetsTimers(event)
   if (!isRoutine) run.workloadStates = workloadStatesAfterEvent(run.workloadStates, event, spec.seed)
-  if (event.cause.type === 'act' || event.cause.type === 'start') run.cachedHasActiveFault = undefined
+  const mayBeginOrEndFault = event.cause.type === 'act' || event.cause.type === 'start'
+  if (mayBeginOrEndFault) run.cachedHasActiveFault = undefined
   updateRunCounters(run.counters, event)
   if (!isRoutine && changesHistory(event)) {
     run.verdictCache = new Map()
@@ -86,8 +91,7 @@ export const updateRunAfterEvent = (run: RunState, event: TraceEvent): TraceEven
   }
   for (const node of nodesTouchedBy(event, run)) run.viewCache.delete(node)
   const view = new RunView(run)
-  // A detector's permission to skip events holds only until the run ends.
-  runDetectors(run, event, view, isRoutine && !run.ended)
+  runDetectors(run, event, view, isRoutine)
   run.linearizabilityCheck = linearizabilityCheckStateAfterEvent(run.linearizabilityCheck, event, view.history, lab)
   if (run.constants.collectsDisplayData) {
     run.story = storyAfterEvent(run, event)

@@ -32,8 +32,10 @@ class MissingMessageTracker {
   /** For each node that is down or paused, the index of the event that stopped it. */
   readonly #stopEventByNode = new Map<NodeId, number>()
   /**
-   * For each node, the indexes of the events in which a message to that node was lost. They become causes of the node's
-   * next timer event, which may be a timeout, and are then forgotten.
+   * For each node, the indexes of the events in which a message to that node was lost since a timer last fired there.
+   *
+   * The node's next timer might be a timeout that one of the lost messages would have prevented. The trace does not say
+   * what a timer was waiting for, so all these losses count as causes of that timer.
    */
   readonly #lossEventsByRecipient = new Map<NodeId, number[]>()
 
@@ -67,11 +69,8 @@ class MissingMessageTracker {
 }
 
 /**
- * The direct causes of each event, by index. Any event is caused by the previous event at the same node, and a delivery
- * also by the sending of its message.
- *
- * Two more rules explain timeouts. The loss of a message is caused by its sending and by the fault that stopped it. The
- * firing of a timer is caused by the recent losses of messages to its node, and by any crash or pause still in effect.
+ * Maps each event's index to the indexes of its direct causes: the previous event at the same node and, for a delivery,
+ * the sending of the message. `MissingMessageTracker` adds the causes of timeouts and of message losses.
  */
 const predecessors = (events: readonly TraceEvent[]): ReadonlyMap<number, readonly number[]> => {
   const lastEventOf = new Map<NodeId, number>()

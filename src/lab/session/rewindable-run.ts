@@ -11,10 +11,14 @@ interface Snapshot {
 }
 
 /**
- * The playback part of a `LabSession`: a run with snapshots to rewind to. Its own `run` and `lastIssuedCommand` are the
- * state at the playback position. Immutable: `seekRun` returns a new one.
+ * A run that can be moved forwards and backwards in time. It holds the current state (the playback position), and
+ * snapshots of other states to replay from. Immutable: `seekRun` returns a new `RewindableRun`.
  */
-export interface RewindableRun extends Snapshot {
+export interface RewindableRun {
+  /** The run's state at the playback position. */
+  readonly run: RunState
+  /** The latest of the learner's commands that has been added to `run`; null if there is none. */
+  readonly lastIssuedCommand: UndoStackEntry | null
   /** The events just before the playback position, oldest first; at most `MAX_RETAINED_EVENTS` of them. */
   readonly events: readonly TraceEvent[]
   /**
@@ -79,34 +83,34 @@ const isSnapshotValid = (commands: readonly UndoStackEntry[], { run, lastIssuedC
   if (lastIssuedCommand !== null && commands[lastIssuedCommand.stackIndex] !== lastIssuedCommand) return false
   const missingCommand = commandAfter(lastIssuedCommand, commands)
   if (missingCommand === undefined) return true
-  // The snapshot lacks a command, so it is valid only if that command is still to come. No command comes after the end
-  // of a run, not even one that is issued at the end time.
+  // Reject a snapshot of a finished run, because `missingCommand` can no longer be executed in that run.
   if (run.ended) return false
+  // Accept the snapshot only if it was taken before `missingCommand` was issued, so that a replay can still add the
+  // command at the right point.
   return missingCommand.atEventIndex >= run.world.nextIndex && missingCommand.atUs >= run.world.nowUs
 }
 
 /**
- * Returns the run moved to the state from which a seek starts to replay: either a snapshot or the current state. It is
- * the latest state before the seek's target that no undo or new command has invalidated.
- *
- * `LabSession.trace` needs a recent past to show. So if a rewind would keep fewer than `MIN_RETAINED_EVENTS` events,
- * the replay starts from an earlier snapshot and produces those events again.
+ * Chooses the state from which `seekRun` simulates forwards to its target, and returns `rewindable` set to that state.
+ * The choice is normally the latest valid snapshot at or before the target, or the current state if that is closer.
  */
-const moveToReplayStart = (
+const chooseReplayStart = (
   rewindable: RewindableRun,
   commands: readonly UndoStackEntry[],
-  isBeforeTarget: (snapshot: Snapshot) => boolean,
+  isAtOrBeforeTarget: (snapshot: Snapshot) => boolean,
 ): RewindableRun => {
   const snapshots = rewindable.snapshots.filter(snapshot => isSnapshotValid(commands, snapshot))
   const candidates = isSnapshotValid(commands, rewindable) ? [...snapshots, rewindable] : snapshots
   // The first snapshot is the start of the run. Always keep it, so that there is a state to replay from.
-  const start = latest(candidates.filter((snapshot, i) => i === 0 || isBeforeTarget(snapshot)))
+  const start = latest(candidates.filter((snapshot, i) => i === 0 || isAtOrBeforeTarget(snapshot)))
   if (start === rewindable) return { ...rewindable, snapshots }
   const index = eventCountOf(start)
   const events = rewindable.events.filter(event => event.index < index)
   const hasEnoughEvents =
     events.length >= Math.min(MIN_RETAINED_EVENTS, index) && (index === 0 || events.at(-1)?.index === index - 1)
   if (hasEnoughEvents) return { ...start, events, snapshots }
+  // Start from an earlier snapshot, so that the replay refills `events`. Snapshots store no events, and the screen
+  // needs the last `MIN_RETAINED_EVENTS` of them to show recent traffic.
   const earlier = snapshots.filter((snapshot, i) => i === 0 || eventCountOf(snapshot) <= index - MIN_RETAINED_EVENTS)
   return { ...latest(earlier), events: [], snapshots }
 }
@@ -117,39 +121,43 @@ export interface SeekTarget {
   readonly us: number
   /** The seek stops once the run has had this many events. */
   readonly eventCount?: number
+  /** Called before each step of the simulation. The seek stops as soon as this returns true. */
   shouldStop?(run: RunState): boolean
 }
 
 /**
- * Moves the playback position forwards or backwards to the target, by simulating from a snapshot. `commands` holds
- * every command that the learner has issued and not undone. Each is added to the run at the event index where it was
- * issued.
+ * Moves the playback position forwards or backwards to a `SeekTarget`. To go backwards, it restores an earlier snapshot
+ * and simulates forwards from there.
+ *
+ * `commands` holds every command that the learner has issued and not undone. The simulation repeats each command at the
+ * point where the learner issued it.
  */
 export const seekRun = (
   rewindable: RewindableRun,
   commands: readonly UndoStackEntry[],
   { eventCount: targetCount = Number.POSITIVE_INFINITY, shouldStop = () => false, ...target }: SeekTarget,
 ): RewindableRun => {
-  const us = Math.max(0, target.us)
-  const isBeforeTarget = (snapshot: Snapshot): boolean =>
-    snapshot.run.world.nowUs <= us && eventCountOf(snapshot) <= targetCount
-  const start = moveToReplayStart(rewindable, commands, isBeforeTarget)
-  const events = [...start.events]
-  const snapshots = [...start.snapshots]
-  const untilUs = Math.min(us, start.run.constants.untilUs ?? us)
-  let { lastIssuedCommand } = start
+  const targetUs = Math.max(0, target.us)
+  const isAtOrBeforeTarget = (snapshot: Snapshot): boolean =>
+    snapshot.run.world.nowUs <= targetUs && eventCountOf(snapshot) <= targetCount
+  const replayStart = chooseReplayStart(rewindable, commands, isAtOrBeforeTarget)
+  const events = [...replayStart.events]
+  const snapshots = [...replayStart.snapshots]
+  const stopUs = Math.min(targetUs, replayStart.run.constants.untilUs ?? targetUs)
+  let { lastIssuedCommand } = replayStart
   // During playback, most frames fall between two events. Only the time changes, so the run needs no deep copy.
-  const onlyTimeChanges = commandAfter(lastIssuedCommand, commands) === undefined && !isAnythingDue(start.run, untilUs)
-  const run = onlyTimeChanges ? { ...start.run, world: { ...start.run.world } } : copyRun(start.run)
+  const onlyTimeChanges =
+    commandAfter(lastIssuedCommand, commands) === undefined && !isAnythingDue(replayStart.run, stopUs)
+  const run = onlyTimeChanges ? { ...replayStart.run, world: { ...replayStart.run.world } } : copyRun(replayStart.run)
   while (run.world.nextIndex < targetCount && !shouldStop(run)) {
     const nextCommand = commandAfter(lastIssuedCommand, commands)
-    if (nextCommand !== undefined && nextCommand.atEventIndex === run.world.nextIndex && nextCommand.atUs <= untilUs) {
+    if (nextCommand !== undefined && nextCommand.atEventIndex === run.world.nextIndex && nextCommand.atUs <= stopUs) {
       scheduleCommand(run, nextCommand.command)
       lastIssuedCommand = nextCommand
     }
-    const event = stepRun(run, untilUs)
+    const event = stepRun(run, stopUs)
     if (event === 'nothing-due') {
-      if (us !== Number.POSITIVE_INFINITY) idleRunUntil(run, untilUs)
+      if (targetUs !== Number.POSITIVE_INFINITY) idleRunUntil(run, stopUs)
       break
     }
     if (event === 'stepped-without-event') continue

@@ -62,8 +62,11 @@ const escapeField = (text: string): string =>
 const unescapeField = (text: string): string => decodeURIComponent(text.replaceAll('~', ' '))
 
 /**
- * Escapes a lab id if necessary, and marks an escaped id with the prefix `?`. An id without the prefix is read
- * literally, because older run codes hold unescaped paths, which may contain `%` or `~`.
+ * Escapes a lab's id for use in a run code. The id may be a file path: `my lab.yaml` becomes `?my~lab.yaml`. The prefix
+ * `?` is added only if escaping changed the id.
+ *
+ * The prefix tells the parser to unescape the id. Earlier releases did not escape ids, so without the prefix the parser
+ * could not tell whether `~` stands for a space or for itself.
  */
 const escapeLabId = (id: string): string => (escapeField(id) === id ? id : `?${escapeField(id)}`)
 

@@ -6,10 +6,11 @@ import { runLab } from '../run/run-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 
 /**
- * Whether a finding would still stand if its run had gone on for longer. A run can reach its end time while replicas
- * are still repairing themselves. A write that looks lost might then yet turn up, and its finding is not `final`.
+ * Whether a finding is certain enough to count as reproduced. A finding that is not `final` normally does not count: a
+ * write may look lost only because the run ended while the replicas were still repairing themselves.
  *
- * `unacked-but-kept` stands even if it is not `final`, because the write has already taken effect.
+ * The exception is `unacked-but-kept`, an unacknowledged write that took effect anyway. Its detector withholds `final`
+ * in case the replicas lose the write later, but the write has taken effect either way.
  */
 export const isConclusiveFinding = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 

@@ -29,7 +29,10 @@ export interface SamplingTable {
   readonly deltas: Float64Array
 }
 
-/** Stands in `SamplingTable.startValues` for an interval that is too curved to interpolate. */
+/**
+ * A marker in `SamplingTable.startValues`. It means that a straight line approximates the inverse CDF too poorly in
+ * this interval of probabilities, so samples there must be computed exactly.
+ */
 const NOT_LINEAR = Number.NaN
 const MAX_WORD = 0xffffffff
 

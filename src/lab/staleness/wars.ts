@@ -42,7 +42,7 @@ export interface WarsModel {
 /** The tables for sampling one replica's write, acknowledgement, read and response latencies. */
 type LatencyTables = { readonly [leg in keyof WarsLatencies]: SamplingTable }
 
-const tablesOf = ({ replicas }: WarsModel): readonly LatencyTables[] => {
+const samplingTablesOf = ({ replicas }: WarsModel): readonly LatencyTables[] => {
   const tables = new Map<DurationDistributionMs, SamplingTable>()
   const tableOf = (distribution: DurationDistributionMs): SamplingTable => {
     const table = tables.get(distribution) ?? createSamplingTable(distribution)
@@ -72,8 +72,11 @@ const rankOf = (values: Float64Array, index: number): number => {
 const chooseReplica = (word: number, count: number): number => Math.floor((word / 0x100000000) * count)
 
 /**
- * Runs `count` Monte Carlo trials, each of one write and one read. A trial depends only on the seed and the trial's
- * number, so batches of any size can be merged.
+ * Estimates how stale a quorum store's reads are, by running `count` Monte Carlo trials of one write and one read. The
+ * method is the WARS model (Write, Ack, Read and reSponse latencies) of Bailis et al., described at the top of this
+ * file.
+ *
+ * A trial depends only on the seed and the trial's number, so batches of any size can be merged.
  */
 export const runStalenessTrials = (
   model: WarsModel,
@@ -83,12 +86,12 @@ export const runStalenessTrials = (
 ): StalenessTrialResults => {
   const { r, w, interDataCentreMs } = model
   const n = model.replicas.length
-  const tables = tablesOf(model)
+  const tablesByReplica = samplingTablesOf(model)
   const freshCountByDelay = READ_DELAYS_MS.map(() => 0)
   const freshAfterMs = createLatencyHistogram()
   const readMs = createLatencyHistogram()
   const writeMs = createLatencyHistogram()
-  const words = new Uint32Array(4)
+  const randomWords = new Uint32Array(4)
   // Each trial has its own sequence of random numbers (a substream). The sequence is identified by the trial's number,
   // split into two 32-bit words.
   const substream = { hi: 0, lo: 0 }
@@ -102,23 +105,23 @@ export const runStalenessTrials = (
     let replicaLocalToWriter = -1
     let replicaLocalToReader = -1
     if (interDataCentreMs > 0) {
-      // Each coordinator shares a data centre with a random replica. One draw fills `words`, and so serves both. It is
-      // draw number `n` of the trial, because the loop below uses draws 0 to `n - 1`.
-      sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, n, words)
-      replicaLocalToWriter = chooseReplica(words[0] as number, n)
-      replicaLocalToReader = chooseReplica(words[1] as number, n)
+      // Place the writer's coordinator and the reader's coordinator each in the data centre of a random replica. Use
+      // position `n` of the trial's random sequence, because positions 0 to `n - 1` give the replicas' latencies.
+      sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, n, randomWords)
+      replicaLocalToWriter = chooseReplica(randomWords[0] as number, n)
+      replicaLocalToReader = chooseReplica(randomWords[1] as number, n)
     }
     for (let i = 0; i < n; i++) {
-      const replicaTables = tables[i] as LatencyTables
+      const tables = tablesByReplica[i] as LatencyTables
       const toWriterMs = i === replicaLocalToWriter ? 0 : interDataCentreMs
       const toReaderMs = i === replicaLocalToReader ? 0 : interDataCentreMs
-      sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, i, words)
-      writeArrivalMs[i] = sampleDurationMs(replicaTables.write, words[0] as number) + toWriterMs
+      sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, i, randomWords)
+      writeArrivalMs[i] = sampleDurationMs(tables.write, randomWords[0] as number) + toWriterMs
       ackArrivalMs[i] =
-        (writeArrivalMs[i] as number) + sampleDurationMs(replicaTables.acknowledgement, words[1] as number) + toWriterMs
-      readArrivalMs[i] = sampleDurationMs(replicaTables.read, words[2] as number) + toReaderMs
+        (writeArrivalMs[i] as number) + sampleDurationMs(tables.acknowledgement, randomWords[1] as number) + toWriterMs
+      readArrivalMs[i] = sampleDurationMs(tables.read, randomWords[2] as number) + toReaderMs
       responseArrivalMs[i] =
-        (readArrivalMs[i] as number) + sampleDurationMs(replicaTables.response, words[3] as number) + toReaderMs
+        (readArrivalMs[i] as number) + sampleDurationMs(tables.response, randomWords[3] as number) + toReaderMs
     }
     let writeReturnedMs = 0
     for (let i = 0; i < n; i++) if (rankOf(ackArrivalMs, i) === w - 1) writeReturnedMs = ackArrivalMs[i] as number

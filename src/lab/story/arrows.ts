@@ -35,28 +35,31 @@ export const arrowsOfEvent = ({ cause, effects }: TraceEvent): readonly StoryArr
 }
 
 /**
- * A reply that a server passes on, as when a shop tells Alice what the bank has answered. `incoming` is the arrow from
- * the bank to the shop, ready to be drawn. `outgoing` is the shop's message to Alice, and serves only to find the story
- * line that gets the arrow.
+ * A reply that a server received and then forwarded. For example, a client calls server A, A calls server B, and A
+ * forwards B's reply to the client.
+ *
+ * The story has only one sentence for the whole reply, when the client receives it. This record links the two hops, so
+ * that the sequence diagram can draw both beside that sentence.
  */
 export interface RelayedReply {
+  /** The arrow for the reply that the server received (B to A). */
   readonly incoming: StoryArrow
+  /** The message in which the server forwarded the reply (A to the client). */
   readonly outgoing: MessageRecord
 }
 
 /**
- * How many replies that servers have passed on a story remembers. The number is a rough choice that bounds the story's
- * size. An entry is needed only until its reply reaches the client and gets a story line. If it is forgotten earlier,
- * that line lacks the arrow of the previous hop.
+ * The maximum length of `Story.relayedReplies`, a rough choice that bounds memory use. If a reply is evicted before it
+ * reaches the client, the sequence diagram shows only the reply's last hop.
  */
 const MAX_RELAYED_REPLIES = 24
 
 /**
- * The replies that servers have passed on, including those of this event. A reply's story line uses them to show its
- * previous hop too, such as from the bank to the shop that answers Alice. Only the latest `MAX_RELAYED_REPLIES` are
- * kept. Returns `relayed` itself if the event passes on no reply.
+ * Returns `relayed` plus any reply that a server forwards in this event, keeping only the latest `MAX_RELAYED_REPLIES`.
+ * A server forwards a reply if it receives one and at once sends a reply for the same operation. Returns the same array
+ * if there is nothing to add.
  */
-export const relayedRepliesAfterEvent = (
+export const withNewRelayedReplies = (
   relayed: readonly RelayedReply[],
   { cause, effects }: TraceEvent,
 ): readonly RelayedReply[] => {

@@ -2,12 +2,12 @@ import type { FindingName } from '../../check/finding.ts'
 import type { Operation, Outcome } from '../../kernel/operation.ts'
 
 /**
- * The story's default sentence templates, which a lab can override. An operation uses the template for its kind (`asks
- * write`), or else the general one (`asks`). An empty template means that the event is not narrated, unless the lab
- * gives it a sentence.
+ * The default templates for the sentences of the story, keyed by what happened. A lab file can override any of them. An
+ * empty template leaves the event out of the story. A specific key (`asks write`) takes precedence over a general key
+ * (`asks`).
  *
- * `{gets|get}` chooses the singular or the plural, to agree with the placeholder before it. `{at}` is the server to
- * which the client sends the request. If no message was sent, it is the server that the client is attached to.
+ * `{at}` is the server that the client asks. `{gets|get}` is a singular|plural choice that agrees with the preceding
+ * placeholder: "Alice gets", but "Alice and Bob get".
  */
 export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   'asks read': '{client} asks {at} for {key}',
@@ -21,9 +21,10 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   answered: '{client} {gets|get} an OK',
   refused: '{client} {gets|get} a no',
   unanswered: '{client} {gives|give} up without an answer',
-  // A server forwards a request to another server.
+  // For a server that forwards a request to another server. Empty, so not narrated unless a lab supplies a template.
   'passes on': '',
-  // A fault or repair happens some time after its command, as when a pause ends by itself (`after resume`).
+  // The `after` keys are for delayed faults and repairs. For example, if a key press schedules a crash for 1 s later,
+  // `after crash` narrates that crash. Empty, so not narrated unless a lab supplies a template.
   'after crash': '',
   'after restart': '',
   'after pause': '',

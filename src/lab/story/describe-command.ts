@@ -91,15 +91,17 @@ export const describeCommand = (command: Command): string => {
 }
 
 /**
- * Like `describeCommand`, but describes the press of a keyboard key by the first command that the key runs. The key's
- * label from the lab file is used instead in two cases: the key cycles a knob, or its command is a client's request,
- * for which `describeCommand` has only script syntax.
+ * Describes a command for the learner, like `describeCommand`, but says what a key press does instead of naming the
+ * key. For example, the press of a key that is bound to `crash(n1)` is described as `crash n1`. If the key runs several
+ * commands, only the first is described.
  */
 export const describeCommandExpandingKeyPress = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)
   const pressed = labKeyBindingOf(lab, command)
   const first = pressed?.commands[0]?.do
   if (first !== undefined && first.verb !== 'request') return describeCommand(first)
+  // Use the label from the lab file if the key changes a knob or sends a client's request. `describeCommand` would
+  // print a request in script syntax, which is harder to read than the label.
   const keyOrKnob = pressed ?? lab.knobs.find(({ key }) => key === command.key)
   return keyOrKnob?.label ?? `key ${command.key}`
 }

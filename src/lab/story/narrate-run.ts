@@ -66,8 +66,8 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
   const { lab } = run.constants
   const key = labKeyBindingOf(lab, command)
   const description = key?.label ?? describeCommand(command)
-  // Only the commands that the learner issues during the run get a sentence with "You". Those that the run began with,
-  // from the lab's script or from its inputs, do not.
+  // Start the sentence with "You" only if the learner issued the command, rather than a script. Compare by identity,
+  // because the learner may issue a command that is equal to a scripted command.
   const isByLearner = ![...lab.script, ...run.constants.commands].some(scripted => scripted.do === command)
   const defaultText = isHealOfAllLinks(command)
     ? 'The network is repaired'

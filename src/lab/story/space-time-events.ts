@@ -46,7 +46,9 @@ const spaceTimeEventsOfTraceEvent = (
     ({ message }) => showBackgroundTraffic || message === undefined || !isBackgroundTraffic(message.info),
   )
   if (cause.type === 'act') return shown
-  // The first label goes to the first of `shown`, and so on. Each extra label becomes a `local` event.
+  // Attach the protocol's labels, such as vector timestamps, to the diagram's events. A label does not say which send
+  // or receipt it describes, so pair them by position. This assumes that a protocol with labels sends no background
+  // traffic. A label that is left over gets a `local` event of its own.
   const labelled = effects
     .flatMap(eventLabelsOf)
     .map((label, i): SpaceTimeEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))

@@ -9,8 +9,8 @@ import {
   createStoryArrow,
   isAmongArrows,
   type RelayedReply,
-  relayedRepliesAfterEvent,
   type StoryArrow,
+  withNewRelayedReplies,
   withPreviousHops,
 } from './arrows.ts'
 import { FINDING_SENTENCE_TEMPLATES, outcomeNameOf } from './default-sentences.ts'
@@ -255,9 +255,11 @@ const MAX_ARROWS_PER_LINE = 8
 const MAX_LIST_SPAN_US = 50_000
 
 /**
- * Merges `entry` into the preceding entry `last`, or returns null if that is not possible. Both must have the same
- * template. Identical entries become a repetition. Entries of the kind `lost` or `machine` may also differ in one
- * placeholder, whose values are then listed: `n1 cannot reach n3, n4 and n5`.
+ * Merges a new sentence (`entry`) into the story's previous sentence (`last`), or returns null if they must stay
+ * separate. Sentences about commands, faults and findings are never merged here.
+ *
+ * An exact repeat only increments `last.times`. Two sentences about lost messages or about what nodes do may also
+ * differ in one placeholder: `n1 cannot reach n3` and `n1 cannot reach n4` become `n1 cannot reach n3 and n4`.
  */
 const mergeEntries = (last: StoryEntry, entry: NewEntry, event: TraceEvent): StoryEntry | null => {
   if (last.template !== entry.template || last.kind === 'action' || last.kind === 'finding') return null
@@ -336,12 +338,13 @@ const withEntry = (entries: readonly StoryEntry[], entry: NewEntry, event: Trace
 }
 
 /**
- * Adds the sentences for an event to the story. Each sentence comes with arrows: the messages that the sequence diagram
- * draws beside it, each only once. Returns the same object if the event changes nothing.
+ * Returns the story with the sentences for an event added, one `StoryEntry` per sentence. An entry also lists the
+ * messages to draw as arrows beside its sentence. Returns the same object if the event changes nothing.
  */
 export const narrateEvent = (story: Story, event: TraceEvent, context: StoryContext): Story => {
   let { entries } = story
   for (const entry of entriesOf(event, context)) {
+    // Skip a message loss that was narrated recently. Otherwise every retransmission would repeat the sentence.
     if (isRepeatedLoss(entries, entry)) continue
     // A message that turns out to be lost must no longer be drawn as arriving.
     entries = withoutLostArrows(entries, entry)
@@ -349,7 +352,7 @@ export const narrateEvent = (story: Story, event: TraceEvent, context: StoryCont
     const arrows = entry.kind === 'completion' ? withPreviousHops(entry.arrows, story.relayedReplies) : entry.arrows
     entries = withEntry(entries, withoutRepeatedArrows(entries, { ...entry, arrows }), event)
   }
-  const relayed = relayedRepliesAfterEvent(story.relayedReplies, event)
+  const relayed = withNewRelayedReplies(story.relayedReplies, event)
   return entries === story.entries && relayed === story.relayedReplies
     ? story
     : { ...story, entries, relayedReplies: relayed }

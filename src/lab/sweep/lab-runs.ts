@@ -128,11 +128,11 @@ export const mergeLabSweepResults = (a: LabSweepResults, b: LabSweepResults): La
 }
 
 /**
- * How often a finding or a verdict occurred in a sweep. The field names of this type and its subtypes are keys in the
- * JSON output of `netsplit sweep`.
+ * How often an outcome, such as a stale read or a non-linearizable history, occurred in a sweep. The field names of
+ * this type and its subtypes are keys in the JSON output of `netsplit sweep`.
  */
 export interface ProportionOfRuns {
-  /** The number of runs that had the finding or the verdict. */
+  /** The number of runs in which the outcome being counted, such as a stale read, occurred. */
   readonly runs: number
   /** `runs` as a fraction of all runs. */
   readonly p: number
@@ -140,7 +140,7 @@ export interface ProportionOfRuns {
   readonly lo: number
   /** The upper end of the 95 % confidence interval of `p`. */
   readonly hi: number
-  /** A seed that reproduces the finding or the verdict: the lowest that had it. Null if no run had it. */
+  /** The lowest seed that reproduces the outcome. Null if it occurred in no run. */
   readonly seed: number | null
 }
 
@@ -154,15 +154,17 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): Prop
 export interface ProportionOfRunsWithFinding extends ProportionOfRuns {
   readonly finding: FindingName
   /**
-   * Whether the finding breaks the promise of strong consistency, as a stale read does and a false suspicion does not.
-   * Every lab is measured against that same promise, even an eventually consistent one.
+   * True if this kind of finding cannot occur in a correct, linearizable database (see
+   * `isRuledOutByStrongConsistency`). The value does not depend on the lab. The field's name is fixed by the JSON
+   * output of `netsplit sweep`.
    */
   readonly breaksPromise: boolean
 }
 
 /**
- * For every kind of finding, such as a stale read, the proportion of runs in which it occurred, even if that is 0. Each
- * entry also says whether its finding breaks the promise of strong consistency, whichever protocol the lab uses.
+ * For every kind of finding, such as a stale read, the proportion of a sweep's runs in which it occurred. Kinds that
+ * never occurred are included. The entries appear unchanged in the JSON output of `netsplit sweep`, so their field
+ * names are fixed.
  */
 export const proportionsOfFindings = ({ count, findings }: LabSweepResults): readonly ProportionOfRunsWithFinding[] =>
   allDetectors.map(({ name }) => ({

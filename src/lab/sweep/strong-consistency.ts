@@ -26,9 +26,9 @@ const IS_RULED_OUT_BY_STRONG_CONSISTENCY: { readonly [name in FindingName]: bool
 }
 
 /**
- * Whether a correct, strongly consistent database never shows this kind of finding. Such a database gives linearizable
- * answers, so it has no `stale-read`. It is also sound inside, so it has no `split-brain`, not even one that happens to
- * leave every answer right.
+ * Whether this kind of finding would be a bug in a database that claims strong consistency. That covers answers that
+ * are not linearizable (`stale-read`), and safety violations that can lead to wrong answers, such as two leaders that
+ * both serve requests (`split-brain`).
  */
 export const isRuledOutByStrongConsistency = (finding: FindingName): boolean =>
   IS_RULED_OUT_BY_STRONG_CONSISTENCY[finding]

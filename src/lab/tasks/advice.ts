@@ -27,15 +27,15 @@ interface SolutionPress {
 }
 
 /**
- * The key presses of the goal's solution, in order. Null if the learner could not repeat the solution by following
- * them. That is so if a press has no fixed time, or if the solution also needs a command that is not a key press. Such
- * a command is no obstacle if the session already has it.
+ * The key presses of the goal's solution, in order. Returns null if the learner could not reproduce the solution just
+ * by pressing keys at fixed times.
  */
 const solutionPressesOf = ({ solution }: Goal, { commands }: LabSession): readonly SolutionPress[] | null => {
   const presses: SolutionPress[] = []
   let lastUs: number | null = null
   const existing = new Set(commands.map(command => JSON.stringify(command)))
   for (const { do: command, when } of solution.commands) {
+    // Skip a command that is already scheduled in the learner's run, because the learner does not have to issue it.
     if (command.verb !== 'key' && existing.has(JSON.stringify({ do: command, when }))) continue
     if (command.verb !== 'key' || when.type !== 'at') return null
     presses.push({ key: command.key, waitUs: lastUs === null ? 0 : when.atUs - lastUs })
@@ -117,7 +117,8 @@ const adviceForKnobs = (goal: Goal, { lab, settings }: LabSession, keys: readonl
 export const adviceForGoal = (goal: Goal, session: LabSession, offeredKeys: readonly string[]): GoalAdvice | null => {
   const presses = solutionPressesOf(goal, session)
   if (presses === null) return null
-  // A knob that the solution changes during the run is left to the advice on key presses below.
+  // Exclude the knobs whose keys the solution presses during the run. Otherwise, once the learner had pressed one of
+  // those keys, `adviceForKnobs` would tell them to set the knob back to its starting value.
   const keysOutsideSolution = offeredKeys.filter(key => !presses.some(press => press.key === key))
   const knobAdvice = adviceForKnobs(goal, session, keysOutsideSolution)
   if (knobAdvice !== null) return knobAdvice
@@ -128,10 +129,12 @@ export const adviceForGoal = (goal: Goal, session: LabSession, offeredKeys: read
     learnerPresses.map(({ key }) => key),
   )
   const lastUs = learnerPresses.at(-1)?.atUs
-  // If the remaining presses fail, the learner may have mistimed a key and need to redo it. So go back through the
-  // solution, one press at a time. Labs with workloads skip this, because the extra simulations would make the screen
-  // slow to respond.
+  // Do not try repeating earlier presses if the lab has workloads (clients that send requests continuously). Each try
+  // is a whole simulation, and simulating all those requests would make the screen slow to respond.
   const mayRedoPresses = lastUs !== undefined && session.lab.workloads.length === 0
+  // Look for a sequence of presses that reaches the goal when simulated, starting with the `remaining` presses. The
+  // learner may have mistimed an earlier press, so also try repeating presses: if the solution is a, b, c and only c
+  // remains, try [c], then [b, c], then [a, b, c].
   const suffixes = presses.map((_, i) => presses.slice(-1 - i))
   const longerSuffixes = mayRedoPresses ? suffixes.filter(suffix => suffix.length > remaining.length) : []
   for (const candidate of [remaining, ...longerSuffixes]) {

@@ -158,9 +158,9 @@ const naiveAttempts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // A user's puzzle that is older than the check 'pressing each switch once' must remain valid. Explanations (`why`
-    // in the lab file) came in with that check, so only a puzzle that has one is known to be new enough. The price is
-    // that a new puzzle without an explanation escapes the check too.
+    // Apply the check 'pressing each switch once' only to puzzles that have an explanation, so that users' existing
+    // puzzles stay valid. The check and explanations were introduced together, so a puzzle without an explanation may
+    // have been written before the check existed.
     const mayPredateCheck = puzzle.explanation === null
     const once = mayPredateCheck ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {

@@ -6,15 +6,17 @@ export const nextKnobValue = ({ values }: Knob, current: string | undefined): st
   values[(values.findIndex(({ name }) => name === current) + 1) % values.length]?.name
 
 /**
- * Sets each knob to the last value in its list, which is usually the strongest. This roughly imitates a learner who
- * turns everything on.
+ * The settings in which every knob has the last value in its list, which usually means that its feature is fully on.
+ * Validation uses these settings to check that a learner cannot solve a puzzle or goal just by turning everything on.
  */
 export const settingsAtLastListedValues = (knobs: readonly Knob[]): KnobSettings =>
   Object.fromEntries(knobs.map(({ name, values, initial }) => [name, values.at(-1)?.name ?? initial]))
 
 /**
- * The settings after the learner has pressed every knob's key once. A press selects the knob's next value, wrapping
- * round after the last. A knob starts at its value in `from`, or else at its initial value.
+ * The settings after one press of every knob's key, which selects each knob's next value. Validation uses these
+ * settings to check that a learner cannot solve a puzzle or goal just by trying every key once.
+ *
+ * A knob starts at its value in `from`, or else at its initial value.
  */
 export const settingsAfterPressingEachKnob = (knobs: readonly Knob[], from: KnobSettings = {}): KnobSettings =>
   Object.fromEntries(

@@ -51,7 +51,7 @@ export const predictionDefinitionErrors = (lab: Lab, prediction: PredictionQuest
   const reasons = options.flatMap(({ say, rightWhen }) =>
     rightWhen === null ? [] : [`"${say}": ${explainUnmetCondition(rightWhen, run)}`],
   )
-  // These sentences call an option's `rightWhen` its truth, because the lab file's key for it is `truth`.
+  // In the messages below, "truth" is the YAML key that holds an option's `rightWhen` condition.
   const sentence =
     reasons.length === 0
       ? `no option of the prediction ${id} says what is true of its run. Give the right one a truth.`

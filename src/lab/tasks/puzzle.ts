@@ -82,16 +82,18 @@ export const explainKnownMistake = (
       ...lab.knobs.map(({ name, initial }) => settings[name] ?? initial),
       ...timedKeyPressesIn(commands).map(({ key }) => key),
     ].join()
-  // For each key press, whether simulated time passed before it. How much time does not matter.
+  // For each key press, whether simulated time passed since the previous press (or since the lab opened). Pressing two
+  // keys at once and a third key a second later gives "false,false,true".
   const waitPatternOf = ({ commands }: PuzzleMoves): string =>
     timedKeyPressesIn(commands)
       .map(({ atUs }, index, all) => atUs - (all[index - 1]?.atUs ?? lab.openAtMs * 1000) > SIMULTANEOUS_US)
       .join()
-  // A wrong attempt may differ from the solution only in timing. The solution is listed too, without an explanation, so
-  // that a learner who nearly copied it is not told about a mistake that they did not make.
+  // Compare the learner's moves with the solution too, because one of the author's `wrongAttempts` may differ from the
+  // solution only in timing. If the moves match the solution, `because: null` makes this function report no mistake.
   const knownAttempts = [{ ...solution, because: null }, ...wrongAttempts]
   const similar = knownAttempts.filter(attempt => settingsAndKeysOf(attempt) === settingsAndKeysOf(moves))
-  // Attempts with the same settings and keys can still be told apart by where they wait.
+  // If several known attempts have the learner's settings and keys, narrow them down by timing: keep the attempts that
+  // let time pass before the same key presses as the learner did.
   const [match, secondMatch] =
     similar.length > 1 ? similar.filter(attempt => waitPatternOf(attempt) === waitPatternOf(moves)) : similar
   return secondMatch === undefined ? (match?.because ?? null) : null

@@ -15,7 +15,7 @@ import { goalPartStates } from './goal-parts.ts'
 /** Findings that their detector may report and later retract, because they depend on whether a write survives. */
 const TENTATIVE_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
 /** Measures that count events, so their `sum` can only grow during a run. */
-const COUNT_MEASURES: readonly MeasureExpression['name'][] = [
+const MEASURES_WITH_MONOTONIC_SUM: readonly MeasureExpression['name'][] = [
   'operations',
   'ok',
   'fail',
@@ -28,14 +28,17 @@ const COUNT_MEASURES: readonly MeasureExpression['name'][] = [
   'elections',
   'stale-reads',
 ]
-/** Measures whose samples never shrink or disappear, so their `max` can only grow during a run. */
-const SAMPLED_MEASURES: readonly MeasureExpression['name'][] = ['latency', 'attempts', 'staleness']
+/**
+ * Measures whose `max` never decreases during a run, such as the highest latency so far. The list need not be complete:
+ * omitting a measure only means that a failed goal is not detected before the run ends.
+ */
+const MEASURES_WITH_MONOTONIC_MAX: readonly MeasureExpression['name'][] = ['latency', 'attempts', 'staleness']
 
 /** Whether the measure's value can only grow as the run goes on. */
 const isMonotonic = (expression: MeasureExpression): boolean =>
   selectedStatisticOf(expression) === 'sum'
-    ? COUNT_MEASURES.includes(expression.name)
-    : selectedStatisticOf(expression) === 'max' && SAMPLED_MEASURES.includes(expression.name)
+    ? MEASURES_WITH_MONOTONIC_SUM.includes(expression.name)
+    : selectedStatisticOf(expression) === 'max' && MEASURES_WITH_MONOTONIC_MAX.includes(expression.name)
 
 /** Whether the condition is certain to keep the value `truth` from now on. Conservative: false when unsure. */
 const isPermanently = (truth: boolean, c: Condition, context: ConditionContext): boolean => {

@@ -36,15 +36,12 @@ import { timerSubject, usToDelay } from '../shared/timer.ts'
 import { type ApiCall, type ApiMessage, type ApiReply, describeApiMessage } from './messages.ts'
 
 /**
- * The options of a client that loads web pages, each made of `items` data items. The names are keys in lab files. Two
- * need a word more:
- *
- * - `atHand` means that the data is local, as in a program without a network. It is the baseline for remote calls.
- * - `coarse` means one coarse-grained call per web page. So does `itemsPerCall: 0`, but only `coarse` still does if the
- *   items are `chained`, because the server then follows the chain itself.
+ * The options of `apiClient`, a simulated client that loads a web page by fetching the page's data items from an API.
+ * The option names are keys in lab files.
  */
 export const apiClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The servers that the client may call; it uses the first.' }),
+  // A program without a network, as the baseline against which remote calls are compared.
   atHand: booleanOption({ default: false, doc: 'The client keeps all data in local memory and makes no calls.' }),
   items: numberOption({ integer: true, min: 1, default: 1, doc: 'How many items a page has.' }),
   itemsPerCall: numberOption({
@@ -58,6 +55,7 @@ export const apiClientOptions = defineOptions({
     default: false,
     doc: 'Each item names the next, so the client can only ask for one after the other.',
   }),
+  // Unlike `itemsPerCall: 0`, this option needs only one call even if each item names the next (`chained`).
   coarse: booleanOption({
     default: false,
     doc: 'The client makes one call per page, and the server collects the items.',
@@ -107,8 +105,8 @@ type PendingOperation = {
   readonly key: string
   readonly input: Json
   /**
-   * How many data items (the records that make up one web page) to request from the API. It is 0 for a read of cached
-   * or local data. A write fetches nothing, but counts as 1 item so that it makes exactly one call.
+   * How many data items the operation must request from the server, or 0 for a read of cached or local data. For a
+   * write this is 1, because `sendCalls` sends calls only while items remain, and a write needs exactly one call.
    */
   readonly itemsToFetch: number
   phase: 'connecting' | 'fetching' | 'processing'
@@ -141,8 +139,8 @@ type ApiClientMemory = {
   cpuBusyUntilNs: number
 }
 /**
- * `read:<op>` fires when the client's CPU has finished its work for the operation `op`, and completes `op`. Here "read"
- * means parsing the replies, so a write has this timer too.
+ * The timer that completes an operation once the client's CPU has finished reading the server's replies. The
+ * operation's id follows the colon.
  */
 type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
@@ -181,16 +179,17 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
 }
 
 /**
- * How many of a web page's items an operation reads from the client's own memory. That is all of them if the page is
- * cached or the data is local (option `atHand`), and normally none if the page is fetched.
+ * How many data items an operation reads from the client's own memory, for calculating its CPU time. Every item that is
+ * not fetched from the server counts. A cache hit has an `itemsToFetch` of 0, so all `items` count.
  */
 const countItemsReadFromMemory = (
-  { atHand, items }: ApiClientConfig,
+  { atHand: isAllDataLocal, items }: ApiClientConfig,
   { kind, itemsToFetch }: PendingOperation,
 ): number => {
   if (kind === 'write') return 0
-  // A knob may raise `items` while a read is fetching. The added items are not fetched, so they count here too.
-  return atHand ? items : Math.max(0, items - itemsToFetch)
+  if (isAllDataLocal) return items
+  // Clamp at 0, because the learner may lower the option `items` while a read is in progress.
+  return Math.max(0, items - itemsToFetch)
 }
 
 /**
