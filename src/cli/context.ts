@@ -75,8 +75,8 @@ export const createCommandContext = (
 }
 
 /**
- * Throws UsageError if the tutor cannot be shown. Without a terminal, the message suggests `alternative`, which should
- * work without one. On a terminal whose TERM is "dumb", it says how to get the screen as plain text instead.
+ * Throws UsageError unless `io` is a terminal that can show the full-screen tutor. `alternative` is the advice that the
+ * error gives to a user who has no terminal at all.
  */
 export const requireTerminal = (command: string, io: Io, alternative = 'try netsplit list or netsplit run'): void => {
   if (!io.interactive) throw new UsageError(`netsplit ${command} ${describeMissingTerminal(io, alternative)}`)

@@ -77,20 +77,22 @@ export const loadNamesOfAllLabs = async (course: Course): Promise<readonly strin
 }
 
 /**
- * Throws UsageError unless the argument names a known lab, or looks like a run code or a lab file. It does not read the
- * code or the file.
+ * Validates a command's lab argument, and throws UsageError if the argument is an unknown lab name. A run code or the
+ * path of a lab file is accepted without being read.
  */
 export const requireLab = async (argument: string, course: Course): Promise<void> => {
   if (looksLikeRunCode(argument) || looksLikeLabFilePath(argument)) return
-  // The first release's introduction is no longer a lesson, so no list has its lab. But the lab still ships, because
-  // users' scripts may run it.
+  // Accept `RETIRED_LESSON_ID`, although `loadNamesOfAllLabs` omits that name. The lesson was removed from the course,
+  // but its lab still ships because users' scripts may run the lab.
   if (argument !== RETIRED_LESSON_ID)
     requireKnownName('lab', argument, await loadNamesOfAllLabs(course), 'netsplit lab --list')
 }
 
 /**
- * Replaces the id of the removed lesson `RETIRED_LESSON_ID` with that of its successor, provided that the course has
- * the successor and does not use the old id itself. Any other name is returned unchanged.
+ * Keeps old command lines working that name `start/how-to-use-the-lab`, the only lesson ever removed from the bundled
+ * course. Returns the id of the replacement lesson for that name, and any other name unchanged.
+ *
+ * A user's own course may have a lesson with the old id, or lack the replacement. The name is then unchanged too.
  */
 export const redirectRetiredLessonId = (name: string, course: Course): string => {
   const ids = idsOfTracksAndLessons(course)

@@ -45,7 +45,8 @@ export const readProgressExports = async (
   for (const file of files) {
     try {
       const text = await readFileOrStdin(file, maxBytes, io)
-      // The count omits only lines that a learner's own journal marks as already reported. An export has no such marks.
+      // Use `unreportedDamagedLineCount` as the total number of damaged lines, because an export never records that the
+      // user has been warned about a damaged line.
       const { records, unreportedDamagedLineCount: damagedLineCount } = parseProgressFile(text)
       const events = effectiveProgressEvents(records)
       if (events.length > 0) found.push({ file, events, damagedLineCount })

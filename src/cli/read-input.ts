@@ -27,10 +27,10 @@ export const readSingleInput = async (
 }
 
 /**
- * Expands a command-line argument to the files that it stands for:
- * - A folder gives its files that have one of `extensions`, which may be none.
- * - A glob pattern gives its matches. Throws UsageError if there are none.
- * - Anything else, such as a plain file or `-` (standard input), gives null, because there is nothing to expand.
+ * Expands a command-line argument that is a folder or a glob pattern into a list of files.
+ * - For a folder, returns the files whose extension is in `extensions`. The result may be empty.
+ * - For a glob pattern, returns the matches. Throws UsageError if nothing matches.
+ * - For anything else, such as a plain file or `-` (standard input), returns null: there is nothing to expand.
  */
 export const expandFolderOrGlobArgument = (
   argument: string,

@@ -23,8 +23,8 @@ export interface RunArguments {
 }
 
 /**
- * A lab and how the command line asks to run it. `endUs` is the end time that a run code gives, which callers pass to
- * the run as its `untilUs`. It is null for the lab's default end.
+ * A lab, with the seed, knob settings, commands and end time that the command line specifies for the run. `endUs` is
+ * null if the run should end at the lab's default time.
  */
 export type LabWithRunInputs = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & { readonly lab: Lab }
 

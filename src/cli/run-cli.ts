@@ -28,6 +28,7 @@ const USER_ERROR_NAMES = new Set([
  * printed too.
  */
 export const runCli = async (argv: readonly string[], dependencies: CliDependencies, io: Io): Promise<number> => {
+  // Handle tab completion outside the `try`, because `printCompletions` catches its own errors and stays silent.
   if (argv[0] === '--complete') return printCompletions(argv.slice(1), io)
   try {
     return await dispatch(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv, dependencies, io)

@@ -3,21 +3,22 @@ import type { InterruptibleComputation } from '../check/interruptible-computatio
 import type { Io } from './io.ts'
 import { createStatusLine } from './status-line.ts'
 
-/** How long to work before checking for ctrl+c, which Node delivers only between iterations of the event loop. */
+/** How long to compute before checking for ctrl+c, which Node delivers only between iterations of the event loop. */
 const TIME_SLICE_MS = 20
-/** Once the work has run for this long, the status line shows the elapsed time. */
+/** Once the computation has run for this long, the status line shows the elapsed time. */
 const STATUS_DELAY_MS = 1000
 /** When time runs out, the message suggests a limit this many times as long. The factor is a rough choice. */
 const SUGGESTED_LIMIT_FACTOR = 6
 
 /**
- * Runs `work` until it finishes, `seconds` have passed or the user presses ctrl+c. In the last two cases, returns the
- * partial result. The status line shows `initialStatus` from the start, and later the elapsed time.
+ * Runs a long search for a verdict, such as whether a history is linearizable. If `seconds` pass or the user presses
+ * ctrl+c first, returns a partial result that says why the search was stopped. The status line shows `initialStatus` at
+ * first, and later the elapsed time.
  *
- * The clock starts when `work` first yields, so that its preparation, such as parsing a large file, does not count.
+ * The clock starts when `computation` first yields, so that preparation such as parsing a large file does not count.
  */
 export const runWithTimeLimit = async <Result>(
-  work: InterruptibleComputation<Result>,
+  computation: InterruptibleComputation<Result>,
   seconds: number,
   io: Io,
   initialStatus = '',
@@ -29,16 +30,16 @@ export const runWithTimeLimit = async <Result>(
   })
   try {
     show(initialStatus)
-    let next = work.next()
+    let next = computation.next()
     // Let Node deliver a ctrl+c that was pressed during the preparation.
     await setImmediate()
     const startMs = io.now()
-    for (let lastYieldMs = startMs; !next.done; next = work.next()) {
-      const partialResultFor = next.value
+    for (let lastYieldMs = startMs; !next.done; next = computation.next()) {
+      const buildPartialResult = next.value
       const nowMs = io.now()
       const elapsedMs = nowMs - startMs
       if (elapsedMs >= seconds * 1000) {
-        return partialResultFor(
+        return buildPartialResult(
           `${seconds} s were not enough to decide it; --seconds ${seconds * SUGGESTED_LIMIT_FACTOR} gives it more time`,
         )
       }
@@ -48,7 +49,7 @@ export const runWithTimeLimit = async <Result>(
         await setImmediate()
         lastYieldMs = nowMs
       }
-      if (stopped) return partialResultFor(`it was stopped after ${(elapsedMs / 1000).toFixed(1)} s`)
+      if (stopped) return buildPartialResult(`it was stopped after ${(elapsedMs / 1000).toFixed(1)} s`)
     }
     return next.value
   } finally {

@@ -8,23 +8,23 @@ const NEEDS_NO_QUOTES = /^(?!~)[\p{L}\p{M}\p{N}_./:~+-]+$/u
  * treats like plain ones.
  */
 const SPECIAL_IN_POWERSHELL = /["\u201c-\u201e$`]/
-/**
- * What sh interprets within double quotes, which includes a double backslash and a final backslash. Typographic
- * quotation marks are matched too, although they would do no harm in sh.
- */
-const SPECIAL_IN_SH = /["\u201c-\u201e$`!]|\\(?:\\|$)/
+/** Matches text that sh interprets within double quotes, including a double backslash and a final backslash. */
+const SPECIAL_IN_SH = /["$`!]|\\(?:\\|$)/
 
 /**
  * Quotes a path as one argument of a command for the user to paste.
  *
- * Double quotes are preferred, because they are the only kind that works in cmd.exe too. Single quotes are used if the
- * path has a character that the platform's shell would interpret within double quotes. That shell is taken to be
- * PowerShell on Windows, and sh elsewhere.
+ * Double quotes are preferred, because they are the only kind that works in cmd.exe too. Single quotes are used if a
+ * shell would interpret part of the path within double quotes. On Windows that shell is PowerShell, and elsewhere
+ * either sh or PowerShell.
  */
 export const shellQuote = (path: string, platform: NodeJS.Platform = process.platform): string => {
   const safe = sanitizeLine(path)
   if (NEEDS_NO_QUOTES.test(safe)) return safe
-  if (platform !== 'win32') return SPECIAL_IN_SH.test(safe) ? `'${safe.replaceAll("'", `'\\''`)}'` : `"${safe}"`
+  if (platform !== 'win32') {
+    const needsSingleQuotes = SPECIAL_IN_SH.test(safe) || SPECIAL_IN_POWERSHELL.test(safe)
+    return needsSingleQuotes ? `'${safe.replaceAll("'", `'\\''`)}'` : `"${safe}"`
+  }
   // When Windows splits a command line, a final backslash would escape the closing quote. Use a slash instead, which
   // Windows also accepts as a path separator.
   const word = safe.replace(/\\+$/, '/')

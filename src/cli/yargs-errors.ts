@@ -14,15 +14,17 @@ const placeholders = (count: number): string => `${SEPARATOR}%s`.repeat(count)
 const singularAndPlural = (text: string) => ({ one: text, other: text })
 
 /**
- * Replacements for yargs's error messages, to pass to `updateStrings`. Each is a word for the kind of error, followed
- * by as many `%s` placeholders as the original has. `describeYargsError` splits that up and writes its own sentence.
+ * Machine-readable replacements for yargs's error messages, to pass to `updateStrings`. yargs reports an error only as
+ * text, so these templates encode each error as a tag, such as `too-few`, followed by the error's values.
+ * `describeYargsError` decodes that text and writes a friendlier message.
  */
 export const YARGS_ERROR_TEMPLATES = {
   'Unknown argument: %s': singularAndPlural(`unknown${placeholders(1)}`),
   'Not enough non-option arguments: got %s, need at least %s': singularAndPlural(`too-few${placeholders(2)}`),
   'Missing required argument: %s': singularAndPlural(`required${placeholders(1)}`),
   'Not enough arguments following: %s': `no-value${placeholders(1)}`,
-  // yargs prints the next two messages as one, so the first gives the kind and the second gives the values.
+  // yargs joins the next two templates into a single message. Together they produce the tag `choice`, followed by three
+  // values: the argument's name, the given value and the allowed values.
   'Invalid values:': 'choice',
   'Argument: %s, Given: %s, Choices: %s': placeholders(3),
 }

@@ -36,8 +36,9 @@ export interface WorkshopParticipant {
 
 interface ProgressFile extends ProgressExport {
   /**
-   * An "ID TIMESTAMP" string for each event that this version of netsplit can read, inserted oldest first. They reveal
-   * duplicate files. The id alone is not enough, because in the legacy format different people have the same event ids.
+   * An "ID TIMESTAMP" string for each readable event, oldest first. `seemsToContain` compares these sets to detect that
+   * one file is a copy of another. The timestamp is included because the legacy file format gives different people the
+   * same event ids.
    */
   readonly eventIdentities: ReadonlySet<string>
 }
@@ -86,8 +87,8 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
 }
 
 /**
- * Adds the `eventIdentities`, and warns of lines and events that cannot be read. Throws UsageError if the file has only
- * unsupported events.
+ * Converts a parsed export to a `ProgressFile`, and warns about any damaged lines and unsupported events. Throws
+ * UsageError if the export has only unsupported events.
  */
 const toProgressFile = (found: ProgressExport, warn: Warn): ProgressFile => {
   const { file, damagedLineCount } = found
@@ -118,24 +119,27 @@ const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean =
 }
 
 /**
- * Drops each progress file whose events are all in another file, and warns about it. A damaged line in the other file
- * may stand for one of those events. There are two usual causes:
- * - The file is a copy or an earlier export of one person's file.
- * - The classroom's computers were cloned from one that already had some progress, and nobody used this clone. Its file
- *   has only the cloned events, which everybody else's file has too.
+ * Scores a file by how much progress it holds, to choose among versions of one person's file. A damaged line counts as
+ * half an event, so that a damaged copy ranks below the intact file but above an older export that lacks the line.
+ */
+const completenessOf = ({ eventIdentities, damagedLineCount }: ProgressFile): number =>
+  eventIdentities.size + damagedLineCount / 2
+
+/**
+ * Drops each progress file whose events are all in another file, with a warning, so that the file is not counted as an
+ * extra participant.
  *
- * Somebody who has made any progress of their own has events that nobody else has, and so is not dropped.
+ * A redundant file is usually a copy or an earlier export of somebody's progress. It may also come from an unused
+ * classroom computer, if all the computers were cloned from a machine that already had some progress.
  */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
-  // A file is compared only with those kept so far, so the most complete version must come first. Counting a damaged
-  // line as half an event gives the right order: an intact file (10 events), its copy with one damaged line (9.5), an
-  // earlier export (9).
-  const size = ({ eventIdentities, damagedLineCount }: ProgressFile): number =>
-    eventIdentities.size + damagedLineCount / 2
-  // Of two equal files, the one with the shorter path comes first and is kept: ada.jsonl rather than ada (1).jsonl.
-  const largestFirst = all.toSorted((a, b) => size(b) - size(a) || a.file.length - b.file.length)
-  for (const candidate of largestFirst) {
+  // Visit the most complete files first, because each file is compared only with the files already kept. On a tie,
+  // prefer the shorter path: ada.jsonl rather than ada (1).jsonl.
+  const mostCompleteFirst = all.toSorted(
+    (a, b) => completenessOf(b) - completenessOf(a) || a.file.length - b.file.length,
+  )
+  for (const candidate of mostCompleteFirst) {
     const [container, secondContainer] = kept.filter(larger => seemsToContain(larger, candidate))
     if (container === undefined) kept.push(candidate)
     else if (secondContainer === undefined)

@@ -29,8 +29,8 @@ const innermostFolder = (parts: PathParts) => parts.at(-2) ?? parts[0]
 interface ParticipantFiles {
   readonly filePerParticipant: readonly string[]
   /**
-   * Every file that was handed in, including duplicates and a person's further files. They show which folders are
-   * personal: with ada/monday.jsonl and bob/copy.jsonl, "ada" remains a name even if Bob's file is a duplicate.
+   * Every file that was handed in. The leading folders that all these paths share, such as "downloads/", are left out
+   * of the names. Duplicate files are included, because their paths also help to show which folders are shared.
    */
   readonly allFiles: readonly string[]
   /** Whether ada/monday.jsonl gives "ada" rather than "monday", if either would tell everybody apart. */
@@ -38,11 +38,12 @@ interface ParticipantFiles {
 }
 
 /**
- * Derives a distinct name for each participant from the path of their file, such as "ada" from ada.jsonl or
- * ada/progress.jsonl. The leading folders that all paths share are ignored.
+ * Derives a distinct name for each participant from the path of their progress file. For example:
+ * - ada.jsonl and bob.jsonl give "ada" and "bob".
+ * - ada/progress.jsonl and bob/progress.jsonl give "ada" and "bob" too.
+ * - a/ada.jsonl, a/bob.jsonl and b/ada.jsonl give "a/ada", "a/bob" and "b/ada".
  *
- * The name is one part of the path, if that part tells everybody apart and is never just "progress". Otherwise it is
- * the rest of the path, such as "class-a/ada". If even those names clash, the paths are returned as they were given.
+ * If no distinct names can be derived, returns the paths unchanged.
  */
 export const participantNamesFromPaths = ({
   filePerParticipant,

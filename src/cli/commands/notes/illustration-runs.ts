@@ -30,15 +30,14 @@ const LET_TIME_RUN_PHRASE = 'let time run'
 
 const FRAME_MS = 200
 /**
- * To get a picture, `playUntil` plays a run frame by frame as the tutor would, but without waiting. This limits how
- * long that playback would take in the tutor. Playback normally stops when the lab goes idle, but a lab under load
- * never does.
+ * The most animation frames that `playUntil` computes. Playback stops when the lab goes idle, so without this limit a
+ * lab under constant load could play forever.
  */
-const MAX_PLAYBACK_MS = 30_000
+const MAX_FRAMES = 150
 
 const playUntil = (from: StageRun, untilUs: number): StageRun => {
   let run: StageRun = playStageRun(from)
-  for (let ms = 0; ms < MAX_PLAYBACK_MS && run.playing && run.session.nowUs < untilUs; ms += FRAME_MS)
+  for (let frame = 0; frame < MAX_FRAMES && run.playing && run.session.nowUs < untilUs; frame++)
     run = tickStageRun(run, FRAME_MS, ({ nowUs }) => nowUs >= untilUs)
   return pauseStageRun(run)
 }
@@ -75,8 +74,8 @@ const describeActions = (
 }
 
 /**
- * Runs a goal's solution until the goal is reached, and describes the knob changes and key presses that a learner would
- * make. The knob changes are relative to `pageRun`, the run with which the page opens.
+ * Runs a goal's solution until the goal is reached, so that the printed notes can show the result. Also describes the
+ * knob changes and key presses that get a learner there from `pageRun`, the run with which the page opens.
  */
 export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: StageRun): IllustrationRun => {
   const { settings, seed, commands, untilUs } = goal.solution
@@ -95,8 +94,8 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
     changedKnobLetters,
     presses.toSorted((a, b) => a.atUs - b.atUs),
   )
-  // The next page may inherit this run and press a key that restarts it. A restart replays the run's `script`. As in
-  // the tutor, that must be the page's script, or else the restart would solve the goal all over again.
+  // Keep the solution's commands out of `script`, the list of commands that a restart replays. Otherwise, if the next
+  // page continues this run and restarts it, that page's picture would show the solution again.
   const run = stageRunWithSession({ ...solutionRun, script: pageRun.script }, session)
   return { run, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_TIME_RUN_PHRASE] }
 }
@@ -127,23 +126,24 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
   )
   const keyLists = starts.map((start, index) => keyPresses.slice(start, starts[index + 1]))
   const firstRunActions = keyLists[0]?.filter(key => !isRestartingKnob(key)) ?? []
-  // If the prose plays a run and then only changes a knob, it means "try the same again with this setting". So repeat
-  // the first run's actions after the knob's key. With m as the knob, "w space m" becomes "w space" and "m w space".
+  // If a later run has only knob changes, append the first run's key presses. A page that ends with "now change this
+  // knob" means that the learner should repeat the same experiment with the new value.
   return keyLists.map((keys, index) =>
     index > 0 && keys.every(isRestartingKnob) ? [...keys, ...firstRunActions] : keys,
   )
 }
 
-const playKeys = (keys: readonly string[], from: StageRun): IllustrationRun => {
+const pressKeys = (keys: readonly string[], from: StageRun): IllustrationRun => {
   const presses: KeyPress[] = []
   let run = from
-  // Spaces at the end are dropped, because the run is played to its end after the loop anyway.
-  const withoutFinalSpaces = keys.slice(0, keys.findLastIndex(key => key !== 'space') + 1)
-  for (const key of withoutFinalSpaces) {
+  // Skip any final presses of the space key, which plays the run. The run is played to its end after the loop anyway.
+  const keysBeforeFinalPlay = keys.slice(0, keys.findLastIndex(key => key !== 'space') + 1)
+  for (const key of keysBeforeFinalPlay) {
     const { lab, nowUs, settings } = run.session
-    // Space plays only half of the remaining time, to leave some for the keys that follow.
+    // The space key plays the run. Stop halfway to the end, so that the remaining keys have time to take effect.
     if (key === 'space') run = playUntil(run, (nowUs + lab.untilUs) / 2)
-    // In the prose, u (undo) is taken to mean undoing everything, which is a restart.
+    // The u key undoes one step, but the page's text may ask for several presses ("Press u. Press it again."). We
+    // cannot count those presses, so undo everything by restarting the run.
     else if (key === 'u') run = restartStageRun(run, settings)
     else run = onLabKey(run, key).run
     presses.push({ letter: key, atUs: nowUs })
@@ -157,14 +157,15 @@ const playKeys = (keys: readonly string[], from: StageRun): IllustrationRun => {
 }
 
 /**
- * Presses the keys that are set in bold in the page's prose. `pageRun` is the run with which the page opens.
+ * Simulates a learner who presses the keys that the page's text shows in bold, and returns the runs to draw. The
+ * learner starts from `pageRun`, the run with which the page opens.
  *
- * Returns the runs to draw. There is normally one, but several if the prose says to press space and then to change a
- * knob that restarts the run. If the prose names no keys, the only run is `pageRun`.
+ * A page may tell the learner to watch a run and then try another knob value, which restarts the run. The result then
+ * has both runs, so that the reader can compare their pictures.
  */
 export const playKeysNamedOnPage = (page: Page, pageRun: StageRun): readonly IllustrationRun[] => {
   const runs: IllustrationRun[] = []
   for (const keys of splitKeysByRun(keysNamedBy(page), pageRun.session.lab))
-    runs.push(playKeys(keys, runs.at(-1)?.run ?? pageRun))
+    runs.push(pressKeys(keys, runs.at(-1)?.run ?? pageRun))
   return runs.length > 0 ? runs : [{ run: pageRun, actionPhrases: [] }]
 }

@@ -77,8 +77,8 @@ const initialPictureBlocks = (context: PageContext, showList?: readonly ShowEntr
   pictureBlocks({ run: context.state.run, actionPhrases: [] }, context, showList)
 
 /**
- * A prediction's options, and a picture of the stage before the learner answers. If none of the prediction's commands
- * has run by then, the picture has only the still panels, which do not depend on the run.
+ * Renders a prediction question for the printed notes: its options, and the stage as the learner sees it before
+ * answering.
  */
 const predictionBlocks = (
   task: Extract<PageTaskState, { kind: 'predict' }>,
@@ -88,15 +88,16 @@ const predictionBlocks = (
   const { prediction } = task
   // A prediction page that shows `logs` opens with the finished run, because the learner answers by reading the logs.
   const hasFinishedRun = showList.includes('logs')
-  const hasRunSomeCommands =
+  const hasSetupCommands =
     predictionCommandsAfterSetup(context.state.lab, prediction).length < prediction.run.commands.length
+  // If nothing has happened in the run when the page opens, draw only the panels that are fixed illustrations.
   const stillPanels = showList.filter(
     entry => entry.startsWith('panel=') && !hasLiveContent([entry], context.state.lab),
   )
   return [
     ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
     ...listBlockUnlessEmpty(task.order.flatMap(option => prediction.options[option]?.say ?? [])),
-    ...initialPictureBlocks(context, hasFinishedRun || hasRunSomeCommands ? showList : stillPanels),
+    ...initialPictureBlocks(context, hasFinishedRun || hasSetupCommands ? showList : stillPanels),
   ]
 }
 

@@ -25,7 +25,7 @@ export interface LabSweepReport {
   readonly seed: number
   /** The total number of runs, one per seed. It is less than requested if the user pressed ctrl+c. */
   readonly trials: number
-  /** For each finding, in how many of the `trials` it occurred (`runs`). */
+  /** How often each kind of finding, such as a stale read, occurred in the runs. */
   readonly findings: readonly ProportionOfRunsWithFinding[]
   /** The latency of successful reads, or null if none succeeded. `writeMs` is the same for writes. */
   readonly readMs: LatencyPercentiles | null

@@ -36,9 +36,9 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDef
 }
 
 /**
- * The goal's wrong attempts, without those that need a knob setting which a learner cannot choose on this page. If the
- * page does not offer a knob's key, the knob must already have the solution's value, or the goal's solution would be
- * out of reach too. So an attempt with another value for that knob is dropped.
+ * Filters the wrong attempts that the lab's author lists for a goal, keeping those whose knob settings a learner can
+ * choose on this page. A knob that the page offers no key for is assumed to be fixed at the value that the goal's
+ * solution uses.
  */
 const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Goal['wrongAttempts'] =>
   wrongAttempts.filter(({ settings }) =>
@@ -56,15 +56,18 @@ const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution
 export const describeWrongAttempts = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
   const inputsWithoutTiming = (run: ResolvedRunDefinition): string =>
     JSON.stringify([settingsForEveryKnob(lab, run.settings), pressesOf(page, run).map(keyOf)])
-  // The commands that no key on this page gives, as JSON so that they can be compared.
+  // Lists the commands of a run that the learner cannot trigger with this page's keys, such as a scripted fault. Each
+  // command is returned as JSON, for comparison.
   const unofferedCommandsOf = ({ commands }: ResolvedRunDefinition): readonly string[] =>
     commands.flatMap(scheduled => (page.offeredKeys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
   const unofferedInSolution = unofferedCommandsOf(goal.solution)
   return wrongAttemptsPossibleOn(lab, page, goal).map(wrong => {
-    // A learner cannot reproduce an attempt that needs another seed, or an extra command that no key on this page
-    // gives. So say only why such an attempt fails.
-    const needsExtraCommand = unofferedCommandsOf(wrong).some(command => !unofferedInSolution.includes(command))
-    if (wrong.seed !== goal.solution.seed || needsExtraCommand) return wrong.because
+    // Give only the reason for the failure, and no keys to press, if the attempt differs from the solution in something
+    // that the learner cannot control: the seed, or a command that has no key on this page.
+    const canReproduceWithKeys =
+      wrong.seed === goal.solution.seed &&
+      unofferedCommandsOf(wrong).every(command => unofferedInSolution.includes(command))
+    if (!canReproduceWithKeys) return wrong.because
     if (inputsWithoutTiming(wrong) !== inputsWithoutTiming(goal.solution))
       return `${describeHowToReproduce(lab, page, wrong)}. ${wrong.because}`
     return pressesOf(page, wrong).length > 0 ? `The right keys at the wrong time. ${wrong.because}` : wrong.because

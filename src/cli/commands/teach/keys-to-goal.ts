@@ -40,10 +40,12 @@ export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: G
   for (let step = 0; step < MAX_STEPS; step++) {
     const advice = adviceForGoal(goal, run.session, page.offeredKeys)
     if (advice === null || advice.do === 'restart') break
+    // 'wait' means that the goal needs no more input, so finish with the space key, which plays the run.
     if (advice.do === 'wait') return `Press ${[...steps, 'space'].join(', then ')}.`
     if (advice.do === 'set-knob') {
-      // Each press moves the knob to its next value, and the advice counts down. Only the last press is described.
       run = onLabKey(run, advice.key).run
+      // Describe repeated presses of a knob's key as a single step. `advice.times` is the number of presses that were
+      // still needed before this press.
       const isLastPress = advice.times === 1
       const value = labKeyHints(lab, [advice.key], run.session.settings)[0]?.current
       if (isLastPress) steps.push(`${advice.key} until it says "${value}"`)

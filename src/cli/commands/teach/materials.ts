@@ -67,53 +67,57 @@ interface MaterialsRequest {
 }
 
 /**
- * Works out which files the instructor has to hand out, and under which names.
+ * Works out which files the instructor has to give to the participants, and under which names. No file is copied or
+ * renamed here.
  *
- * Printing may change the handout's text, for example to ASCII. A file name in a printed command would then no longer
- * match the file. So `toPrintable` makes the same change to the names under which the files are handed out.
+ * `toOutputText` is the conversion that the handout's text goes through, such as to ASCII. The file names get the same
+ * conversion, so that they match the commands in the handout.
  */
 export const workshopMaterialsOf = (
   { teachArgument, lessonsFolder, plannedSelection, exerciseIds = [] }: MaterialsRequest,
   { index }: Course,
-  toPrintable: (text: string) => string,
+  toOutputText: (text: string) => string,
 ): WorkshopMaterials => {
   // A selection of lessons that the instructor typed, such as the 1-3 in `fallacies:1-3`, overrides the planned one.
   const { base: idOrPath, selection = plannedSelection } = splitOffSelectionSuffix(teachArgument)
   const isId = (name: string): boolean =>
     [...index.tracks, ...index.routes, ...allLessons(index)].some(({ id }) => id === name)
-  const toPortableName = (name: string): string => toPrintable(name).replace(UNSAFE_IN_FILE_NAME, '_')
+  const toSafeName = (name: string): string => toOutputText(name).replace(UNSAFE_IN_FILE_NAME, '_')
   const filesByPath = new Map<string, HandedOutFile>()
 
-  // Adds a file or folder to those that are handed out, and returns its name there.
-  const handOut = (path: string): string => {
+  // Records a file or folder in `filesByPath`, and returns the name that the participants' copy must have.
+  const addFile = (path: string): string => {
     // The handout prints this name, and a home folder's name would reveal the instructor's user name.
-    const preferredName = path === homedir() ? 'my-lessons' : toPortableName(basename(path)) || 'my-lessons'
+    const preferredName = path === homedir() ? 'my-lessons' : toSafeName(basename(path)) || 'my-lessons'
     const isTaken = [...filesByPath].some(
       ([otherPath, { name }]) => otherPath !== path && name.toLowerCase() === preferredName.toLowerCase(),
     )
-    // One alternative name is enough, because only two paths come here: the `--lessons` folder and what is taught.
+    // Resolve a name clash with a prefix. The prefixed name cannot clash again, because `addFile` is called at most
+    // twice: for `lessonsFolder` and for `teachArgument`.
     const name = isTaken ? `other-${preferredName}` : preferredName
     filesByPath.set(path, { name, needsRenaming: name !== basename(path) })
     return name
   }
 
-  // Hands out what `path` needs, and returns the argument with which `netsplit learn` opens the participants' copy.
-  const handOutForLearn = (path: string): string => {
-    // A lesson at COURSE/TRACK/LESSON may use its course's glossary and misconceptions, so participants get all of
-    // COURSE. Only that outer folder is renamed, so TRACK and LESSON must be portable names already. If they are not,
-    // participants get the lesson's folder alone, and do without the course's glossary and misconceptions.
+  // Records the file or folder that participants need in order to open the lessons at `path`. Returns the argument that
+  // the participants then pass to `netsplit learn`.
+  const addFilesToLearnFrom = (path: string): string => {
+    // For a lesson at COURSE/TRACK/LESSON, give participants the whole COURSE folder, because the lesson may use the
+    // course's glossary and misconceptions.
     const courseFolder = join(path, '..', '..')
     const trackAndLesson = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')
-    if (isInCourse && trackAndLesson.every(name => toPortableName(name) === name))
-      return [handOut(courseFolder), ...trackAndLesson].join('/')
-    const name = handOut(path)
+    // Fall back to the lesson's folder alone if the name of the track's or the lesson's folder is unsafe in a shell
+    // command. The instructor is only ever asked to rename the outermost folder.
+    const areSubfolderNamesSafe = trackAndLesson.every(name => toSafeName(name) === name)
+    if (isInCourse && areSubfolderNamesSafe) return [addFile(courseFolder), ...trackAndLesson].join('/')
+    const name = addFile(path)
     // If the file's name is also the id of a track, route or lesson, prefix ./ so that `netsplit learn` opens the file.
     return isId(name) ? `./${name}` : name
   }
 
-  const lessonsArgument = lessonsFolder === null ? null : quotePortably(handOut(resolve(lessonsFolder)))
-  const argument = isId(idOrPath) ? idOrPath : handOutForLearn(resolve(pathOfCourseArgument(idOrPath)))
+  const lessonsArgument = lessonsFolder === null ? null : quotePortably(addFile(resolve(lessonsFolder)))
+  const argument = isId(idOrPath) ? idOrPath : addFilesToLearnFrom(resolve(pathOfCourseArgument(idOrPath)))
   return {
     handedOutFiles: [
       ...filesByPath.values(),

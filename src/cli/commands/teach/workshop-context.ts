@@ -12,8 +12,8 @@ export interface WorkshopContext extends WorkshopMaterials {
   /** The command that starts netsplit (`--launch`), such as "node netsplit". Null for plain "netsplit". */
   readonly launchCommand: string | null
   /**
-   * How many people's progress was given with `--times`; 0 without that flag. Their progress comes from an earlier
-   * workshop, and shows how long each page takes.
+   * The number of people from an earlier workshop whose progress files were loaded to measure how long each page takes.
+   * The timetable quotes this number. 0 if the instructor supplied no such files.
    */
   readonly earlierGroupSize: number
 }
@@ -45,7 +45,10 @@ export const formatGoToDestination = (activity: WorkshopActivity): string =>
       ? `e${activity.number}`
       : ''
 
-/** An example for the "go to" screen (the @ key), such as "2.5", whose `meaning` is "lesson 2, page 5". */
+/**
+ * Picks a sample input with which the handout and the instructor's notes explain the tutor's "go to" screen. For
+ * example, the `destination` "2.5" has the `meaning` "lesson 2, page 5".
+ */
 export const exampleGoToDestination = ({
   schedule,
 }: WorkshopPlan): { readonly destination: string; readonly meaning: string } => {
@@ -53,7 +56,7 @@ export const exampleGoToDestination = ({
     (activity): activity is LessonOrPuzzleActivity & ScheduledActivity => 'pages' in activity,
   )
   if (lesson === undefined) return { destination: 'e1', meaning: 'exercise 1' }
-  // Any page of the plan would do. This is the lesson's fifth, or its last if it has fewer.
+  // Use the lesson's fifth page (an arbitrary choice), or the last page of a shorter lesson.
   const page = lesson.pages.slice(0, 5).at(-1)?.displayedNumber
   return { destination: `${lesson.number}.${page}`, meaning: `lesson ${lesson.number}, page ${page}` }
 }
