@@ -12,8 +12,10 @@ interface DisplayedResponse {
   /** For example `OK`, `no answer` or `$200, stale`. */
   readonly responseText: string
   /**
-   * The name of a style in the theme. `bad` marks a wrong result: a stale or lost value. `unknown` marks a request that
-   * did not succeed, even one that was clearly refused.
+   * The theme style that colours the response:
+   * - `ok`: a correct result.
+   * - `bad`: a wrong result, such as a stale or lost value.
+   * - `unknown`: no result. The colour for unknown outcomes is also used for requests that were refused.
    */
   readonly style: 'ok' | 'unknown' | 'bad'
 }
@@ -43,37 +45,43 @@ export interface AtlasExperiment {
   readonly rows: readonly AtlasExperimentRow[]
 }
 
-interface ClientRequest {
+interface ExperimentRequest {
   readonly phase: AtlasExperimentRow['phase']
   readonly who: 'Alice' | 'Bob'
   /** The new value for the key `price`, in dollars. Undefined for a read. */
   readonly priceToWrite?: number
 }
 
-/** When each phase of the partition experiment begins. All times count from the cut. */
+/**
+ * The schedule of the partition experiment, in ms after the network is cut. `timeoutsExpireMs` is how long a partition
+ * must last for all of the system's timeouts, such as an election timeout, to expire.
+ */
 const timelineOf = (timeoutsExpireMs: number) => ({
-  laterReadsMs: timeoutsExpireMs,
+  readsAfterTimeoutsMs: timeoutsExpireMs,
+  // Keep the partition long enough for the reads above to finish or time out.
   healMs: 2 * timeoutsExpireMs,
+  // Give the servers time to catch up after the partition heals.
   finalReadsMs: 2.5 * timeoutsExpireMs,
 })
 
 /** The requests of the partition experiment. `atMs` counts from the cut. */
-const partitionRequests = (timeoutsExpireMs: number): readonly (ClientRequest & { readonly atMs: number })[] => {
-  const { laterReadsMs, finalReadsMs } = timelineOf(timeoutsExpireMs)
+const partitionRequests = (timeoutsExpireMs: number): readonly (ExperimentRequest & { readonly atMs: number })[] => {
+  const { readsAfterTimeoutsMs, finalReadsMs } = timelineOf(timeoutsExpireMs)
   return [
     { phase: 'cut', who: 'Alice', priceToWrite: 300, atMs: 50 },
     { phase: 'cut', who: 'Alice', atMs: 200 },
     { phase: 'cut', who: 'Bob', priceToWrite: 400, atMs: 350 },
-    { phase: 'later', who: 'Alice', atMs: laterReadsMs },
-    { phase: 'later', who: 'Bob', atMs: laterReadsMs + 50 },
+    { phase: 'later', who: 'Alice', atMs: readsAfterTimeoutsMs },
+    { phase: 'later', who: 'Bob', atMs: readsAfterTimeoutsMs + 50 },
     { phase: 'healed', who: 'Alice', atMs: finalReadsMs },
     { phase: 'healed', who: 'Bob', atMs: finalReadsMs + 100 },
   ]
 }
 
-const isWriteByAlice = ({ who, priceToWrite }: ClientRequest): boolean => who === 'Alice' && priceToWrite !== undefined
+const isWriteByAlice = ({ who, priceToWrite }: ExperimentRequest): boolean =>
+  who === 'Alice' && priceToWrite !== undefined
 
-const commandOf = ({ who, priceToWrite }: ClientRequest): string =>
+const commandOf = ({ who, priceToWrite }: ExperimentRequest): string =>
   priceToWrite === undefined ? `read(${who.toLowerCase()} price)` : `write(${who.toLowerCase()} price ${priceToWrite})`
 
 /**
@@ -119,7 +127,7 @@ const displayedResponseOf = (op: Operation | undefined, run: LabSession): Displa
 const SHOW_PENDING_AFTER_US = 40_000
 
 const requestRow = (
-  { phase, who, priceToWrite }: ClientRequest,
+  { phase, who, priceToWrite }: ExperimentRequest,
   op: Operation | undefined,
   run: LabSession,
 ): AtlasExperimentRow => ({
@@ -174,14 +182,14 @@ export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => 
 const FAULT_FREE_DURATION_MS = 1000
 
 /**
- * Measures latency and staleness without faults. Alice writes a new value, or Bob does if Alice's server is read-only.
- * Both clients read it right after the write is acknowledged.
+ * Runs the atlas's experiment without a partition, which measures latency and staleness. One client changes the stored
+ * value, a price, from $200 to $300. As soon as the write is acknowledged, both Alice and Bob read the price.
  */
 export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = resolveLabWithBuiltIns(preset.lab)
-  const write: ClientRequest = { phase: 'no cut', who: preset.aliceWrites ? 'Alice' : 'Bob', priceToWrite: 300 }
-  const aliceRead: ClientRequest = { phase: 'no cut', who: 'Alice' }
-  const bobRead: ClientRequest = { phase: 'no cut', who: 'Bob' }
+  const write: ExperimentRequest = { phase: 'no cut', who: preset.aliceWrites ? 'Alice' : 'Bob', priceToWrite: 300 }
+  const aliceRead: ExperimentRequest = { phase: 'no cut', who: 'Alice' }
+  const bobRead: ExperimentRequest = { phase: 'no cut', who: 'Bob' }
   // Bob has written the initial price during the lab's set-up, so a write by him here is his second.
   const writeAcknowledged = preset.aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
   const msAfterWrite = (ms: number): string => `when(${writeAcknowledged})+${ms}`
@@ -198,14 +206,13 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
   }
 }
 
-/**
- * Formats a response for display. The fault-free experiment shows the latency of every successful request: `OK (20
- * ms)`. The partition experiment shows the latency only for writes that took a second or more: `OK after 3 s`.
- */
+/** Formats the response in a row of an experiment's table, such as `no answer`, `OK (20 ms)` or `OK after 3 s`. */
 export const formatExperimentResponse = ({ phase, responseText, tookMs }: AtlasExperimentRow): string => {
   if (tookMs === null) return responseText
-  const isFaultFreeExperiment = phase === 'no cut'
-  if (isFaultFreeExperiment) return `${responseText} (${tookMs} ms)`
+  // Always show the latency in the fault-free experiment, whose purpose is to measure latency. All of that experiment's
+  // rows have the phase 'no cut'.
+  if (phase === 'no cut') return `${responseText} (${tookMs} ms)`
+  // In the partition experiment, point out a slow write, because a plain "OK" would hide that the client had to wait.
   const isSlowWrite = responseText === WRITE_SUCCEEDED_TEXT && tookMs >= 1000
   return isSlowWrite ? `${responseText} after ${Math.round(tookMs / 1000)} s` : responseText
 }

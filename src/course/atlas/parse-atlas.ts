@@ -26,17 +26,18 @@ const modelSchema = z.strictObject({
   aliceWrites: z.boolean().default(true),
 })
 
+/** A preset in an atlas file: one configuration of a real system. The field names are the file's YAML keys. */
 const presetSchema = z.strictObject({
   id: z.string().regex(/^[a-z0-9-]+$/),
-  /** The preset's name. */
+  /** The name under which the learner sees this configuration, such as "defaults" or "durable writes". */
   setting: z.string(),
-  /** Its PACELC class. */
+  /** The PACELC class with which this configuration is labelled on the screen, such as "PA/EL". */
   label: z.string(),
-  /** Its description. */
+  /** A sentence or two about how this configuration behaves during a partition. */
   says: z.string(),
   /**
-   * Protocol options in which this preset differs, such as `w: 3`. They override the `config` of the model's first
-   * role, so a model lists first the role that its presets vary.
+   * The protocol options that this configuration overrides, such as `w: 3`. They apply only to the first role under
+   * `model.roles` in the atlas file.
    */
   set: z.record(z.string(), z.json()).default({}),
   /** Replaces the system's `model` (its simulated servers and protocols) for this preset. */

@@ -87,8 +87,8 @@ export const explainPacelcClasses = (presets: readonly AtlasPreset[]): string =>
 }
 
 /**
- * Tells the learner how the real products were tested. The "two experiments" are the atlas's partition experiment and
- * its fault-free experiment, and "the machine" is the computer that hosted all the servers.
+ * A paragraph for the learner on how the atlas's simulations were checked against the real products, such as etcd. It
+ * is shown with a system's `comparedWith` results.
  */
 export const HOW_REAL_SYSTEMS_WERE_TESTED =
   'Real servers, 10 ms apart in network namespaces, went through the same two experiments. For each setting, n1 was cut off three times. The machine was busy, so times are given as ranges.'

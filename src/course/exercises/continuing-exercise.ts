@@ -34,8 +34,9 @@ export const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): z.i
     file: exerciseFileStem(previous),
     rules: { ...previous.rules, ...definition.rules },
     ruleTips: { ...previous.ruleTips, ...definition.ruleTips },
-    // If neither exercise has an `outline`, it must stay unset, because even an empty one shortens a run's summary.
-    ...(definition.outline && { outline: { ...previous.outline, ...definition.outline } }),
+    // Leave `outline` undefined if neither exercise defines it. Any `outline`, even `{}`, switches on a filter that
+    // limits a run's summary to faults, requests and notes.
+    ...((previous.outline || definition.outline) && { outline: { ...previous.outline, ...definition.outline } }),
     story: { ...previous.story, ...definition.story },
   }
 }

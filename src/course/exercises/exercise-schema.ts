@@ -51,24 +51,30 @@ export const exerciseSchema = z.strictObject({
   task: text.describe('Plain text that states every message with its fields, and every fault that can occur'),
   machines: z.record(name, machine),
   map: z.array(z.string()).optional().describe('The names of the machines, placed as on the screen'),
-  latencyMs: range.default([5, 15]).describe('The range of message latencies on a good day'),
+  latencyMs: range.default([5, 15]).describe('The range of message latencies when there are no faults'),
   links: z.array(z.strictObject({ between: z.array(name).min(2), latencyMs: range })).default([]),
   syncMs: ms.min(1).default(5).describe('The time that disk.sync takes'),
   stormMs: ms
     .default(3000)
-    .describe("The time at which random faults stop. After it, a machine's notes no longer trigger faults either"),
-  settleMs: ms.default(1000).describe('How long a run goes on after its last request and its last fault'),
-  limitMs: ms.default(60_000).describe('The time at which a run ends even though a request is unfinished'),
+    .describe(
+      'How long the initial period of random faults lasts. Faults that wait for a note in the trace are also limited to this period',
+    ),
+  settleMs: ms
+    .default(1000)
+    .describe('How long the system gets to settle once all requests have finished and all faults are over'),
+  limitMs: ms
+    .default(60_000)
+    .describe('How long a run waits for its requests to finish, counted from the start of the run'),
   patienceMs: ms
     .optional()
     .describe(
-      'A run ends, without its final requests, if a request is still open this long after the last request or fault',
+      'How long a run waits for unfinished requests, counted from the last request or fault. The run then ends, and skips its final requests',
     ),
   runs: z.int().min(1).max(10_000).default(300),
   rules: z.record(name, text).describe('What must hold, by id, the most important first'),
   starter: z.strictObject({
     breaks: name.describe('The rule that the starter breaks'),
-    empty: z.boolean().default(false).describe('It does not even work on a good day'),
+    empty: z.boolean().default(false).describe('The starter fails even when there are no faults'),
   }),
   story: z
     .record(

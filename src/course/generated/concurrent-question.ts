@@ -17,13 +17,16 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
     const events = simulateRandomConversation(lab, random)
     const pairs = causalRelationsBetweenWrites(events)
     const concurrent = pairs.filter(({ causalPath }) => causalPath.length === 0)
-    // The wrong options are the causally related pairs with the longest paths, because those look most concurrent.
-    const [hardest, ...ordered] = pairs
+    // Take the wrong options from the causally related pairs, longest chain of messages first. A long chain is hard to
+    // spot, so the pair looks concurrent.
+    const [longestChain, ...otherChains] = pairs
       .filter(({ causalPath }) => causalPath.length > 0)
       .sort((a, b) => b.causalPath.length - a.causalPath.length)
-    if (concurrent.length === 0 || (ordered[0]?.causalPath.length ?? 0) < 2) continue
+    const hasTwoPairsLinkedByMessages = (otherChains[0]?.causalPath.length ?? 0) >= 2
+    if (concurrent.length === 0 || !hasTwoPairsLinkedByMessages) continue
     const right = random.choose(concurrent)
-    const offered = [...pairs.filter(pair => pair === right || pair === hardest), ...ordered.slice(0, 2)]
+    // Keep the first two options in order of time, so that the right answer is not always in the same position.
+    const offered = [...pairs.filter(pair => pair === right || pair === longestChain), ...otherChains.slice(0, 2)]
     return {
       id: `concurrent-${seed}`,
       kind: 'single',

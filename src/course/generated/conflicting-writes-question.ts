@@ -106,8 +106,8 @@ const areWritesClearlyApart = (setup: ConflictingWritesSetup): boolean => {
 const RANDOM_SEQUENCE_NAME = 'what survives'
 
 /**
- * A random setup that resolves the conflict by version vectors or, slightly less often, by last-writer-wins. It tries
- * again if two writes are so close that the learner could not tell which one wins.
+ * Picks random parameters for the quiz question "Which write survives the merge?" The store resolves the conflict
+ * either by version vectors or by last-writer-wins.
  */
 export const generateConflictingWritesSetup = (seed: number): ConflictingWritesSetup => {
   for (let attempt = 0; ; attempt++) {
@@ -116,6 +116,7 @@ export const generateConflictingWritesSetup = (seed: number): ConflictingWritesS
     const usesLastWriterWins = random.next() < 0.5
     if (!usesLastWriterWins) return randomVersionVectorSetup(random, values)
     const setup = randomLastWriterWinsSetup(random, values)
+    // Try again if the two writes are so close in time that the learner could not tell which write wins.
     if (areWritesClearlyApart(setup)) return setup
   }
 }

@@ -36,13 +36,14 @@ export const createConversationLab = (random: SeededRandom, loss: number): Lab =
  */
 export const simulateRandomConversation = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
   let lastInvolved = random.choose(CONVERSATION_NODE_IDS)
-  // Each pattern gives the order of the steps. A letter is a local write with that name, and a dash is a message. The
-  // messages come between the writes, so that they can link an earlier write to a later one.
+  // Pick the order of the steps. For example, 'AB---CD' means: write A, write B, send three messages, write C, write D.
+  // Every pattern puts the messages between writes, so that a message can link an earlier write to a later write.
   const commands = [...random.choose(['AB---CD', 'A-B--CD', 'A-B-C-D', 'AB--C-D'])].map((step, index) => {
     // Often the person who made the last write, or received the last message, acts next. This creates causal chains.
     const actor = random.next() < 0.5 ? lastInvolved : random.choose(CONVERSATION_NODE_IDS)
     lastInvolved = step === '-' ? random.choose(CONVERSATION_NODE_IDS.filter(person => person !== actor)) : actor
-    // A script has no command for sending, so the phones' protocol treats a write to the key `to` as a message.
+    // Express a message as a write, because lab scripts have no "send" command. The `logical-clocks` protocol treats
+    // `write(alice to bob)` as Alice sending a message to Bob.
     const keyAndValue = step === '-' ? `to ${lastInvolved}` : `note ${step}`
     return `write(${actor} ${keyAndValue})@${2000 * (index + 1)}`
   })
@@ -65,8 +66,8 @@ export interface PairOfWrites {
 }
 
 /**
- * Every pair of writes, with the causal path from the first to the second, if there is one. The phones do nothing but
- * write and exchange messages, so every `local` event is a write.
+ * Lists every pair of writes in a run from `simulateRandomConversation`, with the chain of messages, if any, that leads
+ * from the first write to the second. In those runs, every event of the kind `local` is a write.
  */
 export const causalRelationsBetweenWrites = (events: readonly SpaceTimeEvent[]): readonly PairOfWrites[] =>
   events.flatMap((first, index) => {

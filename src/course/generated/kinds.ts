@@ -1,8 +1,10 @@
 /**
- * The kinds of generated quiz question, described here so that menus need not load the generators.
+ * The kinds of generated quiz question. They are listed apart from their generators, so that menus load without the
+ * generators' code.
  *
- * A generated question belongs to no lesson, so it borrows the lesson and the teaching page of `similarQuestion`. That
- * is a hand-written question, given by its id and the id of the lesson that asks it (`ownerId`).
+ * `similarQuestion` identifies a hand-written question on the same subject, by its id and the id of the lesson whose
+ * quiz contains it (`ownerId`). A learner who gets a generated question wrong is referred to the page that explains the
+ * hand-written question.
  */
 export const GENERATED_QUESTION_KINDS = [
   {

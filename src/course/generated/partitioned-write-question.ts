@@ -147,9 +147,9 @@ export const generatePartitionedWriteSetup = (seed: number): PartitionedWriteSet
   return { nodes, sides, coordinator, coordinatorSide: sides.find(side => side.includes(coordinator)) ?? [], scheme }
 }
 
-const CUT_MS = 1000
-/** The question's text says "two seconds after the cut". */
-const WRITE_MS = CUT_MS + 2000
+const CUT_AT_MS = 1000
+/** When Alice sends her write. Keep this in step with the question's text, which says "Two seconds after the cut". */
+const WRITE_AT_MS = CUT_AT_MS + 2000
 /** A rough choice, far more than a write takes on a side that can accept it. */
 const CLIENT_TIMEOUT_MS = 2500
 
@@ -167,12 +167,13 @@ export const simulatePartitionedWrite = (
       store: scheme.role,
     },
     network: { latencyMs: { uniform: { min: 10, max: 25 } }, fifo: true },
-    // The write's outcome counts as unknown just before Alice's timeout, and the run ends just after it.
+    // Record the write's outcome as unknown if Alice has no reply within `deadlineMs`. The run lasts a little longer
+    // than this deadline, so that the write always has an outcome.
     deadlineMs: CLIENT_TIMEOUT_MS - 100,
-    untilMs: WRITE_MS + CLIENT_TIMEOUT_MS + 100,
+    untilMs: WRITE_AT_MS + CLIENT_TIMEOUT_MS + 100,
   })
   const cut = sides.map(side => side.join(',')).join('|')
-  return runQuestionScript(lab, `cut(${cut})@${CUT_MS} write(alice x)@${WRITE_MS}`, seed)
+  return runQuestionScript(lab, `cut(${cut})@${CUT_AT_MS} write(alice x)@${WRITE_AT_MS}`, seed)
 }
 
 const formatNodeList = (names: readonly string[]): string => (names.length === 0 ? 'no node' : joinWithAnd(names))

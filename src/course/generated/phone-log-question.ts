@@ -18,12 +18,14 @@ type Option = GeneratedQuestion['options'][number]
 const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
 
 /**
- * Formats the events as one log per node, without the message losses. Writes get their names, and messages their
- * numbers, in the order of the printed lines. Assigning them chronologically would reveal which event happened first.
+ * Formats the events as one log per phone, with lines such as "picks soup" (a local write) or "sends message 1 to Bob".
+ * Also returns `nameOf`, which gives an event's name in the log: "soup" or "message 1".
  */
 const logOf = (events: readonly SpaceTimeEvent[]) => {
   const logged = CONVERSATION_NODE_IDS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
   const [writes, sent] = [logged.filter(({ kind }) => kind === 'local'), logged.filter(({ kind }) => kind === 'sent')]
+  // Assign the dishes and message numbers in the order of the printed lines. Assigning them in order of time would
+  // reveal which event happened first.
   const nameOf = (event: SpaceTimeEvent): string =>
     DISHES[writes.indexOf(event)] ?? `message ${sent.findIndex(({ message }) => message?.id === event.message?.id) + 1}`
   const textOf = (event: SpaceTimeEvent): string => {

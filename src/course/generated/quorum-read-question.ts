@@ -6,7 +6,7 @@ import type { GeneratedQuestion, QuestionGenerator } from './generated-question.
 import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
 
-const WRITE_MS = 1000
+const WRITE_AT_MS = 1000
 /**
  * The minimum gap between two arrivals whose order decides the answer. These are either two replies at the coordinator,
  * or the write and the read at a replica. The question's text omits the latency between client and server, so the gap
@@ -28,6 +28,16 @@ export interface QuorumReadSetup {
   readonly readAfterWriteMs: number
 }
 
+/** The timing of one replica's reply to Bob's read, given the one-way latencies to that replica. */
+const replyOfReplica = (
+  { readAfterWriteMs }: QuorumReadSetup,
+  { fromN1Ms, fromCoordinatorMs }: { readonly fromN1Ms: number; readonly fromCoordinatorMs: number },
+) => ({
+  roundTripMs: 2 * fromCoordinatorMs,
+  /** How much earlier Alice's write reaches the replica than Bob's read does. Negative if the read arrives first. */
+  writeLeadMs: readAfterWriteMs + fromCoordinatorMs - fromN1Ms,
+})
+
 /**
  * Calculates, without simulating, whether the read returns the old value 1 or the new value 2. The newest value among
  * the fastest `r` replies wins. Returns null if two arrivals whose order could decide the answer are less than
@@ -36,18 +46,10 @@ export interface QuorumReadSetup {
 export const expectedReadValue = (setup: QuorumReadSetup): 1 | 2 | null => {
   const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
   const toOtherReplicaMs = setup.coordinator === 'n2' ? setup.n1ToN3Ms : setup.n1ToN2Ms
-  // `writeLeadMs` is positive if the write reaches the replica before the read request does.
-  const replies = [
-    // Bob's coordinator.
-    { roundTripMs: 0, writeLeadMs: setup.readAfterWriteMs - toCoordinatorMs },
-    // n1, where Alice writes.
-    { roundTripMs: 2 * toCoordinatorMs, writeLeadMs: setup.readAfterWriteMs + toCoordinatorMs },
-    // The third replica.
-    {
-      roundTripMs: 2 * setup.n2ToN3Ms,
-      writeLeadMs: setup.readAfterWriteMs + setup.n2ToN3Ms - toOtherReplicaMs,
-    },
-  ].toSorted((a, b) => a.roundTripMs - b.roundTripMs)
+  const coordinatorReply = replyOfReplica(setup, { fromN1Ms: toCoordinatorMs, fromCoordinatorMs: 0 })
+  const n1Reply = replyOfReplica(setup, { fromN1Ms: 0, fromCoordinatorMs: toCoordinatorMs })
+  const otherReply = replyOfReplica(setup, { fromN1Ms: toOtherReplicaMs, fromCoordinatorMs: setup.n2ToN3Ms })
+  const replies = [coordinatorReply, n1Reply, otherReply].toSorted((a, b) => a.roundTripMs - b.roundTripMs)
   const quorum = replies.slice(0, setup.r)
   const [last, next] = [replies[setup.r - 1], replies[setup.r]]
   if (last && next && next.roundTripMs - last.roundTripMs < MIN_ARRIVAL_GAP_MS) return null
@@ -74,8 +76,10 @@ export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
       coordinator: random.choose(['n2', 'n3'] as const),
       readAfterWriteMs: random.between(1, 15) * 20,
     }
-    // A read with R = 3 is never stale. That is worth learning, so such a setup is accepted whatever `targetValue` is.
     const expected = expectedReadValue(setup)
+    // Accept a setup that gives the answer we are aiming for, `targetValue`. Also accept R = 3, which reads all three
+    // replicas and so always returns the new value. That case is worth learning, and would otherwise be rejected
+    // whenever we aim for the old value.
     if (expected !== null && (expected === targetValue || setup.r === 3)) return setup
   }
 }
@@ -109,7 +113,7 @@ export const simulateQuorumRead = (setup: QuorumReadSetup, seed: number): RunVie
   })
   return runQuestionScript(
     lab,
-    `write(alice x 1)@100 write(alice x 2)@${WRITE_MS} read(bob x)@${WRITE_MS + setup.readAfterWriteMs}`,
+    `write(alice x 1)@100 write(alice x 2)@${WRITE_AT_MS} read(bob x)@${WRITE_AT_MS + setup.readAfterWriteMs}`,
     seed,
   )
 }

@@ -50,7 +50,8 @@ const logLine = (entry: TelemetryEntry): string | undefined => {
     if (entry.kind !== 'sent' || !label.startsWith(prefix)) return undefined
     return LOG_MESSAGES[NOTE_TEXTS.gaveUp]?.(label.slice(prefix.length))
   }
-  // A shop cannot read its customers' logs.
+  // Skip entries from the customers' devices. The learner plays the operator of an online shop, and can see only the
+  // logs of the shop's servers.
   if (isCustomer(entry.node)) return undefined
   // The payment service `pay` does not record whom it was waiting for, but the bank is the only machine that it calls.
   const peer = entry.node === 'pay' ? 'bank' : entry.peer

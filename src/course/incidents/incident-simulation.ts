@@ -182,14 +182,17 @@ export const applyOrUndoRemedy = (
   targetDb: string,
 ): IncidentSimulation => {
   const remedyOrUndo = fillDbPlaceholdersInAction(actionForRemedy(simulation, name), targetDb, simulation.incident.dbs)
+  const isUndoing = simulation.activeRemedies.includes(name)
+  const canBeUndoneLater = !isUndoing && 'undo' in REMEDIES[name]
   const otherActive = simulation.activeRemedies.filter(active => active !== name)
-  // An undo has no `undo` of its own, so a remedy that is being undone leaves the list.
-  const activeRemedies = remedyOrUndo.undo === undefined ? otherActive : [...otherActive, name]
-  // The script of `setClock` moves the db's clock forward by `$behind` ms, a value that only the run knows.
+  const activeRemedies = canBeUndoneLater ? [...otherActive, name] : otherActive
+  // Fill in the script's `$behind` placeholder, if any, with how far the db's clock lags. The remedy "Set the clock"
+  // moves the clock forward by that amount.
   const clockBehindMs = -(simulation.run.world.nodes[targetDb as NodeId]?.clock.offsetUs ?? 0) / 1000
+  const script = remedyOrUndo.script.replace('$behind', String(clockBehindMs))
   return applyActions({ ...simulation, activeRemedies, drainedDb: null }, [
     ...undrainActions(simulation),
-    { ...remedyOrUndo, script: remedyOrUndo.script.replace('$behind', String(clockBehindMs)) },
+    { ...remedyOrUndo, script },
   ])
 }
 
@@ -200,8 +203,8 @@ export const applyOrUndoRemedy = (
 type Mitigation = OperatorAction & { readonly drains?: string }
 
 /**
- * The stopgaps that the learner can try before knowing the cause: take a database node out of rotation, or undo a false
- * lead. A false lead is a colleague's harmless change, such as a release, that was made just before the fault.
+ * Lists the actions with which the learner can try to relieve the symptoms before diagnosing the root cause. The
+ * learner can stop sending requests to one database node, or undo a colleague's recent change, such as a release.
  */
 export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => {
   const wasApplied = (action: OperatorAction): boolean =>
@@ -212,8 +215,7 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
       script: `set(drained=${db})`,
       drains: db,
     })),
-    // The change that caused the incident gets no undo here, which might seem to give it away. But that change can only
-    // be the daily backup, and a backup that is merely a false lead has no undo either.
+    // Offer to undo each of the colleagues' harmless changes, unless the change has no `undo` or is already undone.
     ...incident.falseLeads.flatMap(({ undo }) => (undo === undefined || wasApplied(undo) ? [] : undo)),
   ]
 }

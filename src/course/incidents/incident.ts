@@ -40,16 +40,16 @@ export const localDateOf = (nowMs: number): string =>
 
 const DAILY_VARIANT_COUNT = 4
 /**
- * Incident number N has the `variant` N modulo this count. Changing the count would change which db is faulty, and so
- * spoil the answer sheets that instructors have already printed with `--sheet`.
+ * How many of the dbs take turns at being the faulty db in the numbered incidents (`netsplit incident N`). Do not
+ * change this number, or the answer sheets that instructors have already printed would name the wrong db.
  */
 const NUMBERED_VARIANT_COUNT = 3
 
 interface IncidentParameters extends Pick<Incident, 'id' | 'seed'> {
   readonly cause: IncidentCause | undefined
   /**
-   * Which version of the cause this is, from 0 to 3. Variant 0 makes db1 the faulty db, variant 1 db2, and so on. The
-   * variants also space payments differently, so that they differ even if the cause involves no db.
+   * A number that makes incidents with the same cause differ from one another. It selects the faulty database node (0
+   * for db1, up to 3 for db4, the last node), and the interval between the simulated customers' payments.
    */
   readonly variant: number
 }
@@ -81,17 +81,22 @@ const generateIncident = ({ id, seed, cause, variant }: IncidentParameters): Inc
   }
 }
 
-/** The incident for a date. The days form cycles in which every cause comes up once, in a shuffled order. */
+/**
+ * Generates the incident of the day. The calendar is divided into cycles with one day per cause, and each cycle goes
+ * through all the causes in a random order.
+ */
 const dailyIncident = (date: string): Incident => {
   const day = Date.parse(date) / DAY_MS
   const cycle = Math.floor(day / INCIDENT_CAUSES.length)
   const random = new SeededRandom(cycle, 'causes')
   const all = [...INCIDENT_CAUSES.keys()]
   const middle = Math.floor(all.length / 2)
-  // Each half is shuffled separately, so that the cause that ends one cycle cannot also begin the next.
+  // Shuffle the first and the second half of the list of causes separately. Otherwise the last cause of one cycle could
+  // also be the first of the next, and come up two days in a row.
   const order = [all.slice(0, middle), all.slice(middle)].flatMap(half => random.shuffle(half))
   const index = order[day % order.length] ?? 0
-  // A cause gets its next variant in each cycle, so more than a month passes before it recurs with the same variant.
+  // Change the `variant`, which selects the faulty db, each time a cause comes up again. A learner then cannot simply
+  // reuse the previous answer.
   const variant = (cycle + index) % DAILY_VARIANT_COUNT
   return generateIncident({ id: date, seed: day, cause: INCIDENT_CAUSES[index], variant })
 }

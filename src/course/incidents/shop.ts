@@ -79,9 +79,8 @@ export interface OperatorAction {
  * The fixes for a root cause, among which the learner chooses in every incident. `OperatorAction.script` explains the
  * `$` placeholders.
  *
- * A remedy stays in effect even if it was the wrong choice. The two that limit the retries of `pay`, the payment
- * service, could then keep the shop from ever recovering. They therefore have an `undo`, which runs when the learner
- * chooses them again.
+ * A remedy stays in effect even if it was the wrong choice, so a remedy that can do harm has an `undo`. For example, if
+ * the network loses the bank's replies, payments keep failing for as long as `noRetries` is in effect.
  */
 export const REMEDIES = {
   restart: { description: 'Restart $db', script: 'crash($db) restart($db)' },
@@ -168,6 +167,7 @@ export const FALSE_LEADS: readonly OperatorAction[] = [
     script: 'clock($db stepMs=20)',
     undo: { description: 'Give $db its old time server', script: 'clock($db stepMs=-20)' },
   },
-  // This backup is throttled, so it does no harm.
+  // A harmless backup, whose rate is limited. Do not give this entry an `undo`: the backup that really causes an
+  // incident has no `undo`, so the learner could tell the two backups apart from the menu alone.
   { description: DAILY_BACKUP.description, script: `set(throttleBackups=on) ${DAILY_BACKUP.script}` },
 ]
