@@ -8,28 +8,30 @@ import type { AnsweredQuestion } from './quiz-state.ts'
 import { countQuestionAttempts, quizAtQuestion } from './quiz-state.ts'
 
 /**
- * Applies the learner's saved answers to a lesson's quiz that has just opened. The quiz resumes at its first unanswered
- * question, or shows its score if there is none. It starts afresh instead if it is a retry of the mistakes, or if the
- * learner has finished both the quiz and the lesson.
+ * Restores the learner's saved answers when a lesson's quiz opens, so that the learner continues at the first
+ * unanswered question, or sees the score if all questions are answered.
  *
- * Questions that they have answered before get their options in a new order. A workshop keeps the first order, so that
- * every screen matches the instructor's notes. The instructor's own screen always starts afresh.
+ * The quiz starts from the beginning instead in three cases: the learner has already finished both the quiz and the
+ * lesson, the learner is retrying their mistakes, or the user is a workshop's instructor.
  */
 export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { role } }: ScreenContext): LessonState => {
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null || task.quiz.isResumed) return state
   const { questions, id } = task.quiz
-  // These counts seed the order of each question's options.
+  // Count the earlier attempts at each question. The count seeds the shuffling of the options, so a repeated question
+  // looks different. Use 0 in a workshop, where every screen must match the instructor's notes.
   const timesAsked = questions.map(question =>
     role === 'alone' ? countQuestionAttempts(progress, lesson.id, question) : 0,
   )
-  const set = { id: lesson.id, questionIds: questions.map(question => question.id) }
+  const lessonQuestions = { id: lesson.id, questionIds: questions.map(question => question.id) }
   // An answer that is given inside a lesson is saved without a quiz id.
   const savedQuizId = undefined
-  const latestAnswers = answersSinceQuizRestart([set], savedQuizId, progress)
+  // The learner may have taken this quiz several times. Use only the answers from the latest time.
+  const latestAnswers = answersSinceQuizRestart([lessonQuestions], savedQuizId, progress)
   const hasFinishedBefore =
     latestAnswers.length === questions.length && lessonProgress(progress, lesson.id).status === 'finished'
-  const startsAfresh = hasFinishedBefore || id === RETRY_QUIZ_ID || role === 'instructor'
+  const isRetryOfMistakes = id === RETRY_QUIZ_ID
+  const startsAfresh = hasFinishedBefore || isRetryOfMistakes || role === 'instructor'
   const earlierAnswers = startsAfresh ? [] : latestAnswers
   const results: AnsweredQuestion[] = []
   for (const question of questions) {

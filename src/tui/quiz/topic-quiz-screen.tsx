@@ -22,17 +22,14 @@ import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from './quiz-keys.ts'
 import { canStartQuizRound, firstTryResults, mistakesOf, type TopicQuizState } from './topic-quiz.ts'
 import { drawTopicQuizResult, paginateWeakLessons } from './topic-result.ts'
 
-/**
- * The screen's title. A lesson's title often gives away the answers, so a quiz on one lesson is titled "Quiz" until the
- * result screen.
- */
+/** The title at the top of the quiz screen. */
 const titleOf = ({ topic, currentRef, resultsBeforeRetry }: TopicQuizState): string => {
   const isOnResultScreen = currentRef === null
   if (isOnResultScreen) return topic.title
   if (resultsBeforeRetry !== undefined) return 'Your mistakes again'
-  // Each lesson contributes one set of questions.
-  const isOnOneLesson = topic.handWrittenSets.length === 1
-  return isOnOneLesson ? 'Quiz' : topic.title
+  const isAboutSingleLesson = topic.handWrittenSets.length === 1
+  // Hide the title of a single lesson, because a lesson's title often gives away the answers.
+  return isAboutSingleLesson ? 'Quiz' : topic.title
 }
 
 /** Names the lesson that teaches the current question, if any. Null until the question is answered. */
@@ -73,21 +70,23 @@ const roundLabel = (state: TopicQuizState): string => {
 }
 
 /**
- * The screen of any quiz outside a lesson: its current question or its final result. The topic is where the questions
- * come from, such as a track, a lesson, a route or the spaced-repetition review.
+ * Renders a quiz that is taken outside a lesson, such as a track's quiz or the review. Shows the current question, or
+ * the results once the quiz is over.
  */
 export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQuizState>): ReactNode => {
   const { oneQuestionQuiz: quiz, currentRef, questionRefs, topic, predictionPage, questionIndex } = state
   const { size, theme } = context
   const layout = layoutOf(size)
+  const isOnResultScreen = currentRef === null
+  const isQuestionLoading = quiz === null
   const position = `question ${questionIndex + 1}${questionRefs.length > 0 ? ` of ${questionRefs.length}` : ''}`
   const common = {
     context,
     title: titleOf(state),
-    indicator: currentRef === null ? null : <StyledText style="dim">{position}</StyledText>,
+    indicator: isOnResultScreen ? null : <StyledText style="dim">{position}</StyledText>,
     commonKeyHints: commonKeyHintsOf(state),
   }
-  if (currentRef === null)
+  if (isOnResultScreen)
     return (
       <Screen
         {...common}
@@ -99,7 +98,7 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
         keys={resultKeyHints(state, context)}
       />
     )
-  if (quiz === null)
+  if (isQuestionLoading)
     return <Screen {...common} prose={<StyledText style="dim">Preparing the run.</StyledText>} keys={[]} />
   return (
     <Screen

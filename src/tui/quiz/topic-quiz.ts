@@ -17,12 +17,14 @@ import { isAnswerInputEmpty } from './answer-input.ts'
 import type { GradableQuestion } from './gradable-question.ts'
 import { countQuestionAttempts, currentQuizQuestion, type QuizState, startQuiz } from './quiz-state.ts'
 
-/**
- * What the `load-question` effect yields: a question with what is needed to show it. A prediction also needs its run on
- * the stage, and only a lesson can draw that. So `predictionPage` is the state of its lesson, opened at a page that
- * asks the prediction. If the lesson has no such page, one is added.
- */
-export type LoadedQuestion = GradableQuestion & { readonly predictionPage?: LessonState }
+/** A question that is ready to be shown. This is the result of the `load-question` effect. */
+export type LoadedQuestion = GradableQuestion & {
+  /**
+   * Set if the question asks the learner to predict a run. The quiz draws the run with the lesson screen's code, which
+   * needs a `LessonState`. This is a temporary state, made only for drawing the run.
+   */
+  readonly predictionPage?: LessonState
+}
 
 /**
  * The state of the screen that asks about a topic, such as a track, outside a lesson. Its questions come from many
@@ -31,8 +33,11 @@ export type LoadedQuestion = GradableQuestion & { readonly predictionPage?: Less
 export interface TopicQuizState {
   readonly topic: QuizTopic
   /**
-   * Names this quiz in saved answers. For the topic `cap`, it is `cap` in a quiz of all the questions, `cap#2` in the
-   * second short round of a few of them, and `retry` in a second try at the mistakes.
+   * The quiz id that is saved with each answer. For the topic `cap`, the id is one of:
+   *
+   * - `cap` for the full quiz, which asks all of the topic's questions.
+   * - `cap#1`, `cap#2` and so on for rounds, which are short quizzes of `QUESTIONS_PER_ROUND` questions.
+   * - `retry`, without the topic, when the learner retries their mistakes.
    */
   readonly id: string
   /** Identifies the questions to ask, in order. Empty in an endless quiz of generated questions. */
@@ -41,11 +46,12 @@ export interface TopicQuizState {
   /** Identifies the current question. Null once the quiz is over and shows its result screen. */
   readonly currentRef: QuestionRef | null
   /**
-   * The current question, as a quiz of one question, so that a lesson's code for asking and grading serves here too.
-   * Null while that question is loading, and on the result screen.
+   * The current question, with the learner's input and any feedback. Null while the question is loading, and on the
+   * result screen. The type is a `QuizState` with a single question, so that we can reuse the code that asks and grades
+   * a lesson's questions.
    */
   readonly oneQuestionQuiz: QuizState | null
-  /** For a prediction: its lesson, opened at the page whose stage is shown beside the question. */
+  /** For a question that asks the learner to predict a run: the lesson state that draws the run beside the question. */
   readonly predictionPage?: LessonState | undefined
   /**
    * The results of the questions that the learner has moved past. The list is emptied when a retry of the mistakes
@@ -83,8 +89,11 @@ const questionRefAt = (
   (questionRefs.length > 0 ? questionRefs[index] : generatedQuestionRefAt(topic, index, progress)) ?? null
 
 /**
- * The initial state of a quiz that asks `questionRefs`. An empty list makes it an endless quiz of the topic's generated
- * questions. The first question still has to be loaded, with `effectsToLoadQuestion`.
+ * Creates the state of a quiz on `topic`, positioned at the first question. The caller must then load the question with
+ * `effectsToLoadQuestion`.
+ *
+ * `questionRefs` lists the questions to ask. Pass an empty list for a topic that generates questions on demand, because
+ * such a quiz has no fixed list and never runs out.
  */
 export const initialTopicQuizState = (
   topic: QuizTopic,
@@ -121,8 +130,8 @@ export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): Top
     latestAnswers.map(answer => toScorableAnswer(answer).questionRef),
   )
   if (remaining.length > 0) return resumeWithAnswers(topic, progress, latestAnswers, remaining)
-  // Nothing is left to resume, so the quiz starts over.
-  const allQuestions = remainingTopicQuestions(topic, progress)
+  // The learner has answered every question, so start over, with no question counted as done.
+  const allQuestions = remainingTopicQuestions(topic, progress, [])
   return initialTopicQuizState(topic, progress, allQuestions)
 }
 
@@ -148,12 +157,13 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
 }
 
 /**
- * Whether the learner can start a round, that is, a short quiz of `QUESTIONS_PER_ROUND` questions. Only a topic with
- * more questions than that has rounds. One can start from the result screen, or replace the full quiz as long as no
- * half-entered answer would be lost.
+ * Whether to offer the learner a round, which is a short quiz of `QUESTIONS_PER_ROUND` questions from a large topic.
+ * The offer appears on the result screen. It also appears during a quiz of all the topic's questions, unless the
+ * learner has begun to enter an answer, which switching to a round would discard.
  */
 export const canStartQuizRound = ({ topic, id, currentRef, oneQuestionQuiz: quiz }: TopicQuizState): boolean => {
   const isOnResultScreen = currentRef === null
+  // A round or a retry has a different id, such as `cap#2` or `retry`.
   const isFullQuiz = id === topic.id
   const isQuestionUntouched = quiz !== null && isAnswerInputEmpty(quiz.input)
   return topic.hasRounds === true && (isOnResultScreen || (isFullQuiz && isQuestionUntouched))
@@ -181,12 +191,15 @@ export const withLoadedQuestion = (
   return { ...state, oneQuestionQuiz: quiz, predictionPage: question.predictionPage }
 }
 
-/** Moves from an answered question to the next one, or to the result screen. */
+/**
+ * Records the result of the current question, and moves on to the next question or to the result screen.
+ * `currentQuestionState` is null until the caller has loaded the next question with `effectsToLoadQuestion`.
+ */
 export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => {
   const { topic, questionRefs, currentRef, oneQuestionQuiz: quiz } = state
   if (currentRef === null || quiz === null) return state
   const questionIndex = state.questionIndex + 1
-  // This list has one entry, since the inner quiz has one question.
+  // `quiz` holds only the current question, so this list has a single entry.
   const results = quiz.results.map(result => ({
     ...result,
     questionRef: currentRef,
@@ -201,7 +214,10 @@ export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): Top
   }
 }
 
-/** Stops the quiz early. All answers so far count, including one whose feedback is still on the screen. */
+/**
+ * Ends the quiz early and switches to the result screen. The current question counts towards the score if the learner
+ * has already answered it.
+ */
 export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => ({
   ...(state.oneQuestionQuiz?.feedback ? advanceTopicQuiz(state, progress) : state),
   currentRef: null,
@@ -210,8 +226,9 @@ export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQ
 })
 
 /**
- * The id under which answers to the question are saved, in their `lesson` field. It names the lesson or track that
- * holds the question. A generated question has neither, and gets a stand-in such as `runs/linearizable`.
+ * Returns the id of the lesson or track that owns a question. Answers to the question are saved under this id. A
+ * generated question belongs to no lesson, so its answers are saved under a made-up lesson id, such as
+ * `runs/linearizable`.
  */
 export const ownerIdOfQuestion = (ref: QuestionRef): string =>
   ref.kind === 'hand-written' ? ref.ownerId : pseudoLessonIdFor(ref.generatedKind)
@@ -221,10 +238,12 @@ export const firstTryResults = ({ resultsBeforeRetry, results }: TopicQuizState)
   resultsBeforeRetry ?? results
 
 /** The questions that were answered wrongly and have not been corrected in a retry. */
-export const mistakesOf = ({ resultsBeforeRetry, questionRefs, results }: TopicQuizState): readonly QuestionRef[] =>
-  resultsBeforeRetry === undefined
-    ? results.flatMap(({ questionRef: ref, right }) => (right ? [] : ref))
-    : questionRefs.filter((_, index) => results[index]?.right !== true)
+export const mistakesOf = ({ resultsBeforeRetry, questionRefs, results }: TopicQuizState): readonly QuestionRef[] => {
+  const isRetry = resultsBeforeRetry !== undefined
+  // A retry asks only earlier mistakes, so keep every question that is not yet answered correctly, even if unanswered.
+  if (isRetry) return questionRefs.filter((_, index) => results[index]?.right !== true)
+  return results.flatMap(({ questionRef: ref, right }) => (right ? [] : ref))
+}
 
 /** Starts a retry of the mistakes, which returns to the result screen when it ends. */
 export const retryMistakes = (state: TopicQuizState, progress: Progress): TopicQuizState => ({

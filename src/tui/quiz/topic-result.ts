@@ -21,20 +21,24 @@ import { headingWithBlocksThatFit, joinWithBlankRows, type LineBlock, takeBlocks
 import { drawCorrectlyAnsweredQuestions, formatScore } from './result.tsx'
 import { firstTryResults, rankedMisconceptions, type TopicQuizState } from './topic-quiz.ts'
 
-/** The smallest screen that lists nine lessons at a time. It is what tmux leaves of an 80x24 terminal. */
-const MIN_SIZE_FOR_NINE_LESSONS: Size = { columns: 80, rows: 23 }
+/** A full page lists nine lessons, because the learner opens a lesson with one of the keys 1 to 9. */
+const LESSONS_PER_FULL_PAGE = 9
+const LESSONS_PER_SHORT_PAGE = 3
+
+/** The smallest screen that shows a full page of lessons: 80x24, less one row for tmux's status line. */
+const MIN_SIZE_FOR_FULL_PAGE: Size = { columns: 80, rows: 23 }
 
 /**
- * Splits the lessons with a mistake, the weakest first, into pages for the result screen. A page has nine lessons, one
- * for each digit key, or three on a small screen. `current` is the index of the page that is shown.
+ * Splits the lessons in which the learner made a mistake into pages for the result screen, weakest lesson first.
+ * `current` is the index of the page that is shown.
  */
 export const paginateWeakLessons = (
   state: TopicQuizState,
   { course, size }: ScreenContext,
 ): { readonly pages: readonly (readonly LessonOrTrackScore[])[]; readonly current: number } => {
   const weak = weakLessonScores(lessonScores(course, firstTryResults(state)))
-  const isSmall = size.columns < MIN_SIZE_FOR_NINE_LESSONS.columns || size.rows < MIN_SIZE_FOR_NINE_LESSONS.rows
-  const pageSize = isSmall ? 3 : 9
+  const isSmall = size.columns < MIN_SIZE_FOR_FULL_PAGE.columns || size.rows < MIN_SIZE_FOR_FULL_PAGE.rows
+  const pageSize = isSmall ? LESSONS_PER_SHORT_PAGE : LESSONS_PER_FULL_PAGE
   const pages = weak.flatMap((_, index) => (index % pageSize === 0 ? [weak.slice(index, index + pageSize)] : []))
   return { pages, current: Math.min(state.weakLessonsPage, Math.max(0, pages.length - 1)) }
 }
@@ -53,13 +57,14 @@ const formatScoresByCertainty = (answers: readonly ScorableAnswer[]): readonly s
       })
 
 /**
- * Whether this is a route's quiz, and that route is now finished. Completing the quiz is not enough, because `netsplit
- * quiz` can open it before the route's pages have been read.
+ * Whether this quiz belongs to a route, and the learner has both read the route's last page and completed the quiz.
+ * Both checks are needed, because `netsplit quiz` lets a learner take the quiz without reading the route.
  */
 const endsRoute = ({ topic }: TopicQuizState, { course, progress }: ScreenContext): boolean => {
   const route = findRoute(course, topic.id)
   if (route === undefined) return false
   const hasReadLastPage = routePageToContinue(route, progress) === null
+  // `statusOfRoute` reports 'finished' as soon as the quiz is complete, whether or not the pages were read.
   const hasCompletedQuiz = statusOfRoute(route, progress) === 'finished'
   return hasReadLastPage && hasCompletedQuiz
 }
@@ -115,15 +120,13 @@ const drawWeakLessons = (state: TopicQuizState, context: ScreenContext, table: T
 }
 
 /**
- * Lists the lessons on which every answer in this quiz (`scores`) was right, and marks those that the learner might
- * skip.
- *
- * `skipCandidates` are the lessons that they have not started, and on which they have never missed or guessed a
- * question. Those scores also count earlier quizzes. A candidate is marked once it has
- * `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` right answers.
+ * Draws the "No mistakes" table, which lists each lesson for which every answer in this quiz was right. A lesson that
+ * the learner seems to know already is marked "you might skip this lesson".
  */
 const drawFlawlessLessons = (
+  /** The score for each lesson in this quiz. */
   scores: readonly LessonOrTrackScore[],
+  /** The scores, over all quizzes so far, of unstarted lessons in which no question was ever missed or guessed. */
   skipCandidates: readonly LessonOrTrackScore[],
   table: Table,
   { columns, rows }: Size,

@@ -6,8 +6,8 @@ import { enterKeyLabelAtRouteEnd } from './route-entries.ts'
 import { type RouteOverviewState, scrollWindowOfRouteOverview } from './route-overview.ts'
 
 /**
- * The screen that opens or closes a route. Before the first page it lists the route's lessons. After the last page it
- * sums up what to do about the problem that each lesson showed.
+ * Renders a route's introduction or its closing summary. The introduction lists the lessons on the route. The summary
+ * lists a piece of practical advice for each lesson, such as "Give each call a timeout".
  */
 export const RouteOverviewScreen = ({ context, state }: ScreenComponentProps<RouteOverviewState>): ReactNode => {
   const { route, part } = state

@@ -12,22 +12,25 @@ import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
 import { createSweepMode } from './sweep.ts'
 
 /**
- * The input of `findRunWithFinding`, which looks for a run with a given finding (an anomaly such as a stale read). It
- * first repeats the sandbox's run with other seeds. If that fails, it searches the lab's runs exhaustively.
+ * A request to search for a run that shows `finding`, such as a stale read. `findRunWithFinding` searches in two
+ * phases:
+ *
+ * 1. The seed sweep repeats the sandbox's run with other seeds.
+ * 2. If no seed produces the finding, the model checker searches the lab's runs exhaustively.
  */
 export interface FindingSearchJob {
-  /** The run to repeat with other seeds, and how many seeds to try. */
+  /** For phase 1: the run to repeat, and how many seeds to try. */
   readonly seedSweep: LabSweepRequest
   /**
-   * Whether the client requests in `seedSweep` are made up, because the learner has sent none. If so, and a seed
-   * produces the finding, the search drops every request and fault that the finding does not need.
+   * For phase 1: true if the learner has sent no client requests, so that we added requests to `seedSweep` ourselves. A
+   * run that is found is then shrunk to the commands that the finding needs.
    */
   readonly usesSyntheticRequests: boolean
-  /** The knobs' values when the learner asked for the search. The exhaustive search starts its runs with them. */
+  /** For phase 2: the knobs' current values. `seedSweep` may hold older values, from the start of the learner's run. */
   readonly settings: KnobSettings
   /**
-   * The client requests that the exhaustive search interleaves: the `request` commands of the sandbox's run. If there
-   * are none, it uses the requests that the lab binds to keyboard keys.
+   * For phase 2: the client requests to interleave, taken from the `request` commands of the learner's run. If the list
+   * is empty, the model checker uses the requests that the lab binds to keyboard keys.
    */
   readonly requests: readonly ScheduledCommand[]
   readonly finding: FindingName
@@ -75,14 +78,15 @@ const MAX_LOOKAHEAD_EVENTS = 3000
 export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | null => {
   const { session } = run
   const isWanted = ({ name }: Finding): boolean => name === finding
-  const later = (): LabSession =>
+  const simulateAhead = (): LabSession =>
     session.advanceTo(Math.max(session.nowUs, session.lab.untilUs), { events: MAX_LOOKAHEAD_EVENTS })
-  const extended = session.findings.some(isWanted) ? session : later()
-  const found = extended.findings.find(isWanted)
+  const furthestSession = session.findings.some(isWanted) ? session : simulateAhead()
+  const found = furthestSession.findings.find(isWanted)
   if (found === undefined) return null
-  // Visit the later moment first, so that its story lines stay visible after the rewind.
-  const withFullStory = stageRunWithSession(run, extended)
-  return stageRunWithSession(withFullStory, extended.seek({ eventCount: found.atIndex + 1 }))
+  // Move the run to `furthestSession` first, and only then rewind to the finding. A rewound run keeps its whole story,
+  // so the learner can also read what happens after the finding.
+  const withFullStory = stageRunWithSession(run, furthestSession)
+  return stageRunWithSession(withFullStory, furthestSession.seek({ eventCount: found.atIndex + 1 }))
 }
 
 /**
@@ -92,9 +96,8 @@ export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | n
 const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
 
 /**
- * Prepares to repeat the current run with other seeds. If the run has no client requests, they are made up by pressing
- * each of the lab's request keys once. The made-up run starts with the knobs as they are now, instead of replaying
- * their changes.
+ * Builds the first phase of the search, which repeats the learner's run with other seeds. If the learner has sent no
+ * client requests, the repeated run gets synthetic requests: one press of each lab key that sends a request.
  */
 const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = session
@@ -112,6 +115,7 @@ const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSwee
         when: { type: 'at', atUs: nowUs + 1 + index * SYNTHETIC_REQUEST_INTERVAL_US },
       }),
     )
+  // Drop the learner's knob changes, because the synthetic run already starts with the knobs' current `settings`.
   const withoutKnobChanges = commands.filter(({ do: command }) => !isKnobCommand(lab, command))
   return {
     seedSweep: {
@@ -123,16 +127,23 @@ const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSwee
 }
 
 /**
- * Handles a digit in the menu of findings. 0 turns the page. Any other digit starts the search for that finding, which
- * begins by repeating the run with other seeds.
+ * Collects the learner's client requests for the second phase of the search, the model checker. The requests lose their
+ * times and the learner's faults are left out, because the model checker chooses the order and the faults by itself.
+ */
+const requestsForModelChecker = ({ commands }: LabSession): readonly ScheduledCommand[] =>
+  commands.flatMap(({ do: command }): readonly ScheduledCommand[] =>
+    command.verb === 'request' ? [{ do: command, when: { type: 'soon' } }] : [],
+  )
+
+/**
+ * Handles a digit key in the menu of findings, and returns the sandbox's next mode. 0 turns the page, and 1 to 9 start
+ * a search for the finding with that number.
  */
 export const onFindingMenuDigit = (page: number, digit: number, session: LabSession): SandboxSearchMode => {
   if (digit === 0) return { kind: 'finding-menu', page: page + 1 }
   const finding = findingsOnMenuPage(page)[digit - 1]
   if (finding === undefined) return { kind: 'finding-menu', page }
-  const requests = session.commands.flatMap(({ do: command }): readonly ScheduledCommand[] =>
-    command.verb === 'request' ? [{ do: command, when: { type: 'soon' } }] : [],
-  )
+  const requests = requestsForModelChecker(session)
   return {
     kind: 'searching',
     status: '',

@@ -147,8 +147,8 @@ const hasMenu = ({ mode, selection }: SandboxState): boolean =>
   mode.kind === 'finding-menu' || (mode.kind === 'normal' && selection !== null)
 
 /**
- * Handles a key press in the sandbox, and moves the focus to the pane that the learner needs next. That is the prose
- * pane while it shows a menu, and the stage while the map is labelled with letters to select by.
+ * Handles a key press in the sandbox. Also moves the focus to the pane that the learner needs next: the prose pane to
+ * choose from a menu, or the stage to select a node, message or link on the map.
  */
 export const onSandboxKey = (
   state: SandboxState,
@@ -156,6 +156,7 @@ export const onSandboxKey = (
   { focus, size, theme }: ScreenContext,
 ): SandboxTransition => {
   const showsOnlyStage = focus === 'stage' && !layoutOf(size).isSideBySide && !theme.screenReader
+  // Ignore a digit while a small screen hides the menu. Otherwise the learner would choose an entry without seeing it.
   const isDigitForHiddenMenu = showsOnlyStage && hasMenu(state) && /^[0-9]$/.test(key.id)
   const transition = isDigitForHiddenMenu ? { state } : onModeKey(state, key)
   if (transition.state.mode.kind === 'selecting-by-letter') return { ...transition, focus: 'stage' }
@@ -215,10 +216,14 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
     : applyRunAfterKeyPress(state, applyRunControlAction(state.run, action))
 }
 
-export const sandboxBindsKey = ({ run, mode }: SandboxState, id: string): boolean => {
-  if (mode.kind === 'selecting-by-letter') return selectableItemsByLetter(run).has(id)
+/**
+ * Whether the sandbox has a use for the pressed key, apart from the fixed keys in `keymap.ts`, which the caller checks.
+ * The app asks so that it does not mistake a valid key for a typing slip, such as one caused by caps lock.
+ */
+export const sandboxBindsKey = ({ run, mode }: SandboxState, keyId: string): boolean => {
+  if (mode.kind === 'selecting-by-letter') return selectableItemsByLetter(run).has(keyId)
   const { keys, knobs } = run.session.lab
-  return keys.some(({ letter }) => letter === id) || knobs.some(({ key }) => key === id)
+  return keys.some(({ letter }) => letter === keyId) || knobs.some(({ key }) => key === keyId)
 }
 
 const idOf = (selection: Exclude<SelectableMapItem, { type: 'link' }>): string =>

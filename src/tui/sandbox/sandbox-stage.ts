@@ -26,15 +26,18 @@ const showListOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
 }
 
 /**
- * What the sandbox's stage shows, both for drawing it and for resolving clicks. The lab's own panel gives way to the
- * map and the story when the learner needs one of them and there is no room for all three.
+ * Chooses the panels for the sandbox's stage. Drawing and click handling both call this function, so that they agree on
+ * where the map is.
+ *
+ * The stage usually shows the lab's own panel. If space is short, the stage switches to the map and the story while the
+ * learner is selecting something on the map or filtering the story.
  */
 export const sandboxStageOptions = (
   run: DrawableRun,
   {
     stageMode,
     selection,
-    mode,
+    mode: inputMode,
     isStoryCausallyFiltered,
   }: Pick<SandboxState, 'stageMode' | 'selection' | 'mode' | 'isStoryCausallyFiltered'>,
   layout: Layout,
@@ -44,13 +47,13 @@ export const sandboxStageOptions = (
     fillsSpareRows: true,
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
-  const isSelectingByLetter = mode.kind === 'selecting-by-letter'
+  const isSelectingByLetter = inputMode.kind === 'selecting-by-letter'
   const isSelecting = selection !== null || isSelectingByLetter
   const storyNeedsRoom = isStoryCausallyFiltered && !layout.isWide
   const mapNeedsRoom = isSelecting && heightOfMapPanel(run, layout, usualOptions) === 0
   const selectionState = { selection, letters: isSelectingByLetter ? selectableItemsByLetter(run) : new Map() }
-  if (storyNeedsRoom || mapNeedsRoom) return { showList: DEFAULT_SHOW_LIST, selectionState }
-  return { ...usualOptions, selectionState }
+  const mapAndStoryOptions = { showList: DEFAULT_SHOW_LIST }
+  return { ...(storyNeedsRoom || mapNeedsRoom ? mapAndStoryOptions : usualOptions), selectionState }
 }
 
 /**

@@ -105,15 +105,18 @@ export const initialSandboxStateForGallery = (demo: GalleryDemo, lab: Lab, input
 const withoutSpeedup = (run: Extract<StageRun, { playing: true }>): StageRun => ({ ...run, watchedMs: 0 })
 
 /**
- * Advances a demo (a ready-made run) by `elapsedMs` of real time. Ordinary playback gets faster the longer it is
- * watched, but a demo keeps its speed until it has shown what it is about.
+ * Advances a demo (a ready-made run) by `elapsedMs` of real time. Ordinary playback speeds up over time, which could
+ * rush past the demo's key moment. So a demo plays at normal speed until it reaches `stopAtGoal` and pauses. A demo
+ * without a goal plays at normal speed until its delayed commands have run.
  */
 const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: number): StageRun => {
   const run = tickStageRun(before, elapsedMs)
   if (!before.playing) return run
   if (stopAtGoal === undefined) {
-    // The demo may press a lab key whose commands run after a delay. It must not pause until they have all run.
-    if (countWaitingCommandsFromKeyPresses(run) === 0 || run.session.ended) return run
+    const hasDelayedCommands = countWaitingCommandsFromKeyPresses(run) > 0
+    if (!hasDelayedCommands || run.session.ended) return run
+    // Keep playing at normal speed while a delayed command, such as a restart after a crash, is still waiting. If
+    // `tickStageRun` paused the run because nothing was happening, redo the tick without the automatic pause.
     return withoutSpeedup(run.playing ? run : tickStageRunWithoutAutoPause(before, elapsedMs))
   }
   const hasLearnerActed = before.session.canUndo
@@ -127,7 +130,10 @@ export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxStat
   return { ...state, run: demo === undefined ? tickStageRun(run, elapsedMs) : tickDemo(demo, run, elapsedMs) }
 }
 
-/** The run with all the learner's commands, even while the stage shows how it would have gone without one of them. */
+/**
+ * Returns the learner's real run. This differs from `state.run` only while the stage shows a counterfactual, which is
+ * the same run with one command left out.
+ */
 export const runWithAllCommands = ({ run, counterfactual }: SandboxState): StageRun => counterfactual?.original ?? run
 
 /** Resets the sandbox to the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */

@@ -14,18 +14,18 @@ import type { ShareFormat } from '../share/share-run.ts'
  * back with an `AppMessage`. `quit` never does, and `save-settings` does so only if it fails.
  */
 export type AppEffect =
+  /** Saves events, such as an answer to a question, to the learner's progress. */
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
   | { readonly type: 'save-settings'; readonly settings: UserSettings }
+  /** Loads a lesson and, by default, shows it. */
   | {
       readonly type: 'open-lesson'
       readonly id: string
-      /** Whether to show the lesson (default true). If false, it is only loaded, for the preview on the home screen. */
+      /** Pass false to load the lesson only for the preview on the home screen. Default: true. */
       readonly shouldShow?: boolean
-      /** The number of the page to open, counting from 1 (default: where the learner left off). */
+      /** The page number to open, counting from 1. Default: where the learner left off. Ignored if `route` is set. */
       readonly page?: number | undefined
-      /**
-       * Opens the lesson as part of a route, with only that route's pages. `page` is the id of the page to show first.
-       */
+      /** Shows only the lesson's pages that are on the route `route.id`, starting at the page with id `route.page`. */
       readonly route?: { readonly id: string; readonly page: string }
     }
   | { readonly type: 'open-lab'; readonly name: string }
@@ -58,7 +58,11 @@ export type AppEffect =
   | ExerciseEffect
   | { readonly type: 'quit' }
 
-/** An effect on a coding exercise. Its `judgingSetup` says which exercise, and where the learner's file is. */
+/**
+ * A side effect that concerns a coding exercise. `open-exercise` names the exercise by `id`, and yields a
+ * `JudgingSetup`, which holds the exercise and the path of the learner's file. The other effects act on an exercise
+ * that is already open, and take that `JudgingSetup` to find the file.
+ */
 export type ExerciseEffect =
   | {
       readonly type: 'open-exercise'
@@ -66,8 +70,9 @@ export type ExerciseEffect =
       /** The folder that the learner chose for the exercise's files, if they were asked. */
       readonly folder?: string
       /**
-       * The learner's earlier solution in `folder`, if they chose to continue with it. If that file has since
-       * disappeared, they get a notice instead of a fresh starter.
+       * The path of an earlier solution that the learner chose to continue with. If the file no longer exists, the
+       * exercise does not open and a notice says why. Otherwise a new starter file would silently take the solution's
+       * place.
        */
       readonly existingPath?: string
     }

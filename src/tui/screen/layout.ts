@@ -49,12 +49,14 @@ const FOOTER_ROWS = 3
 const MARGIN_COLUMNS = 1
 const PANE_GAP_COLUMNS = 3
 
-/** What tmux leaves of an 80x24 terminal. */
+/** The smallest size that shows prose and stage side by side: 80x24, less one row for tmux's status line. */
 const MIN_SIDE_BY_SIDE_SIZE: Size = { columns: 80, rows: 23 }
 
-// The thresholds for `Layout.isWide` and `Layout.isTall`, and the widths of the prose, are rough choices.
+/** The smallest size at which the stage has room for extras, such as a sequence diagram beside the story. */
 const MIN_WIDE_SIZE: Size = { columns: 110, rows: 32 }
+/** The fewest rows at which the stage adds pictures that the lesson page does not ask for. */
 const MIN_TALL_ROWS = 28
+
 const MIN_PROSE_COLUMNS = 30
 const WIDE_PROSE_COLUMNS = 42
 

@@ -37,8 +37,9 @@ interface ScreenProps {
   /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * Whether the panes' content fits in this many rows. It is asked when a tall footer takes rows from the panes. If the
-   * content still fits, the panes need not move up to regain a row.
+   * Reports whether the prose and the stage fit in `rows` rows. `Screen` calls this when a tall footer shrinks the
+   * panes. If the answer is false, or the callback is omitted, `Screen` makes room by removing the blank row under the
+   * title.
    */
   readonly contentFitsIn?: (rows: number) => boolean
   /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */
@@ -87,10 +88,12 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
 }
 
 /**
- * The row on which the panes start, counting from 0. A notice that wraps makes the footer taller, and the panes then
- * move up into the blank row under the title. Assumes that the page's key hints take one row.
+ * Returns the screen row on which the prose and the stage currently start, counting from 0. This is usually
+ * `Layout.paneTopRow`, but is one row higher if `context.notice` is so long that the blank row under the title is
+ * removed to make room.
  */
 export const paneTopRowAllowingForNotice = (context: ScreenContext): number =>
+  // Assume that the page's key hints fit in one row. An empty list of hints also takes one row.
   layOutFooter({ context, keys: [] }).paneTopRow
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */

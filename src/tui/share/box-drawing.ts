@@ -27,8 +27,10 @@ const ARMS_BY_ROUND_CORNER = new Map([
 ])
 
 /**
- * The rectangles for strokes from a cell's centre to its edges. `arms` has a letter for each direction, as in `ARMS`.
- * Each stroke reaches `centreOverlapPx` into the centre, and by default covers it.
+ * Returns one rectangle for each arm of a box-drawing character. For example, `arms` is `dr` (down and right) for `┌`.
+ *
+ * The arms meet in a square in the middle of the cell, `thickness` pixels wide. `centreOverlapPx` is how far each arm
+ * extends into the square: the default fills the square, and 0 leaves the square empty.
  */
 const armRects = (arms: string | undefined, thickness: number, centreOverlapPx = thickness): readonly PixelRect[] =>
   [...(arms ?? '')].map((arm): PixelRect => {

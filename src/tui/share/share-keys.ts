@@ -13,16 +13,16 @@ export const SHARE_OPTIONS = [
 type SharedRunCode = string | null
 
 /**
- * Handles a key in the share dialogue. The keys 1 to 3 export the run in one of the `SHARE_OPTIONS`, and any other key
- * closes the dialogue.
- *
- * `lab` is that of the screen behind the dialogue. Without one there is nothing to export, so every key closes it.
- * `showList` names what the SVG or the recording draws, such as `map` and `story`.
+ * Handles a key press in the share dialogue. The keys 1 to 3 export the run in one of the `SHARE_OPTIONS`, and any
+ * other key closes the dialogue. The returned `state` is the run code to keep displaying, or null to close the
+ * dialogue.
  */
 export const onShareKey = (
   runCode: string,
   pressedKey: string,
+  /** The run's lab, taken from the screen under the dialogue. Undefined if that screen has no run to export. */
   lab: Lab | undefined,
+  /** The sections of the stage to draw in an SVG or a recording, such as `map` and `story`. */
   showList: readonly ShowEntry[],
 ): ScreenTransition<SharedRunCode> => {
   const option = SHARE_OPTIONS[Number(pressedKey) - 1]

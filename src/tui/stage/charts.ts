@@ -108,8 +108,10 @@ export const barText = (
 }
 
 /**
- * Draws the charts one below the other, and skips any that does not fit. The top heading ends with `statusText`, such
- * as "now 1.5 s" or "200 of 1,000 runs".
+ * Draws the charts one below the other. The top heading ends with `statusText`, such as "now 1.5 s".
+ *
+ * A chart that does not fit is skipped. The exception is the top chart, which is reduced to its labels and values so
+ * that the panel is not empty. A table cannot be reduced, and is skipped even at the top.
  */
 export const drawCharts = (
   charts: readonly ChartView[],
@@ -133,7 +135,6 @@ export const drawCharts = (
       ...(ratePlots?.lines ?? []),
     ]
     const labelLines = ratePlots?.labelLines ?? labelledBars.map(({ label }) => label)
-    // Rather than leave the panel empty, reduce a chart to its labels and values. A table cannot be reduced.
     const showsLabelsIfTooTall = rows.length === 0 && table.length === 0
     if (rows.length + chartLines.length <= height) rows.push(...chartLines, blankLine)
     else if (showsLabelsIfTooTall) rows.push(heading, ...labelLines, blankLine)
@@ -147,10 +148,16 @@ interface ChartItemRows {
   readonly rate: number
 }
 
-/** At its smallest, a bar is only its label, and a plot is one row high. */
-const MIN_ITEM_ROWS: ChartItemRows = { bar: 1, rate: 2 }
-/** `drawRateChart` makes a plot at most five rows high. */
-const MAX_ITEM_ROWS: ChartItemRows = { bar: 2, rate: 6 }
+/** Each bar and each plot has a row of text above it, with a label and a value. */
+const LABEL_ROWS = 1
+const BAR_ROWS = 1
+const MIN_PLOT_ROWS = 1
+/** Must equal `MAX_SERIES_ROWS` in `rates.ts`, which limits the height of a plot when the plot is drawn. */
+const MAX_PLOT_ROWS = 5
+
+/** The heights when space is short. A bar chart then shows only the labels and values, without the bars. */
+const MIN_ITEM_ROWS: ChartItemRows = { bar: LABEL_ROWS, rate: LABEL_ROWS + MIN_PLOT_ROWS }
+const MAX_ITEM_ROWS: ChartItemRows = { bar: LABEL_ROWS + BAR_ROWS, rate: LABEL_ROWS + MAX_PLOT_ROWS }
 const HEADING_ROWS = 1
 const TIME_AXIS_ROWS = 1
 

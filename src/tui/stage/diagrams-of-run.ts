@@ -45,15 +45,17 @@ export const sequenceDiagramViewOfRun = ({ session }: DrawableRun): SequenceDiag
   sequenceDiagramOf(session.lab, session.servers, session.clients)
 
 /**
- * The space-time diagram of the run so far, which a page asks for with `show: lanes`. It is a panel of its own, but
- * orders the nodes as the sequence diagram beside the story does. It includes the lab's set-up, which the story leaves
- * out, because a question can ask about those events.
+ * Builds the space-time (Lamport) diagram of the run so far, for a page with `show: lanes`. The diagram has a vertical
+ * line (lane) for each node, and a row for each event, such as the sending or the arrival of a message.
  */
 export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
+  // Reuse the lanes of the story's sequence diagram, so that both diagrams show the nodes in the same order.
   lanes: sequenceDiagramViewOfRun(run).lanes.map(lane => {
+    // If the node's protocol keeps concurrent versions of a value (siblings), list the versions below the lane.
     const { siblings: concurrentValues } = run.session.details(lane.id as NodeId)
     if (concurrentValues === undefined) return lane
     return { ...lane, storedValues: concurrentValues.length === 0 ? ['nothing'] : concurrentValues }
   }),
+  // Include the events from before the learner took control of the run, because a question can ask about them.
   events: spaceTimeEventsOf(run.session.trace, run.showsBackgroundTraffic),
 })

@@ -77,31 +77,38 @@ const cycleKnobAndRestart = (run: StageRun, name: string): RunAfterKeyPress => {
   return { run: fresh, notice: 'A new setting needs a new run, so make your moves again, then press space.' }
 }
 
-/** Starts playback. For a moment space does not pause it, because a learner who presses space now means "play". */
-export const playAfterLabKey = (run: StageRun): StageRun => playStageRun(run, true)
+/**
+ * Starts playback after the learner has pressed one of the lab's keys, such as a key that crashes a node.
+ *
+ * The learner may not expect playback to start by itself, and may press space next in order to start it. Space would
+ * normally pause the run, so it is treated as "play" for the first 1.5 s (`SPACE_KEEPS_PLAYING_MS`).
+ */
+export const playAfterLabKey = (run: StageRun): StageRun => {
+  const spaceKeepsPlaying = true
+  return playStageRun(run, spaceKeepsPlaying)
+}
 
 /**
- * Handles a letter that the lab binds to a knob or to commands. Some knobs restart the run: those that cannot change
- * mid-run, and those for which the lab's author has asked for a restart.
- *
- * Every other bound letter acts on the current run. Playback resumes if it had paused by itself, but stays paused if
- * the learner paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the letter's
- * commands as concurrent with the latest event.
+ * Handles a letter key that the lab defines, by changing the letter's knob or running the letter's commands. A knob
+ * that needs a fresh run, such as a knob that adds nodes, also restarts the run. An unbound letter changes nothing.
  */
 export const onLabKey = (run: StageRun, letter: string): RunAfterKeyPress => {
   const { session } = run
   const knob = session.lab.knobs.find(candidate => candidate.key === letter)
   if (knob !== undefined && restartsRunWhenPressed(knob)) return cycleKnobAndRestart(run, knob.name)
-  const key = session.lab.keys.find(candidate => candidate.letter === letter)
-  if (knob === undefined && key === undefined) return { run }
-  if (key !== undefined && !isLabKeyUsable(key, session.lab, [...session.servers, ...session.clients]))
-    return { run, notice: `"${key.label}" only works with other switch settings.` }
-  const next = session.advanceTo(session.nowUs + 1).press(letter)
-  const press = next.commands.at(-1)
-  const entry = next.commandLog.find(({ command }) => command === press)
-  const moved = stageRunWithSession(run, next)
-  const pressed = run.playing || run.autoPaused ? playAfterLabKey(moved) : moved
-  return entry?.state === 'skipped' && entry.why !== null
-    ? { run: pressed, notice: `Nothing happened: ${entry.why.replace(/\.$/, '')}.` }
-    : { run: pressed }
+  const binding = session.lab.keys.find(candidate => candidate.letter === letter)
+  if (knob === undefined && binding === undefined) return { run }
+  if (binding !== undefined && !isLabKeyUsable(binding, session.lab, [...session.servers, ...session.clients]))
+    return { run, notice: `"${binding.label}" only works with other switch settings.` }
+  // Advance the clock by 1 µs first. Otherwise the checkers would treat the letter's commands as concurrent with the
+  // latest event.
+  const nextSession = session.advanceTo(session.nowUs + 1).press(letter)
+  const issuedCommand = nextSession.commands.at(-1)
+  const logEntry = nextSession.commandLog.find(({ command }) => command === issuedCommand)
+  const updatedRun = stageRunWithSession(run, nextSession)
+  const isPausedByLearner = !run.playing && !run.autoPaused
+  const nextRun = isPausedByLearner ? updatedRun : playAfterLabKey(updatedRun)
+  return logEntry?.state === 'skipped' && logEntry.why !== null
+    ? { run: nextRun, notice: `Nothing happened: ${logEntry.why.replace(/\.$/, '')}.` }
+    : { run: nextRun }
 }

@@ -33,11 +33,8 @@ const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
 /**
- * Fully connected machines share one line on the map, and each cut between two of them gets an extra, dashed line. This
- * is the most such cuts that the map draws, not counting one-way cuts. The number is a rough choice.
- *
- * With more cuts, the dashed lines would be a tangle, and the shared line would wrongly suggest that the machines reach
- * each other. The map then lists the cuts as captions (`n1 ╳ n4`), and draws every other link separately.
+ * The most two-way cuts among fully connected machines that the map draws as dashed lines. More dashed lines would be a
+ * tangle, so above this limit the map lists the cuts as text, such as `n1 ╳ n4`.
  */
 const MAX_CUT_LINES = 3
 
@@ -173,10 +170,11 @@ const bundleCategories = (
   const cutsInCliques = cuts.filter(
     ({ from, to, state }) => state === 'cut' && cliques.some(clique => clique.includes(from) && clique.includes(to)),
   )
-  const drawn = links.filter(link => !cutsInCliques.includes(link))
-  // A merged line would hide that so many pairs cannot talk, so merge nothing, and list these cuts as text.
+  const otherLinks = links.filter(link => !cutsInCliques.includes(link))
+  // If `cutsInCliques` are too many to draw, list them as text, and give every other link a separate line. If we still
+  // joined a clique's machines with one shared line, the machines would all seem to reach each other.
   if (cutsInCliques.length > MAX_CUT_LINES)
-    return [...drawn, ...cutsInCliques.map(link => ({ ...link, isCaptionOnly: true }))]
+    return [...otherLinks, ...cutsInCliques.map(link => ({ ...link, isCaptionOnly: true }))]
   return [
     ...clientsToHomeServer,
     ...buses,
@@ -188,15 +186,17 @@ const bundleCategories = (
 }
 
 /**
- * Returns a function that names a machine's bus: the one line that it shares with the rest of its clique (machines that
- * all have links to each other). A machine in no clique has no bus. If cuts split a clique, each part gets its own bus.
- * A partition that is drawn across the map does not split a bus, but simply crosses it.
+ * Returns a function that gives the name of a machine's bus, or undefined for a machine outside all `cliques`. A bus is
+ * a single line on the map that joins the machines of a clique (a fully connected set). If cuts split a clique into
+ * groups that cannot reach each other, each group gets a separate bus.
  */
 const createBusFinder = (
   ids: readonly string[],
   links: readonly MapLink[],
   cliques: readonly (readonly string[])[],
 ): ((id: string) => string | undefined) => {
+  // Count `partitioned` links as unbroken. The map shows their cuts as one barrier that runs across the bus, so the bus
+  // can stay in one piece.
   const unbrokenLinkIds = new Set(links.filter(link => !hasCutMarker(link)).map(undirectedLinkIdOf))
   const parts = connectedGroupsOf(ids, (from, to) => unbrokenLinkIds.has(undirectedLinkIdOf({ from, to })))
   return id => {
@@ -206,15 +206,15 @@ const createBusFinder = (
 }
 
 /**
- * Decides which links merge into one line on the map, and gives those the same `bundle` name. Links merge in three
- * patterns:
+ * Groups the map's links into bundles, and sorts the links into the order in which their lines are routed. Links with
+ * the same `bundle` name merge into one line. There are three kinds of bundle:
  *
- * - A bus: one line that joins a clique, which is a set of machines that all have links to each other.
- * - Two tiers, such as two gateways that both call the same two servers.
- * - A fan: several links that leave or enter one node.
+ * - A bus joins a clique, which is a set of machines that all have links to each other.
+ * - A pair of tiers is several callers that all call the same several nodes, such as two gateways and two servers.
+ * - A fan is several links that leave or enter one node.
  *
- * Returns the links in the order in which their lines are laid out. Those that are always on the map come before those
- * that come and go, such as cuts.
+ * A line has to avoid the lines that were routed earlier. Permanent links therefore come before temporary links, such
+ * as cuts, so that the permanent lines tend to stay in place.
  */
 export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly MapLink[] => {
   const { cards, clients } = view
@@ -226,6 +226,15 @@ export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly 
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOfMachine = createBusFinder(ids, links, cliques)
   const busOf = (id: string): string | undefined => busOfMachine(homeServerByClient.get(id) ?? id)
+  // Keep a machine attached to its clique's bus even if the machine is cut off from the whole clique. If n1 is cut off
+  // from n2, n3 and n4, the map then shows one cross on the line from n1 to the bus, instead of three cut lines.
+  const busForLinkOfIsolatedMachine = ({ from, to }: MapLink): string | undefined => {
+    if (!isolated.includes(from) && !isolated.includes(to)) return undefined
+    const clique = cliques.find(candidate => candidate.includes(from) && candidate.includes(to))
+    if (clique === undefined) return undefined
+    const connectedMember = [from, to, ...clique].find(id => !isolated.includes(id))
+    return busOf(connectedMember ?? clique[0]!)
+  }
   const categories: LinksByCategory = {
     clientsToHomeServer: [],
     buses: [],
@@ -237,13 +246,7 @@ export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly 
   for (const link of links) {
     const { from, to } = link
     const bus = busOf(from) === busOf(to) ? busOf(from) : undefined
-    // A machine that is cut off from all the others on its shared line (its bus) stays attached to that line. One cross
-    // on its branch then stands for all its cuts.
-    const clique =
-      isolated.includes(from) || isolated.includes(to)
-        ? cliques.find(candidate => candidate.includes(from) && candidate.includes(to))
-        : undefined
-    const busOfIsolated = clique && busOf([from, to, ...clique].find(id => !isolated.includes(id)) ?? clique[0]!)
+    const busOfIsolated = busForLinkOfIsolatedMachine(link)
     const clientWithHome = [from, to].find(id => homeServerByClient.has(id))
     if (homeServerByClient.get(from) === to || homeServerByClient.get(to) === from)
       categories.clientsToHomeServer.push(link)

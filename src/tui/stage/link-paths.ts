@@ -94,15 +94,19 @@ const routeInOrder = (
         : anchor,
     )
   }
-  const lengthOf = ({ from, to }: MapLink): number => {
+  const roughLengthOf = ({ from, to }: MapLink): number => {
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
-    // Only the order of the lengths matters. The weight of a row against a column is a rough choice.
+    // Count a row as four columns. The estimate can be rough, because it is only used to sort the links.
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // Links of one bundle merge into one line, so a later link can branch off an earlier one. Most go shortest first. A
-  // bus, the line that joins fully connected machines, starts with its longest uncut link, which gives the others a
-  // main line to branch off. Its cut links go last, so that no uncut link branches off them.
-  const rank = (link: MapLink): number => (link.isBus && link.state === 'uncut' ? -lengthOf(link) : lengthOf(link))
+  // The links of a bundle are routed in ascending order of `rank`, which by default means shortest link first.
+  const rank = (link: MapLink): number => {
+    // Route the uncut links of a bus (the line that joins fully connected machines) longest first, so that the shorter
+    // links have a trunk to branch off. The negative rank also puts them before the bus's cut links, so that an uncut
+    // link never branches off a cut line.
+    if (link.isBus && link.state === 'uncut') return -roughLengthOf(link)
+    return roughLengthOf(link)
+  }
   const placedLinks = new Map<string, PlacedLink>()
   for (const bundle of new Set(links.map(link => link.bundle)))
     for (const link of links.filter(candidate => candidate.bundle === bundle).sort((a, b) => rank(a) - rank(b))) {

@@ -5,43 +5,56 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { formatValueOrSiblings } from '../../lab/panels/value-text.ts'
 import { sanitizeLine } from '../sanitize.ts'
 
-/** Matches up to ten characters (one line of a card) that end at the end of a word. Longer words are not split. */
-const CARD_LINE_PATTERN = /(.{1,10})(?: |$)/g
+/** Wraps text at spaces into lines of up to ten characters, the text width of a 14-column card. Words stay whole. */
+const wrapForCard = (text: string): string => text.replace(/(.{1,10})(?: |$)/g, '$1\n')
 
 const COUNT_WORDS = ['never', 'once', 'twice']
 
 /**
- * Fills in the placeholders in one line of a machine's card on the map, such as `price {price}`.
+ * The text for a placeholder such as `{price}` while the machine has no such value. The default is "nothing". A lab
+ * file can set the text for one placeholder with `words: {no price: free}`, or for all with `words: {nothing: empty}`.
+ */
+const textForMissingValue = (name: string, labelOf: (text: string) => string): string => {
+  const wordsKey = `no ${name}`
+  // `labelOf` returns its argument unchanged if the `words` table has no entry for the argument.
+  const hasEntry = labelOf(wordsKey) !== wordsKey
+  return labelOf(hasEntry ? wordsKey : 'nothing')
+}
+
+/**
+ * Fills in the placeholders in one line of a machine's card on the map. For example, `costs {price}` becomes `costs 5`.
  *
- * - `{x}` is the value stored under the key `x`, or else the fact named `x`. `{role}` is the role.
- * - An uncommitted value, the fact named `x?`, takes precedence and is shown with a question mark.
- * - `{x|times}` spells a count, such as `twice`, and `{x|wrap}` breaks a long value into lines.
+ * - `{x}` is the value stored under the key `x`, or else the fact named `x`. `{role}` is the machine's role.
+ * - `{x|times}` spells out a count, such as `twice`.
+ * - `{x|wrap}` breaks a long value into lines.
  *
- * `labelOf` translates each value by the lab file's `words` table, and returns any other text unchanged. A missing
- * `{price}` is shown as the table's entry for `no price`, or else its entry for `nothing`, or else as "nothing".
+ * `labelOf` replaces a value with the lab author's own wording, from the `words` table in the lab file.
  */
 export const fillCardTemplate = (template: string, view: NodeView, labelOf: (text: string) => string): string =>
   template.replace(/\{([^{}|]+)(?:\|(times|wrap))?\}/g, (_, name: string, form?: string) => {
     const stored = lookup(view.values, name)
     const fact = view.facts.find(({ label }) => label === name)
+    // A protocol reports a write to `x` that is not yet committed as a fact named `x?`. Show this pending value,
+    // followed by a question mark, instead of the stored value.
     const uncommitted = view.facts.find(({ label }) => label === `${name}?`)
     if (uncommitted !== undefined) return `${labelOf(uncommitted.value)}?`
-    const none = `no ${name}`
-    const missing = labelOf(none) === none ? labelOf('nothing') : labelOf(none)
     const value = stored
       ? labelOf(formatValueOrSiblings(stored))
       : name === 'role'
         ? labelOf(view.role)
         : fact
           ? labelOf(fact.value)
-          : missing
-    if (form === 'wrap') return value.replace(CARD_LINE_PATTERN, '$1\n')
+          : textForMissingValue(name, labelOf)
+    if (form === 'wrap') return wrapForCard(value)
     return form === undefined ? value : (COUNT_WORDS[Number(value)] ?? `${value} times`)
   })
 
 /**
- * Whether to leave a line off a card because a value in it is missing. A lab file asks for this in its `words` table,
- * which `labelOf` reads. For example, `words: {no price: ""}` hides the line `costs {price}` while there is no price.
+ * Whether to leave a line off a card because one of its placeholders has no value.
+ *
+ * The `words` table in a lab file, which `labelOf` looks up, gives the text for a missing `{price}` under the key
+ * `no price`. An empty text hides the whole line: with `words: {no price: ""}`, the line `costs {price}` appears only
+ * once the machine has a price.
  */
 const isHiddenLine = (template: string, view: NodeView, labelOf: (text: string) => string): boolean =>
   [...template.matchAll(/\{([^{}|]+)/g)].some(
@@ -105,7 +118,8 @@ export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRol
  */
 const DEFAULT_CARD_LINES = 5
 /**
- * The lines to reserve on a card for `{entries|wrap}` and the like. It is a guess, as the value changes during a run.
+ * How many lines to reserve on a card for a template placeholder with the `|wrap` suffix, which breaks a long value
+ * into several lines. The number is a guess, because the value's length changes during a run.
  */
 const LINES_PER_WRAPPED_VALUE = 3
 

@@ -62,22 +62,32 @@ const borderStyle = ({ id, selected, fault, isLeader }: MapCard, { highlightedId
   return isLeader ? 'ok' : highlightedIds?.includes(id) ? 'highlight' : 'dim'
 }
 
-/**
- * Draws a machine's card on the map: its border, its name and status, and as much of its text as fits. The border gets
- * a junction such as `├` wherever a link meets it.
- */
+/** Draws a joint, such as `├`, in each cell where a link meets the border of a machine's card. */
+const drawLinkJoints = (
+  { canvas, placedLinks }: MapDrawContext,
+  cardId: string,
+  kind: 'light' | 'heavy',
+  style: Style,
+): void => {
+  const jointsByDirection = BORDERS[kind].slice(FIRST_JOINT_INDEX)
+  for (const { from, to, path } of placedLinks.values()) {
+    if (from !== cardId && to !== cardId) continue
+    const [borderCell, outsideCell] = from === cardId ? path : path.toReversed()
+    if (borderCell && outsideCell)
+      canvas.text(borderCell.x, borderCell.y, jointsByDirection.charAt(directionOf(borderCell, outsideCell)), style)
+  }
+}
+
+/** Draws a machine's card on the map: its border, its name and status, and as much of its text as fits. */
 export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox): void => {
-  const { canvas, theme, view, placedLinks, placement } = context
+  const { canvas, theme, view, placement } = context
   const { x, y } = box
   const statusGlyph = statusGlyphOf(card, theme)
   const kind = statusGlyph === '' ? 'light' : 'heavy'
   const style = borderStyle(card, view)
   drawBoxBorder(context, box, kind, style)
-  for (const { from, to, path } of placedLinks.values()) {
-    const [anchor, next] = from === card.id ? path : to === card.id ? [path.at(-1), path.at(-2)] : []
-    if (anchor && next)
-      canvas.text(anchor.x, anchor.y, BORDERS[kind].charAt(FIRST_JOINT_INDEX + directionOf(anchor, next)), style)
-  }
+  drawLinkJoints(context, card.id, kind, style)
+  // While the sandbox offers a letter to type for selecting this machine, show the letter instead of the status.
   const mark = card.letter ?? statusGlyph
   drawMapText(
     context,
@@ -85,6 +95,7 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox
     mark === '' ? ` ${card.name} ` : ` ${mark} ${card.name} `,
     nameStyle(view, card.id),
   )
+  // Draw the mark again on top, because the mark has a different colour from the name.
   canvas.text(x + 2, y, mark, card.letter === null ? style : 'key')
   // If there is no room for a zone's frame, each of its cards shows the zone's name instead.
   const zone = view.zones?.find(({ nodes }) => nodes.includes(card.id))

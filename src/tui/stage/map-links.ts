@@ -96,18 +96,19 @@ export const isClearOfLinks = (
 }
 
 /**
- * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. Those above and
- * below are `distance` rows away.
- *
- * Those to the right and left are in the cell's own row at a `distance` of 1. They move up as `distance` grows, so that
- * a retry with a larger `distance` does not offer the same boxes again.
+ * Lists the boxes in which a label of `width` columns could go near the cell at (`x`, `y`). The boxes are in order of
+ * preference: right, left, above and below. `distance` is the number of rows from the cell to the boxes above and
+ * below.
  */
 export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): readonly CellBox[] => {
   const half = Math.floor(width / 2)
   const shifts = Array.from({ length: width }, (_, shift) => shift).sort(
     (a, b) => Math.abs(a - half) - Math.abs(b - half),
   )
-  const [rowAbove, rowAtSides, rowBelow] = [y - distance, y - distance + 1, y + distance]
+  const [rowAbove, rowBelow] = [y - distance, y + distance]
+  // Raise the right and left boxes as `distance` grows. Otherwise a caller that finds no room and tries again with a
+  // larger `distance` would get the same two boxes.
+  const rowAtSides = y - (distance - 1)
   return [
     ...[x + 2, x - width - 1].map(left => oneRowBox({ x: left, y: rowAtSides }, width)),
     ...[rowAbove, rowBelow].flatMap(row => shifts.map(shift => oneRowBox({ x: x - shift, y: row }, width))),
@@ -140,9 +141,11 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: PlacedLink, te
 }
 
 /**
- * Chooses the cell for a cut link's cross, as an index into its path. Undefined if no cell is suitable. The cell may
- * lie on other links too, but only if the cross is true of them all. The cell that serves the most links wins, and
- * among equals the one nearest the middle.
+ * Chooses the cell in which to draw the cross (`╳`) on a cut link. Returns an index into `path`, or undefined if no
+ * cell is suitable.
+ *
+ * Several links can pass through one cell, and a cross there marks them all as cut. So a cell is suitable only if all
+ * its links are in the same bundle and are cut in the same way.
  */
 const findCrossIndex = (context: MapDrawContext, { from, to, state, bundle, path }: PlacedLink): number | undefined => {
   const isOneWay = state === 'cut-one-way'
@@ -153,8 +156,10 @@ const findCrossIndex = (context: MapDrawContext, { from, to, state, bundle, path
   const canHoldMarker = (index: number): boolean =>
     index < path.length - 1 && context.space.isFree(oneRowBox(path[index]!)) && linksAt(index).every(canShareCross)
   // A one-way cut also needs the next cell, for its arrow.
+  const isSuitable = (index: number): boolean => canHoldMarker(index) && (!isOneWay || canHoldMarker(index + 1))
+  // Prefer the cell with the most links, so that fewer crosses are needed. Break ties towards the middle of the line.
   return interiorIndexesFromMiddle(path)
-    .filter(index => canHoldMarker(index) && (!isOneWay || canHoldMarker(index + 1)))
+    .filter(isSuitable)
     .sort((a, b) => linksAt(b).length - linksAt(a).length)[0]
 }
 
@@ -189,9 +194,8 @@ export const markCutLinks = (context: MapDrawContext): void => {
 }
 
 /**
- * Marks the view's `selectableLinks`. A link that the learner can select by typing a letter shows that letter. A link
- * without a letter is in the list only because it is already selected, and shows a pointer. If a link has no cell to
- * itself, its mark goes in a caption that names its ends.
+ * Draws the markers for selecting links in the sandbox. While the learner is selecting by letter, each link shows the
+ * letter to type. At other times, the selected link shows a pointer.
  */
 export const markSelectableLinks = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph
@@ -202,6 +206,7 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
     const unsharedCell = interiorIndexesFromMiddle(placedLink.path)
       .map(index => placedLink.path[index]!)
       .find(point => linksThroughCell(context, point).length === 1 && context.space.isFree(oneRowBox(point)))
+    // A marker in a cell that several links share would be ambiguous, so fall back to a caption that names both nodes.
     if (unsharedCell) drawMarker(context, unsharedCell, marker, 'key')
     else drawLinkCaption(context, placedLink, `${marker} ${link.from}${dash}${link.to}`, 'key')
   }
@@ -214,13 +219,13 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
 export const labelLinkDelays = (context: MapDrawContext): void => {
   const { canvas, view, placedLinks, space } = context
   const delays = new Map(view.uncutLinks.map(link => [undirectedLinkIdOf(link), link.delay]))
-  // A bundle is a set of links that merge into one line. It gets one attempt at a label for each of its delays.
-  const attemptedLabels = new Set<string>()
+  // Label each delay only once per bundle, because the links of a bundle merge into one line on the map.
+  const handledLabelKeys = new Set<string>()
   for (const [linkId, delay] of delays) {
     const placedLink = placedLinks.get(linkId)
     if (delay === undefined || placedLink === undefined) continue
     const labelKey = `${placedLink.bundle} ${delay}`
-    if (attemptedLabels.has(labelKey)) continue
+    if (handledLabelKeys.has(labelKey)) continue
     const width = stringWidth(delay)
     const hasOnlyThisDelay = (point: Point): boolean =>
       linksThroughCell(context, point).every(other => delays.get(other.linkId) === delay)
@@ -228,7 +233,7 @@ export const labelLinkDelays = (context: MapDrawContext): void => {
       .map(index => placedLink.path[index]!)
       .filter(hasOnlyThisDelay)
     if (points.length === 0) continue
-    attemptedLabels.add(labelKey)
+    handledLabelKeys.add(labelKey)
     const centred = (rowOffset: number): readonly CellBox[] =>
       points.map(({ x, y }) => oneRowBox({ x: x - (width >> 1), y: y + rowOffset }, width))
     const beside = points.flatMap(({ x, y }) => [x + 2, x - width - 1].map(left => oneRowBox({ x: left, y }, width)))

@@ -17,10 +17,11 @@ export interface DrawnMessage {
 
 const MAX_LABELLED_MESSAGES = 24
 /**
- * The map is crowded once it has more messages than it can label. An arrowhead whose cell is taken is then left out,
- * instead of being moved along its link.
+ * The map counts as crowded when it has more messages than this limit. Each message is drawn as an arrowhead. If an
+ * arrowhead's cell is taken, the arrowhead normally moves to the nearest free cell on its link, but a crowded map
+ * leaves the arrowhead out.
  */
-const CROWDED_MAP_MESSAGES = MAX_LABELLED_MESSAGES
+const MAX_MESSAGES_BEFORE_CROWDED = 24
 
 /** How near a label must be to a message's arrowhead to serve as its label too. It is a rough choice. */
 const SHARED_LABEL_REACH = { columns: 12, rows: 2 }
@@ -39,7 +40,8 @@ const drawArrowhead = (context: MapDrawContext, message: MessageOnMap, placedLin
   const wallIndex =
     wall && message.state === 'lost' ? path.findIndex(point => boxesOverlap(oneRowBox(point), wall.box)) : -1
   const wanted = 1 + Math.round(message.progress * (path.length - 3))
-  const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : interiorIndexesByDistanceFrom(path, wanted)
+  const indexes =
+    view.messages.length > MAX_MESSAGES_BEFORE_CROWDED ? [wanted] : interiorIndexesByDistanceFrom(path, wanted)
   const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(oneRowBox(path[at]!)))
   // The learner must see a message that is selected, or that shows a `letter` to type for selecting it. Such a message
   // is drawn even if its link has no free cell.

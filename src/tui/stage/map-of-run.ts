@@ -77,11 +77,11 @@ const withClockOffset = (session: LabSession, id: NodeId): NodeView => {
 const withInboxAddedToQueue = (view: NodeView, session: LabSession, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
   const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
-  // Add nothing to a queue with a limit, shown as `3/5`. The sum could exceed the limit, whereas the machine will
-  // reject the excess when it resumes.
-  const showsLimit = ({ value, amount }: Fact): boolean => value !== `${amount}`
+  // An unbounded queue's `value` is a plain number such as `3`, and a bounded queue's `value` looks like `3/5`.
+  const isUnbounded = ({ value, amount }: Fact): boolean => value === `${amount}`
+  // Leave a bounded queue unchanged. Otherwise the card could show an impossible length, such as `8/5`.
   const addInbox = (fact: Fact): Fact =>
-    fact.label === FACT_LABELS.queue && fact.amount !== undefined && !showsLimit(fact)
+    fact.label === FACT_LABELS.queue && fact.amount !== undefined && isUnbounded(fact)
       ? numberFact(fact.label, fact.amount + inboxLength)
       : fact
   return { ...view, facts: view.facts.map(addInbox) }
@@ -173,11 +173,12 @@ const mapClientOf = (
 }
 
 /**
- * The id under which a node is drawn. That is its own id, unless several clients share one position object in
- * `lab.map`, as numbered clients such as c1 to c9 do. They are then drawn as one crowd, under the id of the first.
+ * Returns the id under which the map draws a node, which is usually the node's own id. A crowd of numbered clients,
+ * such as c1 to c9, is drawn as a single entry, so every member of the crowd gets the first member's id.
  */
 const representativeOf = ({ lab, clients }: LabSession, id: string): string => {
   const spot = lab.map[id]
+  // Compare by identity, because `resolveMapPositions` gives all members of a crowd the same position object.
   return clients.find(other => lab.map[other] === spot) ?? id
 }
 

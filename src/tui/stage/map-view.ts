@@ -66,8 +66,9 @@ export interface LinkEnds {
 /** A link that is cut from `from` to `to`. A cut in both directions is two of these. */
 export interface DirectedCutLink extends LinkEnds {
   /**
-   * Whether the link would have no line on the map even without the cut, because its nodes do not talk to each other.
-   * The map shows such a cut only if it is the sole sign of a fault: no used link is cut, and no partition is drawn.
+   * True if the two nodes do not talk to each other. A partition cuts every pair of nodes across its two sides,
+   * including pairs that never talk. The map hides the cuts of unused links as clutter, unless the fault would then be
+   * invisible.
    */
   readonly isLinkUnused?: boolean
 }

@@ -50,8 +50,9 @@ const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, h
 }
 
 /**
- * Draws the map onto a new `canvas`. Returns that canvas together with the layout: where the nodes (`placement`), the
- * links (`placedLinks`) and the `messages` ended up.
+ * Draws the map, and also reports where everything was drawn, so that `hitTestMap` can tell what a click has hit. In
+ * the result, `canvas` is the picture, and `placement`, `placedLinks` and `messages` hold the positions of the nodes,
+ * links and messages. Use `drawMap` if you need only the picture.
  */
 export const drawMapAndReturnLayout = (
   originalView: MapView,

@@ -15,8 +15,11 @@ import type { DirectedCutLink, MapView, UncutLink } from './map-view.ts'
 type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
 
 /**
- * The paths that a node's options describe, each as the nodes that a message passes after it leaves this one. An option
- * that simply names nodes gives a path of one hop to each.
+ * Lists the paths along which a node's protocol options (`config`) tell the node to send messages. A path is a list of
+ * node ids, without the sender.
+ *
+ * - An option declared with `links: 'path'` names a chain. `via: [nat, proxy]` gives the single path `[nat, proxy]`.
+ * - An option declared with `links: 'each'` names separate targets. The value `[a, b]` gives the paths `[a]` and `[b]`.
  */
 const pathsIn = ({ protocol }: NodeSpec, config: Json | undefined): readonly (readonly string[])[] => {
   const declared = protocolsByName.get(protocol.name)?.options.declared ?? {}
@@ -28,7 +31,11 @@ const pathsIn = ({ protocol }: NodeSpec, config: Json | undefined): readonly (re
   })
 }
 
-/** For each node, the first hops that its options can name under any setting of the knobs. */
+/**
+ * Maps each node to the nodes that it can be configured to call directly, under any setting of the knobs. For example,
+ * if a knob switches a client's `via` option between `[nat, proxy]` and `[vpn]`, the client's neighbours are `nat` and
+ * `vpn`.
+ */
 const configurableNeighboursOf = memoizeLast((lab: LabSession['lab'], spec: LabSession['spec']) => {
   const changes = lab.knobs.flatMap(knob => knob.values)
   return new Map(
@@ -96,8 +103,9 @@ const pairsWithRecentTraffic = (
 }
 
 /**
- * The `undirectedLinkIdOf` of each pair of nodes that the lab connects, whether or not they have talked yet: peers in a
- * full mesh, and consecutive hops on a path in a node's current options.
+ * Returns the pairs of nodes that are currently configured to talk to each other, as `undirectedLinkIdOf` keys. A
+ * server in a full mesh is paired with each of its peers. Protocol options that name nodes add further pairs: if the
+ * client alice has `via: [nat, proxy]`, the pairs are alice–nat and nat–proxy.
  */
 const declaredPairsOf = ({ spec, world }: LabSession): ReadonlySet<string> =>
   new Set(
@@ -111,12 +119,11 @@ const declaredPairsOf = ({ spec, world }: LabSession): ReadonlySet<string> =>
   )
 
 /**
- * The uncut and the cut links that the map draws now. A link is either lasting, and drawn even while it is idle, or is
- * drawn only while it has recent traffic.
+ * Lists the links that the map draws at the run's current moment, split into uncut and cut links.
  *
- * A link is lasting if the lab connects its two nodes, or once they have exchanged a message. There are two exceptions.
- * A link that depends on a knob lasts only while the knob selects it. A client with a home server (`at`) has a lasting
- * link to that server, and to no other.
+ * Two nodes get a link if they are configured to talk to each other or have exchanged a message. Most links stay on the
+ * map even while idle, but a link that is only incidental, such as from a client to a server other than its home
+ * server, appears only while it has recent traffic.
  */
 export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
@@ -126,18 +133,19 @@ export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic
   const canBeConfiguredToCall = (a: NodeId, b: NodeId): boolean => configurableNeighbours.get(a)?.has(b) ?? false
   const activePairs = pairsWithRecentTraffic(session, includesBackgroundTraffic)
   const hasSent = (from: NodeId, to: NodeId): boolean => (world.links[from]?.[to]?.sent ?? 0) > 0
-  const haveLastingLink = (a: NodeId, b: NodeId): boolean => {
+  const staysVisibleWhenIdle = (a: NodeId, b: NodeId): boolean => {
     if (declaredPairs.has(undirectedLinkIdOf({ from: a, to: b }))) return true
-    // Past messages do not count if a knob chooses the neighbours, because the link must vanish when the knob changes.
+    // Ignore past messages if a knob can configure this link, but currently does not. Otherwise, after a knob has
+    // switched a client from server A to server B, the old link to A would stay on the map.
     if (canBeConfiguredToCall(a, b) || canBeConfiguredToCall(b, a)) return false
     return hasSent(a, b) || hasSent(b, a)
   }
   const uncutLinks: UncutLink[] = []
   const cuts: DirectedCutLink[] = []
-  const add = (from: NodeId, to: NodeId, isLasting: boolean): void => {
+  const add = (from: NodeId, to: NodeId, isVisibleWhenIdle: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
     const hasRecentTraffic = activePairs.has(undirectedLinkIdOf({ from, to }))
-    const isLinkUnused = !isLasting && !hasRecentTraffic
+    const isLinkUnused = !isVisibleWhenIdle && !hasRecentTraffic
     if (isForwardCut) cuts.push({ from, to, isLinkUnused })
     if (isBackwardCut) cuts.push({ from: to, to: from, isLinkUnused })
     if (!isLinkUnused && !isForwardCut && !isBackwardCut)
@@ -150,15 +158,16 @@ export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic
   }
   for (const [index, a] of servers.entries())
     for (const b of servers.slice(index + 1)) {
-      // If only one of the two servers can call the other, it becomes `from`. The map merges links with the same `from`
-      // or the same `to`, so calls into a machine then share one line, and calls out of it share another.
+      // Point the link from the caller to the callee, if only one server can call the other. The direction lets the map
+      // merge a server's incoming links into one line, and its outgoing links into another.
       const [from, to] = canBeConfiguredToCall(b, a) && !canBeConfiguredToCall(a, b) ? [b, a] : [a, b]
-      add(from, to, haveLastingLink(a, b))
+      add(from, to, staysVisibleWhenIdle(a, b))
     }
   for (const client of clients) {
     const at = nodes.get(client)?.homeServer ?? null
     for (const server of servers) {
-      if (at === null ? haveLastingLink(client, server) : at === server) add(client, server, true)
+      // If the client has a home server, keep only the link to the home server visible while idle.
+      if (at === null ? staysVisibleWhenIdle(client, server) : at === server) add(client, server, true)
       else if (hasSent(client, server)) add(client, server, false)
     }
   }

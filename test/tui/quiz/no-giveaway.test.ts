@@ -3,6 +3,7 @@ import { questionSets } from '../../../src/course/catalogue/course.ts'
 import { findTopic, type HandWrittenQuestionRef, type QuizTopic } from '../../../src/course/quiz/quiz-topic.ts'
 import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
+import type { LoadedQuestion } from '../../../src/tui/quiz/topic-quiz.ts'
 import { SPACED_REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { loadQuestion } from '../../../src/tutor/load-question.ts'
@@ -17,6 +18,8 @@ const squeezed = (text: string) => text.replace(/\s/g, '')
 /** All that a quiz says around any question. */
 const FRAME = wordsOf(`Quiz Review Everything question of answer sure guess esc stop for now enter done tab picture
   mark all that are right put them in order type number choose line just questions`)
+
+const withoutRun = ({ predictionPage: _, ...question }: LoadedQuestion): LoadedQuestion => question
 
 const ask = (
   topic: QuizTopic,
@@ -44,7 +47,7 @@ describe.each(course.index.tracks)('the questions of $id', track => {
       const says = (item.options ?? item.steps ?? []).map(({ say }) => say)
       const own = wordsOf([item.stem, item.code, item.unit, ...says].join(' '))
       // The run beside a prediction is part of its question. Here only the frame around it is checked.
-      const bare = { ...item, predictionPage: undefined }
+      const bare = withoutRun(item)
       for (const [turn, theme] of [plainTheme, reader].entries()) {
         const topic = topics[(at + turn) % topics.length]
         const allowed = new Set([...FRAME, ...own, ...(topic.id === track.id ? wordsOf(track.title) : [])])
@@ -68,7 +71,7 @@ describe.each(course.index.tracks)('the questions of $id', track => {
 
   test('then name their lesson, and give each reason whole, below its option or with its number', () => {
     for (const { source, item } of questions) {
-      const trial = ask(SPACED_REVIEW_TOPIC, source, { ...item, predictionPage: undefined })
+      const trial = ask(SPACED_REVIEW_TOPIC, source, withoutRun(item))
       const { rows } = trial.press(keysFor(quizOf(trial)!, false))
       const { feedback, input } = quizOf(trial)!
       expect(rows.join('\n')).toContain(`From the lesson "${whereQuestionIsTaught(course.index, source).title}"`)

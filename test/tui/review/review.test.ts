@@ -94,9 +94,9 @@ test('a wrong prediction is counted on home the next day, and is asked again wit
   expect(textOf(trial.press('1'))).toMatch(/what happened/)
   const start = textOf(trial)
   expect(textOf(trial.play())).not.toBe(start)
-  expect(trial.screen).toMatchObject({
-    state: { predictionPage: { run: { playing: false, session: { ended: true } } } },
-  })
+  const { screen } = trial
+  const run = screen.kind === 'quiz' ? screen.state.predictionPage?.run : undefined
+  expect(run).toMatchObject({ playing: false, session: { ended: true } })
   expect(textOf(trial.press('space'))).toBe(start)
   expect(textOf(trial.press('enter enter'))).toContain('Nothing is due now.')
   expect(textOf(trial.press('enter'))).toContain('Review (nothing due)')
