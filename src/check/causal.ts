@@ -110,15 +110,18 @@ const explainPattern = ({ name, accesses }: BadPattern): string => {
 }
 
 /**
- * Turns a bad pattern (reads and writes that together violate causal consistency) into a counterexample for the report.
+ * Builds the evidence that a `violated` verdict shows to the user, from a bad pattern: a group of reads and writes that
+ * together violate causal consistency.
  */
 export const evidenceOfPattern = (
   pattern: BadPattern,
   explanation: string = explainPattern(pattern),
 ): ViolationEvidence => {
   const ops: readonly Operation[] = [...new Set(pattern.accesses.map(access => access.op))]
-  // `clash` says which of `ops` conflict. Here all of them do, because none is shown merely for context.
-  return { ops, key: pattern.accesses[0]?.key ?? '', clash: ops.map(op => op.id), explanation }
+  const conflictingIds = ops.map(op => op.id)
+  // A pattern lists the offending access first, such as the read that returned an overwritten value.
+  const [offendingAccess] = pattern.accesses
+  return { ops, key: offendingAccess?.key ?? '', clash: conflictingIds, explanation }
 }
 
 /**

@@ -2,12 +2,16 @@ import type { NodeId, RequestId } from '../kernel/ids.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
 import type { DetectorContext } from './detector-context.ts'
 
-/** The kinds of finding: anomalies and other notable things in a run. Each detector has a full `definition`. */
+/**
+ * The kinds of anomaly, and other notable things, that can be detected in a run. Each name is explained by the
+ * `definition` field of its detector in `findings/`.
+ */
 export type FindingName =
   | 'stale-read'
   // A new/old inversion: a read returns an older value than an earlier read did.
   | 'new-then-old'
   | 'acked-write-lost'
+  // A write was never acknowledged, but took effect anyway.
   | 'unacked-but-kept'
   | 'dirty-read'
   | 'lost-update'
@@ -19,6 +23,7 @@ export type FindingName =
   // Replicas hold different values for a key.
   | 'diverged'
   | 'converged'
+  // A server was up, but rejected a request or did not answer in time.
   | 'refused-at-live-node'
   | 'duplicate-applied'
   | 'out-of-order'
@@ -32,7 +37,7 @@ export interface Finding {
   readonly atUs: number
   /** The `TraceEvent.index` of the event at which the finding occurred. */
   readonly atIndex: number
-  /** The client that suffered the anomaly, such as the reader of a stale value, and not the one that caused it. */
+  /** The affected client, as in "a stale read by Alice". The name is fixed by the JSON output of `netsplit run`. */
   readonly by?: NodeId
   /** The nodes involved, such as both leaders in a split brain. */
   readonly nodes: readonly NodeId[]
@@ -57,9 +62,11 @@ export interface Detector<State = unknown> {
   /** All findings so far, earliest first. */
   report(state: State, context: DetectorContext): readonly Finding[]
   /**
-   * An optimisation. In most events a node only sends messages and sets timers, which few detectors care about. Until
-   * the simulation time that this returns, the caller need not call `observe` for such an event, unless it ends the
-   * run. Infinity always allows that skipping. 0, the default, never does.
+   * Returns the simulation time until which `observe` need not be called for events in which a node only sends messages
+   * and sets timers. Skipping these events speeds up the run.
+   *
+   * For example, a detector that must inspect the replicas at 5 s returns 5,000,000. Return Infinity to skip
+   * indefinitely, or 0 (the default) to receive every event.
    */
   allowsSkippingUntilUs?(state: State): number
 }

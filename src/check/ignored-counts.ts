@@ -4,19 +4,16 @@ import { isCasMismatch } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type { RequestedConsistency } from './verdict.ts'
 
-/**
- * How many entries of a history file the parser ignored, by reason. Only the parser can count them, because they are
- * missing from the history that it returns. The field names are part of the JSON report.
- */
+/** How many entries of a history file the parser discarded, by reason. The field names are part of the JSON report. */
 export interface ParserIgnoredEntryCounts {
   /**
-   * The number of reads that returned nil in an EDN or JSON file, where Knossos takes nil to mean "result unknown". The
-   * parser turns them into reads without a response.
+   * The number of read responses that were discarded because their value was nil. In EDN and JSON files, the parser
+   * follows Jepsen's checker Knossos and takes nil to mean "result unknown".
    */
   readonly nilReads: number
   /**
-   * The number of reads inside transactions that returned nil, where Knossos takes nil to mean "result unknown". The
-   * parser removes each such read from its transaction's list of steps.
+   * The number of read steps that were removed from transactions because the step's value was nil, meaning "result
+   * unknown".
    */
   readonly nilSteps: number
   /** The number of the file's entries that come from Jepsen's nemesis, the process that injects faults. */
@@ -26,12 +23,13 @@ export interface ParserIgnoredEntryCounts {
 }
 
 /**
- * How many entries of a history were ignored because they tell the check nothing: the parser's counts, plus two for
- * what the checker ignored. The JSON report prints these fields under `leftOut`.
+ * How many entries of a history were ignored, by reason, whether by the parser or by the consistency checker. The JSON
+ * report prints these fields under `leftOut`.
  */
 export interface IgnoredEntryCounts extends ParserIgnoredEntryCounts {
   /**
-   * The number of operations that failed, except any cas whose failure tells the checker about the register's value.
+   * The number of failed operations that the checker ignored. A cas that failed because it found an unexpected value is
+   * not counted if the checker uses that mismatch as information about the register.
    */
   readonly failed: number
   /** The number of reads and read-only transactions for which the file has no response. */

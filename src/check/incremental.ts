@@ -28,13 +28,14 @@ interface SavedLinearization {
  */
 interface ObjectCheck {
   /**
-   * Every way in which things may stand at the checkpoint, and thus the starting points of every search. Each holds the
-   * object's state. It also says which of the operations that were in progress at the checkpoint had taken effect.
+   * The possible linearizations of the old operations that the check has already discarded. Each entry holds the
+   * resulting object state, and lists which of the remaining `operations` have already taken effect. Every new search
+   * continues from these entries.
    */
   readonly prefixLinearizations: readonly SavedLinearization[]
   /**
-   * The operations that had not completed before the checkpoint, in order of invocation. They include old ones that
-   * will never get a response.
+   * The operations that the check has not yet discarded, in order of invocation. These are the recent and the pending
+   * operations, and older operations that will never get a response.
    */
   readonly operations: readonly Operation[]
   readonly answer: ConsistencyVerdict['answer']
@@ -69,8 +70,9 @@ export const INITIAL_INCREMENTAL_CHECK_STATE: IncrementalCheckState = { checksBy
  */
 const MAX_STEPS_PER_RESPONSE = 3_000
 /**
- * How many starting points for its searches a key's check may keep before it gives up and stays `unknown`. The number
- * is a rough choice: a higher one would give up less often, but slow down every later search.
+ * The most entries allowed in a key's `prefixLinearizations`, which grows when concurrent operations can be ordered in
+ * many ways. Beyond this limit the check gives up and answers `unknown`, because every later search would be slow. The
+ * exact number is arbitrary.
  */
 const MAX_SAVED_LINEARIZATIONS = 400
 /**
@@ -226,6 +228,7 @@ const withOperation = (
   const at = check.operations.findLastIndex(known => known.id === op.id)
   const operations = at < 0 ? [...check.operations, op] : check.operations.with(at, op)
   const changed = { ...check, operations }
+  // Give up for good on a transaction, because a transaction can span several keys and each key is checked separately.
   const result =
     op.kind === 'txn'
       ? { object: GIVEN_UP_CHECK, steps: 0 }
@@ -239,9 +242,9 @@ const withOperation = (
 }
 
 /**
- * Updates the incremental linearizability check with the invocations and responses of one event. An object's history
- * before its oldest pending invocation is reduced to the states that it can lead to. The size of each search therefore
- * depends on what is pending, not on the length of the run. A transaction makes the verdict `unknown`.
+ * Updates the incremental linearizability check with the invocations and responses of one event. The check replaces
+ * old, completed operations with the object states that they can produce, so searches do not get slower as the run gets
+ * longer.
  */
 export const updateIncrementalCheck = (
   state: IncrementalCheckState,
@@ -283,9 +286,9 @@ export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Co
 const verdictCache = new WeakMap<ObjectCheck, ConsistencyVerdict>()
 
 /**
- * The answer of `linearizabilitySoFar` as a full verdict. The check keeps too little to explain a violation, so this
- * function searches the run's full `history` for a counterexample. A `violated` verdict must carry one. If that search
- * gives up, even a proven violation is therefore reported as `unknown`.
+ * Builds a full verdict from the state of the incremental check. For a violation, this function searches `history` for
+ * a counterexample, because the incremental check has discarded its old operations. If the search gives up, the verdict
+ * is `unknown`.
  */
 export const verdictOfIncrementalCheck = (
   state: IncrementalCheckState,

@@ -15,11 +15,11 @@ export const runToCompletion = <Result>(computation: Generator<unknown, Result, 
 }
 
 /**
- * Lets an interruptible computation, such as a consistency check, run the generator `inner` as one of its steps. Use it
- * with `yield*`, which evaluates to the result of `inner`.
+ * Runs the generator `inner` as one step of an outer `InterruptibleComputation`. Use with `yield*`, which evaluates to
+ * the result of `inner`.
  *
- * Whoever stops the outer computation expects its kind of result, not that of `inner`. So at each pause of `inner`,
- * this discards what `inner` yielded and yields `buildOuterResult` instead.
+ * An `InterruptibleComputation` must yield a function that builds its partial result, in case the caller stops early.
+ * So whenever `inner` pauses, this function yields `buildOuterResult` in place of the value that `inner` yielded.
  */
 export function* runInnerComputation<Result, OuterResult>(
   inner: Generator<unknown, Result, void>,

@@ -62,9 +62,11 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
 }
 
 /**
- * Tries to decide linearizability in one pass, for a set or for registers with transactions. The state (all elements,
- * or all keys) grows with the history, so a search, which copies it at every step, would take quadratic time. A short
- * history is left to the search, which is quick at that size and finds the earliest violation.
+ * Tries to decide linearizability in a single pass, for a set or for registers with transactions. The general search
+ * takes quadratic time on these objects, because it copies their growing state at every step.
+ *
+ * This shortcut is opt-in: the answer is `unknown` unless `minOpsForOnePassCheck` is set and the object has at least
+ * that many operations.
  */
 const checkInOnePass = (
   subhistory: Subhistory,
@@ -108,6 +110,8 @@ function* violationVerdict(
  * Checks linearizability: whether each operation can take effect at some moment between its invocation and its
  * response, so that every response is legal. The objects are searched in turns, so that one intractable key cannot hide
  * a violation on another.
+ *
+ * The generator pauses regularly, so that the caller can stop the check early, for example at a time limit.
  */
 export function* checkLinearizableInterruptibly(
   history: History,
@@ -123,10 +127,10 @@ export function* checkLinearizableInterruptibly(
   const undecided = new Map<Subhistory, SubhistoryChecker | undefined>(
     subhistories.map(subhistory => [subhistory, undefined]),
   )
-  const undecidable = new Set<Subhistory>()
+  const tooConcurrent = new Set<Subhistory>()
   let steps = 0
   let bytes = 0
-  const unknown = (why: string): ConsistencyVerdict => ({
+  const unknownVerdict = (why: string): ConsistencyVerdict => ({
     answer: 'unknown',
     consistency,
     steps,
@@ -147,34 +151,34 @@ export function* checkLinearizableInterruptibly(
       return { answer: 'violated', consistency, steps, evidence }
     }
     undecided.delete(subhistory)
-    yield unknown
+    yield unknownVerdict
   }
-  for (let stepsPerTurn = FIRST_TURN_STEPS; undecided.size > undecidable.size; stepsPerTurn *= 2) {
+  for (let stepsPerTurn = FIRST_TURN_STEPS; undecided.size > tooConcurrent.size; stepsPerTurn *= 2) {
     for (const [subhistory, started] of undecided) {
-      if (undecidable.has(subhistory)) continue
+      if (tooConcurrent.has(subhistory)) continue
       const checker = started ?? new SubhistoryChecker(subhistory)
       undecided.set(subhistory, checker)
       const end = checker.steps + stepsPerTurn
       let result: ReturnType<SubhistoryChecker['run']> = 'unfinished'
       while (result === 'unfinished' && checker.steps < end) {
-        if (steps >= budget) return unknown(`${steps} steps were not enough to decide it`)
-        if (bytes > maxBytes) return unknown(outOfMemoryReason(maxBytes))
+        if (steps >= budget) return unknownVerdict(`${steps} steps were not enough to decide it`)
+        if (bytes > maxBytes) return unknownVerdict(outOfMemoryReason(maxBytes))
         const before = { steps: checker.steps, bytes: checker.bytes }
         result = checker.run(Math.min(options.yieldEvery ?? DEFAULT_STEPS_PER_YIELD, budget - steps))
         steps += checker.steps - before.steps
         bytes += checker.bytes - before.bytes
-        if (result === 'unfinished') yield unknown
+        if (result === 'unfinished') yield unknownVerdict
       }
       if (result === 'none') return yield* violationVerdict(subhistory, checker, steps, options)
-      if (result === 'intractable') undecidable.add(subhistory)
+      if (result === 'intractable') tooConcurrent.add(subhistory)
       if (result === 'found') {
         undecided.delete(subhistory)
         bytes -= checker.bytes
       }
-      yield unknown
+      yield unknownVerdict
     }
   }
-  return undecidable.size > 0 ? unknown(TOO_CONCURRENT_REASON) : { answer: 'holds', consistency, steps }
+  return tooConcurrent.size > 0 ? unknownVerdict(TOO_CONCURRENT_REASON) : { answer: 'holds', consistency, steps }
 }
 
 /** Runs `checkLinearizableInterruptibly` to its end. */

@@ -69,7 +69,10 @@ export const accessesOf = (history: History): readonly Access[] => {
     return lastAccess
   }
 
-  /** Adds one overlap group. Returns the predecessors of whatever the client does after the group. */
+  /**
+   * Appends to `accesses` the reads and writes of `group`, which is a set of one client's operations that overlap in
+   * time. Returns the indexes of the accesses that directly precede the client's next operation.
+   */
   const addGroup = (group: readonly Operation[], client: number, predecessors: readonly number[]) => {
     const added: { readonly returnedUs: number; readonly lastAccess: number }[] = []
     for (const op of group) {

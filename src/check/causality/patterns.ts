@@ -23,7 +23,7 @@ export interface BadPattern {
 /** The causal structure of a history. All fields refer to reads and writes by their index in `accesses`. */
 export interface Causality {
   readonly accesses: readonly Access[]
-  /** The source of each read's value: usually the write that the read saw. */
+  /** Where each read's value came from: the index of a write, `'initial'`, or `'nowhere'` if nobody wrote the value. */
   readonly sources: ReadsFrom
   /** For each access, those that directly precede it in program order. A read also has the write that it saw. */
   readonly predecessors: readonly (readonly number[])[]

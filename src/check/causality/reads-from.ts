@@ -19,10 +19,11 @@ export interface AmbiguousReadsFrom {
 }
 
 /**
- * Determines which write each read saw, by matching their values. `initial` is the initial value as canonical JSON.
+ * Determines which write each read saw, by looking for a write with the same key and value. `initial` is the initial
+ * value as canonical JSON.
  *
- * A read of a value that nobody wrote gets the source `nowhere`. If some read is ambiguous, no sources are returned, so
- * such a read is passed on as `thinAirRead`.
+ * Returns `AmbiguousReadsFrom` instead if any read has several possible sources, such as a read of x=1 when two writes
+ * both set x to 1.
  */
 export const resolveReadsFrom = (accesses: readonly Access[], initial: string): ReadsFrom | AmbiguousReadsFrom => {
   const writers = new Map<string, number[]>()

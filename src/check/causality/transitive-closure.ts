@@ -5,7 +5,10 @@
 export interface TransitiveClosure {
   /** Any one vertex that lies on a cycle, or undefined if the graph is acyclic. */
   readonly vertexOnCycle: number | undefined
-  /** Whether a path of one or more edges leads from `from` to `to`. In a graph with a cycle, it misses some paths. */
+  /**
+   * Whether a path of one or more edges leads from `from` to `to`. Valid only for an acyclic graph, so callers must
+   * first check that `vertexOnCycle` is undefined.
+   */
   hasPath(from: number, to: number): boolean
 }
 

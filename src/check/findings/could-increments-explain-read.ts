@@ -2,22 +2,21 @@ import type { History, Operation } from '../../kernel/operation.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { jsonTextWrittenBy, succeededBeforeInvocationOf } from './written-values.ts'
 
-/**
- * The amounts that `op` adds to `key`, which may be negative. A transaction's increment is left out if its response
- * gives the new value, because it then counts as a plain write of that value.
- */
+/** The amounts by which `op` increments `key`. An amount may be negative. */
 const incrementsOf = (op: Operation, key: string): readonly number[] => {
+  // `transactionAccessesOf` sets `adds` only for an increment whose result is unknown. An increment with a known result
+  // is treated as a plain write of that result.
   if (op.kind === 'txn')
     return transactionAccessesOf(op).flatMap(access => (access.key === key ? (access.adds ?? []) : []))
   return op.kind === 'add' && op.key === key ? [Number(op.input)] : []
 }
 
 /**
- * Whether increments could have turned the value of `write` into the number that `read` returned. If so, the read may
- * only look stale.
+ * Whether increments could account for the difference between the number that `write` stored and the number that `read`
+ * returned. Detectors use this check to avoid reporting an up-to-date read of a counter as stale.
  *
- * The test is lenient: it asks only whether the increments are large enough, not whether some of them add up exactly.
- * If 5 was written and 8 was read, a single `add 10` passes. If 3 was read, only negative amounts count.
+ * The check errs towards true: the increments need only be large enough, and need not add up exactly. For example,
+ * `add 10` is accepted as explaining a write of 5 followed by a read of 8.
  */
 export const couldIncrementsExplainRead = (read: Operation, write: Operation, history: History): boolean => {
   const { key, output } = read

@@ -16,7 +16,7 @@ import { appliedWritesOf } from './run-notes.ts'
 type Difference =
   | {
       readonly kind: 'lagging'
-      /** The start of the current quiet period, or null if the run is not quiet. */
+      /** Since when there have been no faults and no messages in flight between servers. Null while there are any. */
       readonly quietSinceUs: number | null
       /** Which writes the copies hold. The search for concurrent writes is repeated only when this changes. */
       readonly writeIdsFingerprint: string
@@ -109,6 +109,8 @@ const createFinding = (
       : `All live copies of ${sanitizeAndElideMiddle(key)} are equal again ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`,
 })
 
+const isQuiet = (context: DetectorContext): boolean => context.serverMessagesInFlight === 0 && !context.faulty
+
 /**
  * Decides whether differing copies are merely lagging or have diverged. Concurrent writes are a divergence at once. A
  * lagging copy gets `context.settlingUs` to catch up, because an update may be waiting for a timer (a commit index
@@ -125,8 +127,7 @@ const differenceOf = (
   // To save time, look for concurrent writes only if some replica's write has changed since the last comparison.
   if (before?.writeIdsFingerprint !== writeIdsFingerprint && hasConflict(copies, predecessors))
     return { kind: 'diverged' }
-  const quiet = context.serverMessagesInFlight === 0 && !context.faulty
-  const quietSinceUs = quiet ? (before?.quietSinceUs ?? context.nowUs) : null
+  const quietSinceUs = isQuiet(context) ? (before?.quietSinceUs ?? context.nowUs) : null
   if (quietSinceUs !== null && context.nowUs - quietSinceUs >= context.settlingUs) return { kind: 'diverged' }
   return before?.quietSinceUs === quietSinceUs && before.writeIdsFingerprint === writeIdsFingerprint
     ? before
@@ -147,7 +148,7 @@ const keysToCheck = (state: DivergenceState, event: TraceEvent, context: Detecto
   const affected = keysAffectedByEvent(event, context)
   if (state.differing.size === 0) return affected
   const keys = new Set(affected)
-  const quiet = context.serverMessagesInFlight === 0 && !context.faulty
+  const quiet = isQuiet(context)
   for (const [key, { kind }] of state.differing) if (kind === 'lagging' || quiet) keys.add(key)
   return keys
 }
@@ -174,9 +175,9 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
     const before = next.differing.get(key)
     if (copiesAgree(copies)) {
       if (before === undefined) continue
-      // The visible copies agree, but the key stays diverged for now: a crashed node or a message in flight may still
-      // carry another value.
-      if (before.kind === 'diverged' && (context.serverMessagesInFlight > 0 || context.faulty)) continue
+      // Do not report convergence until all faults have ended and all messages between servers have arrived. A
+      // different value could still turn up, for example when a crashed server restarts.
+      if (before.kind === 'diverged' && !isQuiet(context)) continue
       const differing = new Map(next.differing)
       differing.delete(key)
       next = { ...next, differing }
@@ -196,11 +197,10 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
 })
 
 /**
- * Until when the caller may skip events that only send messages and set timers. While all copies agree, it always may
- * (Infinity). Otherwise it never may (0): a lag becomes a divergence once `settlingUs` has passed, and the detector
- * sees the time only when it is given an event.
+ * Implements `Detector.eventSkippingDeadlineUs`. While the replicas of any key differ, the detector asks for every
+ * event, so that it notices as soon as a replica has lagged for too long.
  */
-const skippableUntilUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
+const skipEventsWhileReplicasAgree = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
 
 const initial: DivergenceState = {
   differing: new Map(),
@@ -210,8 +210,8 @@ const initial: DivergenceState = {
 }
 
 /**
- * Detects servers that are up and hold different values for a key. A difference does not count if it is only due to an
- * update that is still in flight.
+ * Detects live servers that hold different values for a key. Conflicting concurrent writes are reported at once. A
+ * replica that is merely behind first gets time to catch up (`DetectorContext.settlingUs`, the "settling time").
  */
 export const divergedDetector: Detector<DivergenceState> = {
   name: 'diverged',
@@ -219,17 +219,20 @@ export const divergedDetector: Detector<DivergenceState> = {
     'Live servers hold different values for a key, and not just because an update is in flight: they accepted concurrent writes, or one stayed behind for the whole settling time, with no faults and no messages in flight.',
   initial,
   observe,
-  allowsSkippingUntilUs: skippableUntilUs,
+  allowsSkippingUntilUs: skipEventsWhileReplicasAgree,
   report: state => findingsToArray(state.diverged),
 }
 
-/** Detects the end of a divergence: all live servers hold the same value again, and no message is in flight. */
+/**
+ * Detects the end of a divergence: all live servers hold the same value for the key again. The finding is reported only
+ * when no fault is active and no message other than a heartbeat is in flight between servers.
+ */
 export const convergedDetector: Detector<DivergenceState> = {
   name: 'converged',
   definition:
     'After a divergence, all live servers hold the same values again, no fault is active and no message in flight could change them.',
   initial,
   observe,
-  allowsSkippingUntilUs: skippableUntilUs,
+  allowsSkippingUntilUs: skipEventsWhileReplicasAgree,
   report: state => findingsToArray(state.converged),
 }

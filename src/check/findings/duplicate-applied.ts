@@ -18,8 +18,8 @@ interface Duplicates {
 }
 
 /**
- * How many of each node's latest writes are remembered. The number is a rough choice: a retry follows soon after the
- * original, and a small state is worth missing a very late duplicate.
+ * How many recent writes the detector remembers for each node, to bound its memory use. A duplicate of an older write
+ * goes unnoticed, but retries usually follow soon after the original. The exact number is arbitrary.
  */
 const MAX_WRITES_PER_NODE = 96
 

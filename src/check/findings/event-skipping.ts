@@ -10,11 +10,11 @@ export const onlySendsAndSetsTimers = ({ cause, effects }: TraceEvent): boolean 
   effects.every(({ type }) => type === 'sent' || type === 'timer-set')
 
 /**
- * Marks a detector as having no use for events in which a node only sends messages and sets timers. The caller may then
- * skip those events for the whole run, which saves time. This suits a detector that reads only operations, faults and
- * notes.
+ * Returns a copy of `detector` that skips the events in which a node only sends messages and sets timers, to speed up
+ * the run. Use this for a detector that looks only at operations, faults and notes.
  */
 export const withSkippingAllowed = (detector: Detector): Detector => ({
   ...detector,
+  // Keep skipping these events for the whole run.
   allowsSkippingUntilUs: () => Infinity,
 })

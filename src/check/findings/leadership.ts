@@ -25,7 +25,7 @@ export interface TwoLeaderPeriod {
 
 /** Which servers believe, at one moment, that they are a leader or lock holder. */
 export interface LeadershipState {
-  /** Each such server, with the data that it believes it controls, and its term. */
+  /** The servers that believe they are a leader or lock holder, each with the key that it claims and its term. */
   readonly leaders: ReadonlyMap<NodeId, Authority>
   /** One entry for each pair of `leaders` that claim the same data right now. It is removed when either stops. */
   readonly ongoingPeriods: readonly TwoLeaderPeriod[]

@@ -80,8 +80,8 @@ const detect = (
   const isInitialValue = valueRead === canonicalJson(context.initial)
   const timesWritten = possibleWritesOf(context.history, key, valueRead).length + (isInitialValue ? 1 : 0)
   if (timesWritten > 1) return undefined
-  // The update that was confirmed first is presumed lost, unless the replicas show that it won. That happens if the
-  // other update was applied earlier but its reply was slow.
+  // Decide which update was lost. `op` was confirmed after `conflicting`, so assume that `op` overwrote `conflicting`,
+  // unless the replicas hold only `conflicting`. A slow reply can make the earlier write the last to be confirmed.
   const [lost, kept] = hasSurvived(conflicting, context) ? [op, conflicting.op] : [conflicting.op, op]
   return {
     name: 'lost-update',

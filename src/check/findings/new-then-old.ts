@@ -64,6 +64,13 @@ const overwrote = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
 const earlierReadOf = (seen: SeenValue, laterRead: Operation): Operation =>
   succeededBeforeInvocationOf(seen.lastInvokedRead, laterRead) ? seen.lastInvokedRead : seen.firstReturnedRead
 
+/** Whether reads saw value `a` before they saw value `b`. If successive reads return 1, 2, 1, then 1 was seen first. */
+const wasSeenBefore = (a: SeenValue, b: SeenValue): boolean => {
+  const wasReturnedFirst = (a.firstReturnedRead.returnedUs ?? 0) <= (b.firstReturnedRead.returnedUs ?? 0)
+  // Also require that a read of `b` began after a read of `a` returned. Overlapping reads may take effect in any order.
+  return wasReturnedFirst && succeededBeforeInvocationOf(a.firstReturnedRead, b.lastInvokedRead)
+}
+
 /**
  * Whether `value` (canonical JSON) is older than `alreadySeen`. `read` returned `value`, and an earlier read returned
  * `alreadySeen`.
@@ -91,8 +98,8 @@ const isOlder = (
 
   const isOlderWrite = (write: Operation): boolean => {
     const earlierRead = earlierReadOf(alreadySeen, read)
-    // If `earlierRead` returned a value that equals the initial one, it may have seen the key before any write. Then
-    // `write` is newer than what it saw. That is ruled out only if `write` finished before `earlierRead` began.
+    // Give up if `earlierRead` may have seen the key before any write. For example, a key starts as 0, is set to 1, and
+    // is set back to 0. Reading 0 and then 1 is legal, unless the write of 1 finished before the read of 0 began.
     const mayHaveSeenInitial = isInitial(alreadySeen.value) && !succeededBeforeInvocationOf(write, earlierRead)
     if (mayHaveSeenInitial) return false
     if (succeededBeforeInvocationOf(write, writeOfAlreadySeen)) return true
@@ -100,13 +107,11 @@ const isOlder = (
     if (succeededBeforeInvocationOf(writeOfAlreadySeen, write) || overwrote(edges, write.id, writeOfAlreadySeen.id))
       return false
     if (overwrote(edges, writeOfAlreadySeen.id, write.id)) return true
-    // The order of the writes is unknown, so the reads decide: in the reads 1, 2, 1, the value 1 is older.
-    const firstReadOfValue = state.seenValues.get(key)?.find(entry => entry.value === value)?.firstReturnedRead
-    // A read of the initial value need not have seen `write`, so it says nothing about the age of `write`.
-    if (firstReadOfValue === undefined || isInitial(value)) return false
-    const appearedFirst = (firstReadOfValue.returnedUs ?? 0) <= (alreadySeen.firstReturnedRead.returnedUs ?? 0)
-    // Overlapping reads may take effect in either order, so some read of `alreadySeen` must have begun afterwards.
-    return appearedFirst && succeededBeforeInvocationOf(firstReadOfValue, alreadySeen.lastInvokedRead)
+    // The order of the two writes is unknown, so fall back on the order in which reads first saw their values. Skip the
+    // fallback if `value` equals the initial value, because a read could have returned `value` without seeing `write`.
+    if (isInitial(value)) return false
+    const seenValue = state.seenValues.get(key)?.find(entry => entry.value === value)
+    return seenValue !== undefined && wasSeenBefore(seenValue, alreadySeen)
   }
   if (!(writeOfValue === undefined ? isInitial(value) : isOlderWrite(writeOfValue))) return false
 

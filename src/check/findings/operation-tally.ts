@@ -7,10 +7,12 @@ export interface OperationTally {
   /** Acknowledged writes with no `acked-write-lost` finding. */
   readonly ackedAndKept: number
   readonly ackedAndLost: number
+  /** Writes that were never acknowledged, but that a live replica holds after the replicas have had time to settle. */
   readonly unackedButKept: number
   readonly staleReads: number
   /**
-   * Requests that a live server received but did not serve, whether by an error or by silence: CAP's unavailability.
+   * Requests with a `refused-at-live-node` finding: a server was up and received the request, but returned an error or
+   * did not answer in time. A reply that the network lost does not count.
    */
   readonly refusedAtLiveNode: number
   readonly dirtyReads: number

@@ -24,12 +24,15 @@ interface OutOfOrderState {
 const MAX_RECENT_SEQUENCE_NUMBERS = 64
 
 /**
- * How far below the oldest remembered sequence number an operation is still reported. Further below, it may be a
- * duplicate whose original has been forgotten. Just below, it may really have been overtaken, as when a server applies
- * `alice#2` first and then `alice#1`. The size of the margin is a rough choice.
+ * How far a sequence number may lie below the oldest remembered number and still be reported as out of order. An even
+ * lower number is ignored, because it is probably a duplicate of an operation that the detector has forgotten.
+ *
+ * The exact limit is arbitrary, but must be above 0. Otherwise a server that applies `alice#2` first and `alice#1`
+ * second would not be reported.
  */
-const REPORTING_MARGIN = 64
+const MAX_GAP_BELOW_OLDEST_REMEMBERED = 64
 
+/** Detects a server that applies one client's operations out of order, such as `alice#2` before `alice#1`. */
 export const outOfOrderDetector: Detector<OutOfOrderState> = {
   name: 'out-of-order',
   definition:
@@ -55,8 +58,8 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
       )
       if (!isOvertaken) continue
       const oldestRemembered = before.recentSequenceNumbers[0] ?? 0
-      const mayBeForgottenDuplicate = sequenceNumber < oldestRemembered - REPORTING_MARGIN
-      if (mayBeForgottenDuplicate) continue
+      const isProbablyForgottenDuplicate = sequenceNumber < oldestRemembered - MAX_GAP_BELOW_OLDEST_REMEMBERED
+      if (isProbablyForgottenDuplicate) continue
       findings = appendFinding(findings, {
         name: 'out-of-order',
         atUs: event.atUs,

@@ -14,6 +14,7 @@ type ExchangePhase = 'request-sent' | 'request-arrived' | 'reply-sent' | 'reply-
 interface OpenRequest {
   readonly client: NodeId
   readonly invokedUs: number
+  /** For each server that the client has contacted, how far the request or its reply has travelled. */
   readonly phaseByServer: ReadonlyMap<NodeId, ExchangePhase>
 }
 
@@ -172,7 +173,8 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
       const finding = detect(op, request, current, context, event.index)
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }
-    // Requests that are open at the end count as unanswered, unless the run was cut off: then a reply may yet come.
+    // At the end of the run, treat the requests that are still open as unanswered. Skip this step if the run reached
+    // its time limit with any message or timer pending (even a heartbeat), because a reply might still have come.
     if (context.ended && !context.endedWithEventsPending && !hasSeenEndOfRun) {
       hasSeenEndOfRun = true
       for (const [id, request] of openRequests) {

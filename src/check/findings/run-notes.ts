@@ -27,12 +27,27 @@ export interface AppliedWriteNote {
   readonly requestedBy: NodeId | null
 }
 
+/** The unvalidated data of an `applied` note, with the field names that protocols use. */
+interface AppliedNoteData {
+  readonly key?: Json
+  /** The id of the write that the replica applied. */
+  readonly op?: Json
+  /** The id of the write that was overwritten. */
+  readonly over?: Json
+  /** The write's position in the replica's log. */
+  readonly index?: Json
+  /** True if the write adds to the old value, as an append does. */
+  readonly keeps?: Json
+  /** The node that asked the replica to apply the write. */
+  readonly by?: Json
+}
+
 /** The writes that replicas reported applying during an event, in order, as read from their `applied` notes. */
 export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteNote[] => {
   const notes: AppliedWriteNote[] = []
   for (const effect of event.effects) {
     if (effect.type !== 'note' || effect.text !== NOTE_TEXTS.applied) continue
-    const data = effect.data as { readonly [name in 'key' | 'op' | 'over' | 'index' | 'keeps' | 'by']?: Json }
+    const data = effect.data as AppliedNoteData
     if (typeof data?.key !== 'string' || typeof data.op !== 'string') continue
     const predecessor = typeof data.over === 'string' ? (data.over as RequestId) : null
     const requestedBy = typeof data.by === 'string' ? (data.by as NodeId) : null

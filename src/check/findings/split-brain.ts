@@ -74,28 +74,35 @@ const withRepliers = (
 }
 
 /**
- * The leader that served `op`, listed once for each two-leader period in which it did so. A leader can have several
- * rivals at once, and so be in several periods. The list is empty if the server had no rival.
+ * The node that carried out `op`. Normally this is `op.servedBy`, the node that answered the client. If `op.servedBy`
+ * only forwarded a leader's reply, assume that the reply came from the leader that replied most recently.
  */
-const servingLeaderEntriesOf = (
+const servingNodeOf = (op: Operation, repliers: readonly RivalLeader[]): NodeId | undefined => {
+  const wasForwarded = repliers.length > 0 && !repliers.some(leader => leader.node === op.servedBy)
+  return wasForwarded ? repliers.at(-1)?.node : op.servedBy
+}
+
+/**
+ * Finds the periods with two leaders in which either leader carried out `op`, and returns one entry for each period.
+ * For example, if n1 serves `op` while n2 and n3 also claim to lead, the periods are n1/n2 and n1/n3.
+ */
+const leaderOperationsOf = (
   op: Operation,
   repliersByOp: SplitBrainState['repliersByOp'],
   ongoingPeriods: readonly TwoLeaderPeriod[],
-): readonly RivalLeader[] => {
+): readonly LeaderOperation[] => {
   const repliers = repliersByOp.get(op.id) ?? []
-  // If `op.servedBy` is not among the leaders that replied, it only forwarded the last one's reply.
-  const wasForwarded = repliers.length > 0 && !repliers.some(leader => leader.node === op.servedBy)
-  const node = wasForwarded ? repliers.at(-1)?.node : op.servedBy
+  const node = servingNodeOf(op, repliers)
   if (node === undefined) return []
-  // Some protocols' replies do not name their operation, so nothing is recorded. The best guess for the time of such a
-  // reply is now, when the operation completes.
-  const entries =
+  // Use the periods that were in progress when `node` sent its reply. `repliers` is empty if the protocol's replies
+  // carry no operation id, so in that case fall back on the periods that are in progress now.
+  const periods =
     repliers.length === 0
-      ? ongoingPeriods.filter(({ a, b }) => a === node || b === node).map(period => ({ period, node }))
-      : repliers.filter(leader => leader.node === node)
-  // An operation that began before the period may have been committed while there was only one leader. A later reply
-  // then merely reports that result, and is no sign of a split brain.
-  return entries.filter(({ period }) => op.invokedUs >= period.sinceUs)
+      ? ongoingPeriods.filter(({ a, b }) => a === node || b === node)
+      : repliers.filter(leader => leader.node === node).map(leader => leader.period)
+  // Ignore a period that started after `op` was invoked, because `op` may have been committed while there was still
+  // only one leader.
+  return periods.filter(period => op.invokedUs >= period.sinceUs).map(period => ({ period, node, op }))
 }
 
 const withoutOp = (repliersByOp: SplitBrainState['repliersByOp'], op: RequestId): SplitBrainState['repliersByOp'] => {
@@ -105,7 +112,10 @@ const withoutOp = (repliersByOp: SplitBrainState['repliersByOp'], op: RequestId)
   return rest
 }
 
-/** A rough limit that keeps the state small. */
+/**
+ * How many past periods with two leaders the detector remembers, to bound its memory use. If a leader's write is
+ * delayed until its period has been forgotten, the write does not count towards a split brain.
+ */
 const MAX_ENDED_PERIODS = 16
 
 /** Whether `node` still claims to be the leader, with the same term that it had during the given two-leader period. */
@@ -113,10 +123,10 @@ const isStillInTerm = ({ leaders }: LeadershipState, { a, terms }: TwoLeaderPeri
   leaders.get(node)?.term === (node === a ? terms[0] : terms[1])
 
 /**
- * The writes that a storage node applied in this event at the request of either leader of a two-leader period.
+ * The writes that a storage node applied in this event on behalf of one of two simultaneous leaders.
  *
- * The rival may crash or step down while a write is on its way, which ends the period. Such a late write is included
- * too, as long as its sender is still the leader in the same term.
+ * Delayed writes count too. For example, n1 sends a write while n1 and n2 both claim to lead, and n2 steps down before
+ * the write arrives. The write is included as long as n1 is still the leader in the same term.
  */
 const writesAppliedForLeaders = (
   event: TraceEvent,
@@ -157,8 +167,9 @@ const createFinding = (
 })
 
 /**
- * Detects two nodes that were both the leader or lock holder for the same data at the same time, and that both acted in
- * that role. A node acts by completing a client operation, or by having a separate storage node apply a write.
+ * Detects a split brain: two nodes believe at the same time that they are the leader or lock holder for the same data,
+ * and both act on that belief. A leader acts by serving a client's operation. A lock holder acts by writing to the
+ * store that the lock protects (the `fencedStore` protocol).
  */
 export const splitBrainDetector: Detector<SplitBrainState> = {
   name: 'split-brain',
@@ -183,16 +194,14 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
     const endedPeriods =
       ended.length === 0 ? state.endedPeriods : [...state.endedPeriods, ...ended].slice(-MAX_ENDED_PERIODS)
     const leaderOperations = writesAppliedForLeaders(event, { leadership, endedPeriods }, context)
-    const mayInvolveRivals = ongoingPeriods.length > 0 || repliersByOp.size > 0
-    const completed = mayInvolveRivals ? completedOperationsOf(event, context) : []
+    const hasTwoLeadersOrPendingReplies = ongoingPeriods.length > 0 || repliersByOp.size > 0
+    const completed = hasTwoLeadersOrPendingReplies ? completedOperationsOf(event, context) : []
     for (const op of completed) {
-      if (op.outcome === 'ok')
-        leaderOperations.push(
-          ...servingLeaderEntriesOf(op, repliersByOp, ongoingPeriods).map(leader => ({ ...leader, op })),
-        )
+      if (op.outcome === 'ok') leaderOperations.push(...leaderOperationsOf(op, repliersByOp, ongoingPeriods))
       repliersByOp = withoutOp(repliersByOp, op.id)
     }
     let { findings, firstOpPerLeader } = state
+    // Remember each leader's first operation in each period, and report a split brain once both leaders have acted.
     for (const { period, node, op } of leaderOperations) {
       const firstOpsOfPeriod = firstOpPerLeader.filter(first => first.period === period)
       const hasActedBefore = firstOpsOfPeriod.some(first => first.node === node)

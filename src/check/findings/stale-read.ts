@@ -16,17 +16,13 @@ import {
 
 interface StaleReads {
   /**
-   * For each key, the two acknowledged writes that were invoked last, newest first. Invocation decides because a value
-   * is surely overwritten only by a write that began after the value's own write had finished.
-   *
-   * The older of the two is a fallback. A read that begins at the very instant at which the newest write returns is
-   * concurrent with it, and need not see it.
+   * For each key, the two acknowledged writes that were invoked most recently, newest first. When a read begins, the
+   * detector picks from this list the write to check the read against.
    */
   readonly latestWrites: ReadonlyMap<string, readonly Operation[]>
   /**
-   * The write that each pending read must see, keyed by the read's id. Of the writes that were acknowledged before the
-   * read began, it is the one that was invoked last. The read is stale if it returns the initial value, or the value of
-   * a write that had finished before this one began.
+   * For each pending read (by id), the latest write that was acknowledged before the read began. The read is stale if
+   * it returns a value that this write had definitely overwritten.
    */
   readonly requiredWriteByRead: ReadonlyMap<string, Operation>
   readonly findings: FindingList
@@ -38,7 +34,11 @@ const withAcknowledgedWrite = (
   key: string,
 ): StaleReads['latestWrites'] => {
   const known = latestWrites.get(key) ?? []
+  // Sort by invocation time, because a write definitely overwrites only the writes that finished before its invocation.
+  // The write that was invoked last therefore proves the most values to be stale.
   const sorted = [...known, write].sort((a, b) => b.invokedUs - a.invokedUs)
+  // Keep a second write in case a read begins at the very instant at which the newest write returns. The read is then
+  // concurrent with the newest write, and is checked against the second write instead.
   return new Map(latestWrites).set(key, sorted.slice(0, 2))
 }
 

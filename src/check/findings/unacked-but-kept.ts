@@ -15,7 +15,8 @@ export const unackedButKeptDetector = createWriteSurvivalDetector({
     const op = context.history.findLast(candidate => candidate.id === writeId)
     const outcomeText =
       op?.outcome === 'fail' ? `was refused ${secondsFormat.at(affectedOp.endedUs)}` : 'never learned the outcome'
-    // With the outcome `unknown`, even a refused write is worded as "asked to write 1" instead of "wrote 1".
+    // Override the outcome with `unknown` to get the wording "asked to write 1". Otherwise `describeOperation` would
+    // say "wrote 1" for a refused write.
     const requestText = op === undefined ? 'asked to write' : describeOperation({ ...op, outcome: 'unknown' })
     return `${formatNodeId(affectedOp.client)} ${requestText} (${sanitizeAndElideMiddle(key)}) and ${outcomeText}. The live replicas hold it anyway.`
   },

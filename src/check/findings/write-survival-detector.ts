@@ -7,12 +7,12 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 import {
   canCheckWriteForLoss,
-  INITIAL_WRITE_SURVIVAL_STATE,
+  EMPTY_REPLICATION_HISTORY,
   isQuiescent,
   lossCheckDueUs,
-  survivalStateAfterEvent,
+  type ReplicationHistory,
+  replicationHistoryAfterEvent,
   survivingWritesOf,
-  type WriteSurvivalState,
 } from './write-survival.ts'
 import { writtenKeys } from './written-keys.ts'
 
@@ -39,23 +39,23 @@ export interface TrackedWrite {
 
 interface TrackedWriteState extends TrackedWrite {
   /**
-   * A write is due to be checked for loss once in each period without faults. This is the start of the period in which
-   * it was last checked, or null before its first check.
+   * The start of the fault-free period in which the write was last checked for loss, or null before the first check.
+   * The detector schedules a new check in every fault-free period, because each new fault could lose the write.
    */
   readonly lastCheckedPeriodStartUs: number | null
 }
 
 /** The state of a detector that follows writes to see whether the replicas keep them or lose them. */
 export interface WriteSurvivalDetectorState {
-  /** Which write replaced which on the replicas, and when the last fault ended. It tells if a write has survived. */
-  readonly survival: WriteSurvivalState
+  /** Which write overwrote which on the replicas, and when the last fault ended. */
+  readonly replication: ReplicationHistory
   readonly trackedWrites: readonly TrackedWriteState[]
   /** The earliest time at which a tracked write is due to be checked for loss, or Infinity if none is. */
   readonly nextCheckUs: number
   readonly hasSeenEndOfRun: boolean
   /**
-   * Findings that later events may disprove, and that are then removed. A kept write may still be lost until the run
-   * ends. A lost write may reappear as long as a fault is active, a server is not up, or a message is in flight.
+   * Findings that the detector withdraws if later events disprove them. For example, a write that was reported as lost
+   * may reappear when a delayed message arrives.
    */
   readonly tentativeFindings: readonly Finding[]
   /** Findings that can no longer be disproved. This list only grows. */
@@ -63,8 +63,8 @@ export interface WriteSurvivalDetectorState {
 }
 
 /**
- * Defines a detector that follows writes to see whether they survive on the replicas. It reports either lost writes,
- * such as acknowledged ones, or kept writes, such as refused ones.
+ * Options for `createWriteSurvivalDetector`: which writes to watch, and whether to report their loss or their survival.
+ * For example, `acked-write-lost` watches acknowledged writes and reports the writes that get lost.
  */
 export interface WriteSurvivalDetectorOptions {
   readonly name: FindingName
@@ -84,8 +84,7 @@ export interface WriteSurvivalDetectorOptions {
 }
 
 /**
- * The entries with which a detector follows `op` to see whether the replicas keep it: one for each key that `op`
- * writes. A finding would be about `op` itself, not about a read that saw it.
+ * Creates one `TrackedWrite` for each key that `op` writes, so that a detector can check whether the writes survive.
  */
 export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
   writtenKeys(op).map(key => ({
@@ -123,15 +122,15 @@ const isAbout = (write: TrackedWrite) => (finding: Finding) =>
   finding.key === write.key && finding.ops[0] === write.affectedOp.id && finding.ops.at(-1) === write.writeId
 
 const earliestCheckUs = (
-  survival: WriteSurvivalState,
+  replication: ReplicationHistory,
   writes: readonly TrackedWriteState[],
   context: DetectorContext,
 ): number => {
   let due = Number.POSITIVE_INFINITY
   for (const write of writes) {
-    if (write.lastCheckedPeriodStartUs !== null && write.lastCheckedPeriodStartUs === survival.faultFreeSinceUs)
+    if (write.lastCheckedPeriodStartUs !== null && write.lastCheckedPeriodStartUs === replication.faultFreeSinceUs)
       continue
-    due = Math.min(due, lossCheckDueUs(survival, write.affectedOp.endedUs, context) ?? Number.POSITIVE_INFINITY)
+    due = Math.min(due, lossCheckDueUs(replication, write.affectedOp.endedUs, context) ?? Number.POSITIVE_INFINITY)
   }
   return due
 }
@@ -144,7 +143,7 @@ const checkTrackedWrites = (
 ): WriteSurvivalDetectorState => {
   const survivorsByKey = new Map<string, ReadonlySet<RequestId>>()
   const survives = (write: TrackedWrite): boolean => {
-    const known = survivorsByKey.get(write.key) ?? survivingWritesOf(state.survival, write.key, context)
+    const known = survivorsByKey.get(write.key) ?? survivingWritesOf(state.replication, write.key, context)
     survivorsByKey.set(write.key, known)
     return known.has(write.writeId)
   }
@@ -152,16 +151,16 @@ const checkTrackedWrites = (
   let { tentativeFindings, finalFindings } = state
   const stillTracked: TrackedWriteState[] = []
   for (const write of state.trackedWrites) {
-    const due = lossCheckDueUs(state.survival, write.affectedOp.endedUs, context)
+    const due = lossCheckDueUs(state.replication, write.affectedOp.endedUs, context)
     if (due === undefined || due > context.nowUs) {
       stillTracked.push(write)
       continue
     }
-    if (!canCheckWriteForLoss(state.survival, write.key, write.writeInvokedUs)) continue
+    if (!canCheckWriteForLoss(state.replication, write.key, write.writeInvokedUs)) continue
     const isFinding = survives(write) === (options.reportIf === 'kept')
     const reported = tentativeFindings.length === 0 ? undefined : tentativeFindings.find(isAbout(write))
     if (reported !== undefined) tentativeFindings = tentativeFindings.filter(finding => finding !== reported)
-    const { faultFreeSinceUs } = state.survival
+    const { faultFreeSinceUs } = state.replication
     stillTracked.push(
       write.lastCheckedPeriodStartUs === faultFreeSinceUs
         ? write
@@ -183,7 +182,7 @@ const checkTrackedWrites = (
     tentativeFindings,
     finalFindings,
     trackedWrites: stillTracked,
-    nextCheckUs: earliestCheckUs(state.survival, stillTracked, context),
+    nextCheckUs: earliestCheckUs(state.replication, stillTracked, context),
   }
 }
 
@@ -209,11 +208,11 @@ const newlyTrackedWrites = (
 }
 
 /**
- * Creates a detector that follows writes, and reports either those that the replicas lose or those that they keep.
+ * Creates a detector that checks whether writes survive on the replicas. With `reportIf: 'lost'`, the detector reports
+ * writes that vanished, such as an acknowledged write after a failover. With `reportIf: 'kept'`, the detector reports
+ * writes that survived unexpectedly, such as a write whose client got an error.
  *
- * Replicas need time to repair themselves, so a write is never checked while a fault is active. The check comes
- * `context.settlingUs` after the operation or the last fault ended, whichever is later. If the run ends with nothing
- * left to happen, there is no need to wait that long.
+ * A write is checked only after the replicas have had time to repair themselves (see `lossCheckDueUs`).
  */
 export const createWriteSurvivalDetector = (
   options: WriteSurvivalDetectorOptions,
@@ -221,7 +220,7 @@ export const createWriteSurvivalDetector = (
   name: options.name,
   definition: options.definition,
   initial: {
-    survival: INITIAL_WRITE_SURVIVAL_STATE,
+    replication: EMPTY_REPLICATION_HISTORY,
     trackedWrites: [],
     nextCheckUs: Number.POSITIVE_INFINITY,
     hasSeenEndOfRun: false,
@@ -229,16 +228,17 @@ export const createWriteSurvivalDetector = (
     finalFindings: NO_FINDINGS,
   },
   observe(state, event, context) {
-    const survival = survivalStateAfterEvent(state.survival, event, context)
+    const replication = replicationHistoryAfterEvent(state.replication, event, context)
     const newWrites = newlyTrackedWrites(options, state, event, context)
     let next = state
     if (newWrites.length > 0)
       next = { ...next, trackedWrites: [...next.trackedWrites, ...newWrites].slice(-MAX_TRACKED_WRITES) }
     const hasJustEnded = context.ended && !state.hasSeenEndOfRun
-    if (survival !== state.survival || hasJustEnded) next = { ...next, survival, hasSeenEndOfRun: context.ended }
-    const faultsChanged = survival.faultFreeSinceUs !== state.survival.faultFreeSinceUs
+    if (replication !== state.replication || hasJustEnded)
+      next = { ...next, replication, hasSeenEndOfRun: context.ended }
+    const faultsChanged = replication.faultFreeSinceUs !== state.replication.faultFreeSinceUs
     if (newWrites.length > 0 || faultsChanged)
-      next = { ...next, nextCheckUs: earliestCheckUs(survival, next.trackedWrites, context) }
+      next = { ...next, nextCheckUs: earliestCheckUs(replication, next.trackedWrites, context) }
     // A tentative finding is checked again whenever the live servers' copies may have changed: a replica applies a
     // write, a node starts, or a fault begins or ends. Faults count because only servers that are up are looked at.
     const copiesMayHaveChanged =

@@ -15,21 +15,18 @@ interface PredecessorEdge {
   readonly node: NodeId
   /** The position of `op` in the log of `node`; null if the protocol keeps no log. */
   readonly logIndex: number | null
-  /** Whether `op` is a legitimate successor of `predecessor`, so that overwriting `predecessor` did not lose it. */
+  /**
+   * True if `op` replaced `predecessor` in the ordinary way, so that `predecessor` does not count as lost. False if the
+   * replica discarded `predecessor` to resolve a conflict.
+   */
   readonly supersedes: boolean
 }
 
 /**
- * What detectors record in order to tell whether a write survives or is lost. A write survives if a live replica holds
- * it, or if a surviving write superseded it.
- *
- * Write B supersedes write A if a replica applies B on top of A before B returns to its client, as in any ordinary
- * overwrite. If B had already returned, the replica is settling a conflict by discarding A, as last-writer-wins does
- * when a partition heals. That does not count as superseding, with two exceptions:
- * - B is an append, so the value of A is still there.
- * - The replica mistook a retry of B for a new request, and its log reads B, A, B. That is a duplicate, not a conflict.
+ * What has happened to the replicas so far: which write overwrote which, and when the last fault ended. Detectors use
+ * this record to tell a write that was lost from a write that was simply overwritten by a later write.
  */
-export interface WriteSurvivalState {
+export interface ReplicationHistory {
   /**
    * For each key, a record of which write replaced which on the replicas, oldest first. Each edge links a write to the
    * write that the replica held just before.
@@ -44,7 +41,7 @@ export interface WriteSurvivalState {
   readonly faultFreeSinceUs: number | null
 }
 
-export const INITIAL_WRITE_SURVIVAL_STATE: WriteSurvivalState = {
+export const EMPTY_REPLICATION_HISTORY: ReplicationHistory = {
   predecessorsByKey: new Map(),
   evictedUpToUs: new Map(),
   faultFreeSinceUs: 0,
@@ -57,24 +54,29 @@ export const INITIAL_WRITE_SURVIVAL_STATE: WriteSurvivalState = {
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
 /**
- * Records which write replaced which, to tell whether a write is lost. Also records when the last fault ended, because
- * the replicas get time for repairs after that. Memoized because several detectors share it.
+ * Updates the `ReplicationHistory` with the writes that replicas applied in an event, and with the start or end of a
+ * fault. Memoized because several detectors call this function for the same event.
  */
-export const survivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
+export const replicationHistoryAfterEvent = memoizeFold<ReplicationHistory>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []
     const logIndex = typeof index === 'number' ? index : null
+    // Detect a retry that the replica mistook for a new request, so that `op` appears twice in the replica's log.
     const isDuplicateInLog =
       logIndex !== null &&
       known.some(edge => edge.op === op && edge.node === node && edge.logIndex !== null && edge.logIndex < logIndex)
-    // Only the first replica to replace `predecessor` with `op` counts. Later replicas are merely catching up.
+    // Skip the write if the same overwrite is already recorded, because this replica is then merely catching up. A
+    // duplicate is a new overwrite, so it is always recorded.
     const isCatchingUp = !isDuplicateInLog && known.some(edge => edge.op === op && edge.predecessor === predecessor)
     if (isCatchingUp) continue
     const responseUs =
       context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
-    const supersedes = event.atUs <= responseUs || keepsOldValue || isDuplicateInLog
-    const edges = [...known, { op, predecessor, atUs: event.atUs, node, logIndex, supersedes }]
+    // An ordinary overwrite happens before `op` returns to its client. Treat a later overwrite as resolving a conflict
+    // by discarding `predecessor`, as last-writer-wins does when a partition heals. Appends are exempt because they
+    // discard nothing, and duplicates because the replica executes them as new requests.
+    const isConflictResolution = event.atUs > responseUs && !keepsOldValue && !isDuplicateInLog
+    const edges = [...known, { op, predecessor, atUs: event.atUs, node, logIndex, supersedes: !isConflictResolution }]
     if (edges.length > MAX_PREDECESSOR_EDGES_PER_KEY)
       evictedUpToUs = new Map(evictedUpToUs).set(key, edges.shift()?.atUs ?? 0)
     predecessorsByKey = new Map(predecessorsByKey).set(key, edges)
@@ -93,7 +95,7 @@ export const survivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, e
  * whichever is later. A run that has ended with no events pending needs no such wait.
  */
 export const lossCheckDueUs = (
-  state: WriteSurvivalState,
+  state: ReplicationHistory,
   opEndedUs: number,
   context: DetectorContext,
 ): number | undefined => {
@@ -108,7 +110,7 @@ export const lossCheckDueUs = (
  * superseded, directly or through others. Being overwritten in the ordinary way is not a loss.
  */
 export const survivingWritesOf = (
-  state: WriteSurvivalState,
+  state: ReplicationHistory,
   key: string,
   context: DetectorContext,
 ): ReadonlySet<RequestId> => {
@@ -134,7 +136,7 @@ export const survivingWritesOf = (
  * Whether a write of `key` invoked at `invokedUs` can be checked for loss. The replicas must report the writes that
  * they apply to this key, and the record of those reports must reach back to `invokedUs`.
  */
-export const canCheckWriteForLoss = (state: WriteSurvivalState, key: string, invokedUs: number): boolean =>
+export const canCheckWriteForLoss = (state: ReplicationHistory, key: string, invokedUs: number): boolean =>
   state.predecessorsByKey.has(key) && invokedUs > (state.evictedUpToUs.get(key) ?? -1)
 
 /**

@@ -58,7 +58,8 @@ export const rejectAmbiguousValues = (
       const reason = `this add is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))} but returns another value; record what was added in both entries`
       throw new HistoryFileError(file, line, reason)
     }
-    // An independent key stands for a whole group of the transactions' registers, not for one.
+    // Require a plain read to say which register it reads. In a `jepsen.independent` test of transactions, the read's
+    // key is not enough, because each key then identifies a separate sub-test that has several registers.
     const namesRegister = invocation.key !== undefined && !hasIndependentKeys
     if (isRead && onlyTransactionsWrite && !namesRegister) {
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'

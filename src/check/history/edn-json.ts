@@ -2,7 +2,8 @@ import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { EDN_NIL, type Edn, EdnReader, parseEdnAtom } from './edn.ts'
 
 const parseNumber = (text: string): Json => {
-  // Clojure marks a big integer with N, and a big decimal with M.
+  // Strip Clojure's arbitrary-precision suffix (N or M) from a whole number, so that `1N` and `1M` both become 1. A
+  // fraction such as `1.5M` keeps its suffix, and is returned as text.
   const bare = /^[+-]?\d+[NM]$/.test(text) ? text.slice(0, -1) : text
   const value = Number(bare)
   // An integer that a double may not hold exactly is kept as text, and so is anything that is not a finite JavaScript
@@ -20,11 +21,10 @@ export const ednToPlainText = (value: Edn): string =>
     : canonicalJson(ednToJson(value))
 
 /**
- * An EDN value as JSON. Sets become sorted lists, and tags are dropped. Keywords keep their colon, except as keys of a
- * map. If two keys would then collide, all keys of that map keep their EDN spelling.
+ * Converts an EDN value to JSON. Sets become sorted lists, and tags are dropped. Keywords keep their colon, except as
+ * keys of a map. If two keys would then collide, all keys of that map keep their EDN spelling.
  *
- * If `value` is a list or a set, `convertItem` converts each of its items as a whole. A caller can thus encode the
- * elements of a set exactly as it encoded the values that were added to the set.
+ * If `value` is a list or a set, the optional `convertItem` is called on each item in place of `ednToJson`.
  */
 export const ednToJson = (value: Edn, convertItem?: (item: Edn) => Json): Json => {
   switch (value.is) {

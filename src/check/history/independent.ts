@@ -51,15 +51,11 @@ const looksLikeTuple = ({ value }: JepsenEntry): boolean => {
 }
 
 /**
- * Rejects a history whose values seem to be Jepsen's `[key value]` tuples, but have neither their EDN tag nor the
- * `--independent` flag. Otherwise all its keys would be checked as one register. A list of two items proves nothing,
- * since a plain cas is `[old new]`, so one of these signs is needed:
- * - A read is invoked with `[key nil]`.
- * - Every operation is invoked with two items, and a read, cas or transaction has a list after the key, as in the cas
- *   `[key [old new]]`.
+ * Throws if the user seems to have forgotten the `--independent` flag, because the history's values look like Jepsen's
+ * `[key value]` tuples. Without the flag, all keys would wrongly be checked as a single register.
  * @throws HistoryFileError
  */
-export const rejectUnmarkedTuples = (operations: readonly JepsenEntryPair[], file: string): void => {
+export const rejectUntaggedKeyValueTuples = (operations: readonly JepsenEntryPair[], file: string): void => {
   const allLookLikeTuples = operations.every(({ invocation }) => looksLikeTuple(invocation))
   for (const { kind, invocation } of operations) {
     const items = itemsOfList(invocation.value)
@@ -67,6 +63,8 @@ export const rejectUnmarkedTuples = (operations: readonly JepsenEntryPair[], fil
     const isRead = kind === 'read' || kind === 'get'
     const isReadOfKey = isRead && isNil(items[1])
     const hasListAfterKey = (isRead || kind === 'cas' || kind === 'txn') && itemsOfList(items[1]) !== undefined
+    // Look for a shape that only a tuple has, such as the read `[key nil]` or the cas `[key [old new]]`. Having two
+    // items is not enough, because a plain cas is `[old new]`.
     const isTuple = isReadOfKey || (allLookLikeTuples && hasListAfterKey)
     if (!isTuple) continue
     const reason = `this ${kind} has a key, as Jepsen's independent tuples [key value] do; check it with --independent`

@@ -3,11 +3,11 @@ import type { Edn } from './edn.ts'
 import { canonicalEdn } from './edn-json.ts'
 
 /**
- * Wraps a plain conversion from EDN, such as `ednToPlainText`, so that different values never get the same result. Two
- * values collide if the plain conversion gives both one result, as with `1` and `"1"`. Such values are kept as EDN
- * source text instead. All others are converted plainly, so that ordinary reports stay readable.
+ * Wraps a lossy conversion from EDN so that different values always get different results. For example,
+ * `ednToPlainText` turns both `:a` and `"a"` into `a`. If a file contains both values, this class returns their EDN
+ * source text instead. Values that collide with nothing are converted as usual, so that reports stay readable.
  *
- * A value may collide with one that comes later in the file, so the conversion can take two passes:
+ * Collisions are known only once the whole file has been seen, so use the class in two passes:
  * 1. Call `convert` on every value, and then `resolveCollisions`.
  * 2. If `hasCollisions`, discard the results and call `convert` on every value again.
  */
@@ -30,8 +30,9 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
     const sourceText = canonicalEdn(value)
     if (this.#collidingResults.has(text)) {
-      // Of `1` and `"1"`, only the string has to change, because the number is already spelled as in the source. Nil
-      // stays null, which the checkers take as "no value".
+      // Return the source text to tell the colliding values apart: the string `"1"` keeps its quotes, and so differs
+      // from the number 1. Leave the number unchanged, because its source text is the same as `text`. Also leave null
+      // unchanged, because the checkers rely on null to mean "no value".
       const isSpelledAsInSource = sourceText === text
       return isSpelledAsInSource || converted === null ? converted : sourceText
     }
@@ -42,14 +43,14 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
   }
 
   /**
-   * Ends the first pass. Finds the results that `convert` has returned for more than one value, so that the second pass
-   * can keep those values apart.
+   * Ends the first pass by finding the values that `convert` mapped to the same result. From now on, `convert` returns
+   * a different result for each of these values.
    */
   resolveCollisions(): void {
     for (const [text, values] of this.#sourceTextsByResult) if (values.length > 1) this.#collidingResults.add(text)
-    // A colliding value is replaced with its EDN source text, which may equal the plain result of a third value. So
-    // mark the source texts as colliding too. The loop also visits the texts that it adds, because they can collide in
-    // turn.
+    // Mark the replacement texts as colliding too, because they can cause new collisions. For example, the keyword `:a`
+    // is replaced with the text `:a`, which is also what the string `":a"` converts to. The loop visits the entries
+    // that it adds, so chains of collisions are covered.
     for (const text of this.#collidingResults)
       for (const sourceText of this.#sourceTextsByResult.get(text) ?? []) this.#collidingResults.add(sourceText)
   }

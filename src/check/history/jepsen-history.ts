@@ -8,7 +8,7 @@ import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { canonicalEdn, ednToJson, ednToPlainText, initialValueToEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
-import { rejectUnmarkedTuples, splitKeyValueTuples } from './independent.ts'
+import { rejectUntaggedKeyValueTuples, splitKeyValueTuples } from './independent.ts'
 import { InjectiveEdnConverter } from './injective-edn-converter.ts'
 import { type JepsenEntryPair, okCompletionOf, pairEntries } from './pair-entries.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
@@ -52,8 +52,11 @@ type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly
 
 const isMutex = ({ kind }: JepsenEntryPair): boolean => kind === 'acquire' || kind === 'release'
 
-/** Converts the whole value of an object, such as the result of a read. */
-const convertState = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): Json => {
+/**
+ * Converts the result of a read, or the initial value, to JSON. In a test of a set, each element is converted
+ * separately, so that the element compares equal to the value of the `add` that inserted it.
+ */
+const stateToJson = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): Json => {
   const bare = stripTags(value)
   return hasOnlyAddsAndReads && 'items' in bare
     ? ednToJson(bare, item => valueConverter.convert(item))
@@ -92,7 +95,7 @@ const operationFieldsOf = (pair: JepsenEntryPair, context: Context): OperationFi
   const isAppendedTo = appendedKeys.has(canonicalKeyTextOf(pair))
   if (isRead({ kind })) {
     const result = completion?.value ?? EDN_NIL
-    return { kind, input: null, output: isAppendedTo ? ednToJson(result) : convertState(result, context) }
+    return { kind, input: null, output: isAppendedTo ? ednToJson(result) : stateToJson(result, context) }
   }
   // Some clients record what they wrote only in the completion, so the completion's value takes precedence. Knossos
   // does the same (`complete` in knossos/history.clj).
@@ -144,15 +147,16 @@ const convert = (pairs: readonly JepsenEntryPair[], context: Context): Converted
 }
 
 /**
- * Encodes the value of the `--initial` flag like the file's values, so that a read of it still compares equal. For
- * example, the string "1" gets quotes if the file also has the number 1.
- * @throws HistoryFileError if the value needs such a change, but some key has appends. The values of that key are never
- * re-encoded, so no single initial value would suit all keys.
+ * Converts the value of the `--initial` flag in the same way as the file's values, so that a read of the initial value
+ * still compares equal to the flag's value.
+ * @throws HistoryFileError if the initial value would have to be escaped, and the history has appends.
  */
 const convertInitialValue = (initial: Json, context: Context): Json => {
   const value = initialValueToEdn(initial)
-  const converted = convertState(value, context)
+  const converted = stateToJson(value, context)
   if (context.appendedKeys.size === 0) return converted
+  // With appends, accept only an initial value that needs no escaping. All keys share one initial value, but a key with
+  // appends stores its values unescaped, because added quotes would end up inside the concatenated string.
   if (canonicalJson(converted) === canonicalJson(ednToJson(value))) return initial
   const reason = `the initial value ${sanitizeAndElideMiddle(canonicalEdn(value))} looks like another value in this file; check the keys that have appends in a separate file`
   throw new HistoryFileError(context.file, undefined, reason)
@@ -177,7 +181,7 @@ export const convertJepsenHistory = (
     throw new HistoryFileError(file, nonMutex.invocation.line, reason)
   }
   const appendedKeys = new Set(pairs.filter(({ kind }) => kind === 'append').map(canonicalKeyTextOf))
-  rejectUnmarkedTuples(pairs, file)
+  rejectUntaggedKeyValueTuples(pairs, file)
   rejectAmbiguousValues(pairs, appendedKeys, file)
   const converters = {
     clientConverter: new InjectiveEdnConverter(ednToPlainText),

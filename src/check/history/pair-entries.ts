@@ -45,17 +45,13 @@ const isNemesisEntry = (entry: JepsenEntry): boolean =>
 
 /**
  * Pairs each invocation in a Jepsen history with its completion, and leaves out the entries of the nemesis, which
- * injects faults. An `:info` ends an operation without a response, and the process may invoke another. An `:info` that
- * matches no invocation is skipped.
- *
- * The entries are in the order in which they happened, so an entry's position serves as its time. The position is the
- * line number, which a report can point to. If entries share a line, as in compact JSON, they are numbered instead.
+ * injects faults. An `:info` ends an operation without a response. An `:info` that matches no invocation is skipped.
  * @throws HistoryFileError
  */
 export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingResult => {
   const entries = all.filter(entry => !isNemesisEntry(entry))
   const isOneEntryPerLine = entries.every((entry, at) => entry.line > (entries[at - 1]?.line ?? 0))
-  const open = new Map<string, number>()
+  const pendingByProcess = new Map<string, JepsenEntryPair & { readonly pairIndex: number }>()
   const pairs: JepsenEntryPair[] = []
   let unmatchedInfoCount = 0
   for (const [index, entry] of entries.entries()) {
@@ -64,8 +60,7 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
       throw new HistoryFileError(file, line, reason)
     }
     const process = canonicalEdn(entry.process)
-    const at = open.get(process) ?? pairs.length
-    const pending = pairs[at]
+    const pending = pendingByProcess.get(process)
     if (type === 'info' && pending === undefined) {
       unmatchedInfoCount += 1
       continue
@@ -73,14 +68,17 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
     if (!types.includes(type)) fail(`unknown type "${sanitizeAndElideMiddle(type)}"; use one of ${types.join(', ')}`)
     const kind =
       kindOf(entry) ?? fail(`unknown operation "${sanitizeAndElideMiddle(f)}"; use one of ${recordedKinds.join(', ')}`)
+    // Use the line number as the entry's time, so that a report can point to the line. If several entries share a line,
+    // as in compact JSON, count entries instead of lines.
     const position = isOneEntryPerLine ? line : index + 1
     if (type === 'invoke') {
       if (pending)
         fail(
           `process ${sanitizeAndElideMiddle(process)} calls again while its call at line ${pending.invocation.line} is open`,
         )
-      open.set(process, at)
-      pairs.push({ kind, invocation: entry, invokedAt: position })
+      const pair = { kind, invocation: entry, invokedAt: position }
+      pendingByProcess.set(process, { ...pair, pairIndex: pairs.length })
+      pairs.push(pair)
     } else if (pending === undefined) {
       fail(
         `process ${sanitizeAndElideMiddle(process)} returns from ${f} without an open call: it returned before it was called, or twice`,
@@ -90,8 +88,8 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
         `process ${sanitizeAndElideMiddle(process)} called ${pending.kind} at line ${pending.invocation.line}, but this answers ${f}`,
       )
     } else {
-      open.delete(process)
-      pairs[at] = {
+      pendingByProcess.delete(process)
+      pairs[pending.pairIndex] = {
         kind,
         invocation: pending.invocation,
         invokedAt: pending.invokedAt,

@@ -106,8 +106,11 @@ const isWrapped = (row: string, next = ''): boolean => {
 }
 
 /**
- * Whether the `message` of a log line is an operation, even a malformed one. A message that merely has the shape of
- * one, a word and two keywords, counts only at the level INFO, at which Jepsen logs its operations.
+ * Whether the `message` of a log line should be parsed as an operation, even if the message is malformed.
+ *
+ * `OPERATION_START` is conclusive, because it requires a process number or a known type such as `:ok`.
+ * `WHOLE_OPERATION` matches any word followed by two keywords, so a match is trusted only at the log level that Jepsen
+ * uses for operations, INFO.
  */
 const isMeantAsOperation = (message: string, row: string): boolean =>
   OPERATION_START.test(message) || (WHOLE_OPERATION.test(message) && /\bINFO\b/.test(row))

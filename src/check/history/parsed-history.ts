@@ -16,9 +16,11 @@ export interface ParsedHistory {
   readonly model?: ObjectModelName
   readonly ignored?: ParserIgnoredEntryCounts
   /**
-   * A replacement for the initial value in the parsing options; if absent, use that value as it is. The parser
-   * sometimes rewrites values to keep them apart, such as `1` and `"1"`. The initial value must then be spelled the
-   * same way, or a read of it would look wrong.
+   * `HistoryParsingOptions.initial`, escaped in the same way as the values in `history`. When this field is set, check
+   * the history against this value instead of the option.
+   *
+   * The parser escapes values that would otherwise be confused. For example, the keyword `:a` and the string `":a"`
+   * would be the same JSON string, so the string keeps its EDN quotes.
    */
   readonly initial?: Json
 }
