@@ -6,9 +6,8 @@ import type { Json } from '../kernel/json.ts'
 import type { AnyProtocol, Protocol } from '../kernel/protocol.ts'
 
 /**
- * Declares one option of a protocol. A lab sets the properties of network links in the same way, so they use this type
- * too. An option that holds a duration has the unit in its name, as in `heartbeatMs`. A protocol measures durations on
- * its node's own clock.
+ * Declares a setting that a lab file can give to a protocol or to a network link, such as `heartbeatMs`: the setting's
+ * default, its documentation and its valid values.
  */
 export interface OptionDeclaration<Value extends Json> {
   readonly default: Value
@@ -56,7 +55,12 @@ export interface ProtocolOptions<Config, Table extends OptionTable = OptionTable
 // biome-ignore lint/suspicious/noExplicitAny: the config is the protocol's own business
 type AnyProtocolOptions = ProtocolOptions<any>
 
-/** Declares the options of a protocol. Shared options are spread in, as with `...retryOptions.declared`. */
+/**
+ * Declares the options of a protocol. Shared options are spread in, as with `...retryOptions.declared`.
+ *
+ * Give an option that holds a duration a name that ends in the unit, such as `heartbeatMs`. A protocol measures the
+ * duration on its node's own clock.
+ */
 export const defineOptions = <const Table extends OptionTable>(
   declared: Table,
 ): ProtocolOptions<{ readonly [name in keyof Table]: Table[name]['default'] }, Table> => {
@@ -191,29 +195,34 @@ export const textListOption = <Text extends string = string>(spec: {
   accepts: value => Array.isArray(value) && value.every(item => typeof item === 'string'),
 })
 
-/** Extracts the node's name from a text that consists of nothing else. */
-const wholeTextAsNodeName = (text: string): string => text
-
 /**
- * Declares an option that names a node, either by its id or by an alias from the lab's `addresses`. If the default is
- * empty, the option may be left empty to name no node.
+ * Declares an option whose value is a node's id, or an alias from the lab's `addresses`. Use `default: ''` if the node
+ * is optional.
+ *
+ * Unlike with `textOption`, the lab is checked for unknown nodes (`extractNodeName`), and the map on the screen draws a
+ * line from the configured node to the named node (`mapLinks`).
  */
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>
   readonly doc: string
 }): OptionDeclaration<NoInfer<Name>> => ({
   ...textOption<Name>(spec),
-  extractNodeName: wholeTextAsNodeName,
+  extractNodeName: name => name,
   links: 'each',
 })
 
-/** Declares an option that is a list of nodes or addresses. It is empty by default. */
+/**
+ * Declares an option whose value is a list of nodes or addresses, empty by default.
+ *
+ * `mapLinks` selects the lines that the map on the screen draws for the list. If node `a` has the value `[b, c]`, the
+ * map normally draws a–b and a–c. Pass `'path'` if the list is a route, to draw a–b and b–c instead.
+ */
 export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly doc: string
   readonly links?: 'path'
 }): OptionDeclaration<readonly NoInfer<Name>[]> => ({
   ...textListOption<Name>(spec),
-  extractNodeName: wholeTextAsNodeName,
+  extractNodeName: name => name,
   links: spec.links ?? 'each',
 })
 

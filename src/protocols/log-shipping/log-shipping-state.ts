@@ -4,10 +4,10 @@ import type { LogShippingMessage } from './messages.ts'
 import type { LogRecord, ReceivedSeqs } from './records.ts'
 
 /**
- * The options of a log-shipping node. Where the node sends its messages determines its role:
- * - A sender ships log records to the archive `to`.
- * - An archive stores them. It has no `to`, and sends heartbeats to the monitor `reportTo`.
- * - The monitor watches both, and has neither option.
+ * The options of a node in a system that collects application logs. `to` and `reportTo` determine the node's role:
+ * - With `to`, the node is a sender, which produces log records.
+ * - With only `reportTo`, the node is an archive, which stores the records.
+ * - With neither, the node is the monitor, which watches for silent archives and lost records.
  */
 export const logShippingOptions = defineOptions({
   to: nodeOption({
@@ -16,14 +16,16 @@ export const logShippingOptions = defineOptions({
   }),
   reportTo: nodeOption({
     default: '',
-    doc: 'The monitor, which receives heartbeats from an archive and a count of sent records from a sender. A sender with a monitor also gives that count to its archive. A node with only `reportTo` is an archive, and one with neither `to` nor `reportTo` is the monitor.',
+    doc: 'The monitor to which this node reports. An archive sends heartbeats. A sender periodically announces how many records it has sent, to the monitor and to its archive, so that both can detect losses. Empty turns all reports off.',
   }),
   checksums: booleanOption({ default: false, doc: 'The archive drops records whose checksum does not match.' }),
   sequence: enumOption(['ignore', 'watch', 'ask'], {
+    default: 'ignore',
     doc: 'What the archive does with sequence numbers: `ignore` them, `watch` for gaps and show them, or also `ask` the sender for what is missing.',
   }),
   acknowledge: booleanOption({ default: false, doc: 'The archive acknowledges each record to its sender.' }),
   confirm: enumOption(['sent', 'acknowledged'], {
+    default: 'sent',
     doc: 'When the sender tells its client that a write is done: when it has sent the record, or when the archive has acknowledged it.',
   }),
   retransmitMs: numberOption({
@@ -54,14 +56,20 @@ export type LogShippingDisk = {
   // For an archive: the sequence numbers that it has received from each sender.
   senders: { [sender: string]: ReceivedSeqs }
 }
+/**
+ * The volatile state of a sender, an archive or a monitor. All three roles run the same protocol, so they share this
+ * type.
+ */
 export type LogShippingMemory = {
   config: LogShippingConfig
   /** For an archive: the senders that it is about to ask for missing records. */
   resendRequestScheduled: { [sender: string]: true }
   /** For the monitor, the node that watches the archives: whether each has recently sent a heartbeat. */
   liveness: { [node: string]: 'up' | 'silent' }
-  // For the monitor, which compares the two counts to reveal lost records. `sent` is the highest count that a sender
-  // has reported. `kept` is the count of stored records in the latest heartbeat from any archive.
+  /**
+   * For the monitor: how many records the sender says it has `sent`, and how many the archive says it has `kept`. The
+   * monitor displays the difference as missing records. This assumes a single sender and a single archive.
+   */
   reportedCounts: { sent: number; kept: number }
 }
 /**

@@ -48,7 +48,7 @@ import {
 import { describeLogShippingMessage, type LogShippingMessage } from './messages.ts'
 import {
   createAndShipRecord,
-  receiveAck,
+  receiveRecordAck,
   reportSentCount,
   resendRecords,
   SENT_COUNT_REPORT_INTERVAL_MS,
@@ -71,7 +71,7 @@ const receive = (state: LogShippingState, from: NodeId, m: LogShippingMessage, o
       receiveRecord(state, from, m.record, out)
       break
     case 'ack':
-      receiveAck(state, from, m.seq, out)
+      receiveRecordAck(state, from, m.seq, out)
       break
     case 'resend':
       resendRecords(state, m.seqs, out)
@@ -171,8 +171,8 @@ const view = ({ disk, memory }: LogShippingState): NodeView => {
 }
 
 /**
- * Forwards application logs to an archive, as syslog does. A node is a sender, an archive or a monitor, according to
- * its options (see `logShippingRoleOf`).
+ * The `log-shipping` protocol, which collects application logs in a central archive, like syslog or a log shipper such
+ * as Filebeat. Each node is a sender, an archive or a monitor (see `logShippingRoleOf`).
  */
 export const logShipping: Protocol<
   LogShippingDisk,

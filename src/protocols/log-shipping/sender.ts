@@ -52,7 +52,16 @@ export const createAndShipRecord = (
   if (confirm === 'sent') out.complete(op, { outcome: 'ok', output: null })
 }
 
-export const receiveAck = ({ disk }: LogShippingState, from: NodeId, seq: number, out: LogShippingOutbox): void => {
+/**
+ * Handles the archive's acknowledgement of record `seq`. Cancels the record's retransmission timer (`again:<seq>`), and
+ * reports success to the client whose write created the record.
+ */
+export const receiveRecordAck = (
+  { disk }: LogShippingState,
+  from: NodeId,
+  seq: number,
+  out: LogShippingOutbox,
+): void => {
   const record = disk.unacknowledged[seq]
   if (record === undefined) return
   delete disk.unacknowledged[seq]

@@ -10,15 +10,20 @@ import type { Address, DiscoveryMessage } from './messages.ts'
 
 export type DiscoveryClientConfig = ConfigOf<typeof discoveryClientOptions>
 /**
- * An unfinished call to the service. The node makes the call either for itself, or for another node that uses it as a
- * load balancer.
+ * Tracks one operation while a discovery client finds an instance of the service, connects, sends the request and
+ * retries. A discovery client can also be deployed as a load balancer, so the operation may be another node's.
  */
-export type PendingDiscoveryClientCall = {
-  /** The operation's id. A forwarded call has `@` and the id of its incoming connection appended. */
+export type PendingServiceOperation = {
+  /**
+   * The key in `pendingCalls`, normally the operation's id, such as `alice#1`. A load balancer appends the id of the
+   * incoming connection, as in `alice#1@alice/3`, to keep a client's retry apart from the earlier attempt.
+   */
   readonly id: string
-  /** The operation that the service is asked to perform. Every attempt sends it unchanged. */
+  /** The request that every attempt sends to the service. */
   readonly call: ClientRequest
-  /** For a forwarded call, the node that it came from and the incoming connection. Null for this node's own call. */
+  /**
+   * On a load balancer, the client and the connection to which the reply is relayed. Null for the node's own operation.
+   */
   readonly origin: { readonly from: NodeId; readonly conn: string } | null
   attempts: number
   connectionResets: number
@@ -52,7 +57,7 @@ export type DiscoveryClientMemory = {
   /** The id of the latest query to the registry. `isQueryPending` says whether its reply is still outstanding. */
   lastQueryId: number
   isQueryPending: boolean
-  pendingCalls: { [id: string]: PendingDiscoveryClientCall }
+  pendingCalls: { [id: string]: PendingServiceOperation }
   connections: { [conn: string]: Connection }
   /**
    * The ids of the connections that other nodes have opened to this one, to use it as a load balancer. A load balancer

@@ -1,15 +1,14 @@
 /**
- * A service-discovery client (`locator` in lab files), which knows a service only by name. It gets addresses from its
- * config, from a reply cached for its time to live (RFC 1034, section 3.6), or from a registry's last update. Any of
- * them may be out of date. So every call needs a timeout and a retry at another address (`retries`, `avoidMs`). It also
- * needs a check of the server's identity (`verify`), because an address says nothing about who is using it now (RFC
- * 9525).
+ * A client that calls a service by name (`locator` in lab files). For each call, the client picks one of the service's
+ * addresses, opens a connection to that address, and sends the call over the connection.
  *
- * If the client gives up on a call that it has never sent, the operation has certainly failed. If the call was sent,
- * its outcome is unknown. A server that does not know the connection sends a reset instead of executing the call, and
- * the client then retries at once.
+ * The addresses come from the config, from a cached lookup (RFC 1034, section 3.6) or from a subscription to a
+ * registry, and can always be out of date. The client has two defences:
+ * - If no server answers in time, the client retries at another address (`retries`, `avoidMs`).
+ * - Because a different service may have taken over the address, the client can check the server's identity (`verify`;
+ *   RFC 9525).
  *
- * The same protocol also acts as a load balancer: it forwards incoming calls to an instance that it finds, and relays
+ * A node with this protocol can also serve as a load balancer, which makes calls on behalf of other nodes and relays
  * the replies.
  */
 
@@ -39,7 +38,7 @@ import {
   type DiscoveryClientTimer,
   discoveryClientDetails,
   discoveryClientView,
-  type PendingDiscoveryClientCall,
+  type PendingServiceOperation,
 } from './discovery-client-state.ts'
 import { acceptConnection, sendConnectionReset } from './instance.ts'
 import { type Address, type DiscoveryMessage, type DiscoveryMessageOf, describeDiscoveryMessage } from './messages.ts'
@@ -56,7 +55,7 @@ const resumeWaitingCalls = (state: DiscoveryClientState, now: number, out: Disco
 const startCall = (
   state: DiscoveryClientState,
   call: ClientRequest,
-  origin: PendingDiscoveryClientCall['origin'],
+  origin: PendingServiceOperation['origin'],
   now: number,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -82,7 +81,7 @@ const startCall = (
  */
 const resolveAndConnect = (
   state: DiscoveryClientState,
-  pending: PendingDiscoveryClientCall,
+  pending: PendingServiceOperation,
   now: number,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -108,7 +107,7 @@ const nextAddress = (memory: DiscoveryClientMemory, addresses: readonly Address[
 
 const openConnection = (
   { disk, memory }: DiscoveryClientState,
-  pending: PendingDiscoveryClientCall,
+  pending: PendingServiceOperation,
   address: Address,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -153,7 +152,7 @@ const receiveOpened = (
 
 const sendCall = (
   memory: DiscoveryClientMemory,
-  pending: PendingDiscoveryClientCall,
+  pending: PendingServiceOperation,
   conn: string,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -206,7 +205,7 @@ const receiveReset = (
 /** Handles a failed attempt: avoids its address for `avoidMs`, and retries or gives up. */
 const retryOrGiveUp = (
   state: DiscoveryClientState,
-  pending: PendingDiscoveryClientCall,
+  pending: PendingServiceOperation,
   reason: string,
   now: number,
   out: DiscoveryClientOutbox,
@@ -233,14 +232,14 @@ const retryOrGiveUp = (
  */
 const giveUp = (
   memory: DiscoveryClientMemory,
-  pending: PendingDiscoveryClientCall,
+  pending: PendingServiceOperation,
   reason: string,
   out: DiscoveryClientOutbox,
 ): void => finish(memory, pending, { outcome: pending.sent ? 'unknown' : 'fail', reason }, out)
 
 const finish = (
   { pendingCalls, connections, lastCalled }: DiscoveryClientMemory,
-  pending: PendingDiscoveryClientCall,
+  pending: PendingServiceOperation,
   result: DiscoveryMessageOf<'used'>['result'],
   out: DiscoveryClientOutbox,
 ): void => {

@@ -2,13 +2,10 @@
 
 import { msToUs } from '../../kernel/time.ts'
 import { msToDelay } from '../shared/timer.ts'
-import type { DiscoveryClientConfig, DiscoveryClientMemory, DiscoveryClientOutbox } from './discovery-client-state.ts'
+import type { DiscoveryClientMemory, DiscoveryClientOutbox } from './discovery-client-state.ts'
 import type { Address, DiscoveryMessageOf } from './messages.ts'
 
 const SUBSCRIPTION_RENEWAL_MS = 10_000
-
-/** The node that knows the service's addresses, or '' if none is configured. YAML: `directory`. */
-const registryOf = (config: DiscoveryClientConfig): Address | '' => config.directory
 
 /**
  * The service's addresses as the client currently knows them. Undefined if they first have to be fetched from the
@@ -27,8 +24,7 @@ export const currentAddresses = (
  * client is configured to get its addresses in another way.
  */
 export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
-  const { discovery, name, timeoutMs } = memory.config
-  const registry = registryOf(memory.config)
+  const { discovery, directory: registry, name, timeoutMs } = memory.config
   if (memory.isQueryPending || discovery !== 'lookup') return
   memory.isQueryPending = true
   memory.lastQueryId += 1
@@ -43,8 +39,7 @@ export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClien
  * option is `subscription`.
  */
 export const subscribeAtRegistry = ({ config }: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
-  const { discovery, name } = config
-  const registry = registryOf(config)
+  const { discovery, directory: registry, name } = config
   if (discovery !== 'subscription' || registry === '') return
   out.send(registry, { t: 'watch', name })
   out.setTimer('renew', msToDelay(SUBSCRIPTION_RENEWAL_MS))
@@ -73,7 +68,8 @@ export const tryAcceptLookupReply = (
   out.cancelTimer('lookup')
   const untilUs = now + Math.max(1, msToUs(ttlMs))
   noteIfServiceMoved(memory, addresses, out)
-  // Only the lists that the registry pushes to subscribers have versions, so this one gets the lowest.
+  // Fill in `version` with a placeholder. Only a client that subscribes to updates compares versions, and a subscribing
+  // client makes no lookups.
   memory.cache = { addresses, untilUs, ttlUs: untilUs - now, version: 0 }
   return true
 }

@@ -4,8 +4,8 @@
  *
  * - `hand`: somebody writes it into the config.
  * - `heartbeats`: instances register periodically. A registration expires unless it is renewed within `expireMs`.
- * - `health-checks`: instances register, and the registry also probes every address. After two unanswered probes, an
- *   address is left out until it replies again. A probe does not check which service replies.
+ * - `health-checks`: instances register, and the registry also probes every address. An address that has not answered
+ *   one probe by the time of the next is left out until it replies again. A probe does not check which service replies.
  *
  * With `gossipMs`, each registry periodically sends all its registrations to another, round-robin, so that an instance
  * has to register with only one (Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987).
@@ -95,10 +95,10 @@ type Out = Outbox<DiscoveryMessage, Timer>
  */
 const CHECK_INTERVAL_MS = 4000
 /**
- * An instance counts as unhealthy once this many health checks in a row are unanswered, and clients are not given its
- * address until it replies again. The check that has just been sent counts too, so one missed check is enough.
+ * The registry stops handing out an instance's address while the instance has more unanswered health checks than this.
+ * The limit is 1 rather than 0, because the latest check may still be in flight.
  */
-const UNHEALTHY_THRESHOLD = 2
+const MAX_UNANSWERED_HEALTH_CHECKS = 1
 /** How long clients may cache the reply that a name has no address. */
 const NEGATIVE_TTL_MS = 60_000
 /** A subscription expires if it is not renewed within this time. */
@@ -111,7 +111,9 @@ const addressesOf = ({ disk, memory }: Registry, name: string): readonly Address
     .filter(registration => registration.name === name)
     .map(({ address }) => address)
     .filter(
-      address => config.keptBy === 'heartbeats' || (lookup(unansweredHealthChecks, address) ?? 0) < UNHEALTHY_THRESHOLD,
+      address =>
+        config.keptBy === 'heartbeats' ||
+        (lookup(unansweredHealthChecks, address) ?? 0) <= MAX_UNANSWERED_HEALTH_CHECKS,
     )
     .sort()
 }

@@ -20,6 +20,9 @@ const DOWNSTREAM_TIMEOUT_MS = 500
 /** How many unfinished TLS handshakes one caller may have. Beyond that, the oldest is dropped. */
 const MAX_PENDING_HANDSHAKES = 20
 
+const WRITE_BLOCKED_NOTE = 'refused by default'
+const DOWNSTREAM_TIMEOUT_NOTE = 'no answer from behind'
+
 const reply = (
   { memory }: AdministrativeDomainState,
   { from, handshakeNumber, call }: InboundServiceCall,
@@ -60,35 +63,33 @@ const executeCall = (
 }
 
 /**
- * Whether a breaking change blocks this call. A lab can script such a change: `newDefaultH` compressed hours into the
- * run, the service starts to refuse all writes, as if its owner had made a default setting stricter. A customer's
- * support ticket gets the change reverted.
+ * Whether `call` is a write that this service currently refuses. To simulate a breaking change, a lab can make a
+ * service refuse all writes from a given hour on, until a customer's support ticket gets the change reverted.
  */
-const isRefusedByBreakingChange = (
+const isBlockedByBreakingChange = (
   { memory }: AdministrativeDomainState,
   { call }: InboundServiceCall,
   now: number,
 ): boolean => {
-  const { newDefaultH } = memory.config
+  const { newDefaultH: breakingChangeHour } = memory.config
   return (
-    newDefaultH !== null &&
+    breakingChangeHour !== null &&
     !memory.isBreakingChangeReverted &&
     !isRead(call) &&
-    compressedHoursSinceStart(now) >= newDefaultH
+    compressedHoursSinceStart(now) >= breakingChangeHour
   )
 }
 
 /**
- * Refuses a write because of the owner's breaking change. The owner regards this as correct behaviour, so the refusal
- * is left out of the error rate on the service's dashboard.
+ * Refuses a write that the service's new, stricter default settings forbid. The refusal is intentional, so it does not
+ * count towards the service's error rate.
  */
 const refuseWrite = (
   state: AdministrativeDomainState,
   pendingCall: InboundServiceCall,
   out: AdministrativeDomainOutbox,
 ): void => {
-  // The learner is told that the breaking change is a stricter default setting, so these texts blame "a default".
-  out.note('refused by default', { op: pendingCall.call.op })
+  out.note(WRITE_BLOCKED_NOTE, { op: pendingCall.call.op })
   reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${state.memory.self}` }, out)
 }
 
@@ -108,8 +109,9 @@ const startHandshake = (
 }
 
 /**
- * Executes a call if this service is the last in the chain, and otherwise starts a TLS handshake to forward it to the
- * `next` service. If the lab has scripted a breaking change (the option `newDefaultH`), a write may be refused instead.
+ * Handles a call that has reached this service. Services form a chain: the last service executes the call, and every
+ * other service forwards the call to `next` over TLS. A service that is currently blocking writes refuses a write
+ * instead.
  */
 export const executeOrForwardCall = (
   state: AdministrativeDomainState,
@@ -118,7 +120,7 @@ export const executeOrForwardCall = (
   out: AdministrativeDomainOutbox,
 ): void => {
   const { next } = state.memory.config
-  if (isRefusedByBreakingChange(state, pendingCall, now)) refuseWrite(state, pendingCall, out)
+  if (isBlockedByBreakingChange(state, pendingCall, now)) refuseWrite(state, pendingCall, out)
   else if (next === '') executeCall(state, pendingCall, now, out)
   else startHandshake(state, next, pendingCall, out)
 }
@@ -239,8 +241,8 @@ const receiveRequest = (
 }
 
 /**
- * Handles a client's call, TLS traffic from another service, or a support ticket. The receiving node simulates a whole
- * company (an administrative domain), including its support desk.
+ * Handles a message to a node that simulates a whole company (an administrative domain). Calls and TLS messages go to
+ * the company's service, and support tickets are queued for the company's support desk.
  */
 export const receiveAdministrativeDomainMessage = (
   state: AdministrativeDomainState,
@@ -264,8 +266,8 @@ export const receiveAdministrativeDomainMessage = (
       receiveRequest(state, from, m, now, out)
       break
     case 'alert': {
-      // The peer has rejected this node's certificate. If this node was forwarding a call to the peer, that call fails.
-      // If the peer was the caller, there is no call to fail here, because it was never sent.
+      // Fail the call that this node was forwarding to `from`, if there is one, because `from` has rejected this node's
+      // certificate.
       const { n: handshakeNumber, alert } = m
       const pendingCall = removePendingCall(state, from, handshakeNumber, out)
       const reason = `${from} refuses ${memory.self}: ${alert}`
@@ -290,10 +292,8 @@ export const receiveAdministrativeDomainMessage = (
 }
 
 /**
- * Gives up on a call that the next service has not answered in time, and counts it towards this service's error rate.
- * Every forwarded call has a TLS handshake of its own, whose number identifies the call.
- *
- * The next service may have executed the call. A reply has no way to say "unknown", so the original caller gets none.
+ * Gives up on a forwarded call that the next service has not answered in time, and counts the call as an error. Each
+ * forwarded call opens its own TLS connection, so `handshakeNumber` identifies the call.
  */
 export const onDownstreamTimeout = (
   { memory }: AdministrativeDomainState,
@@ -305,6 +305,7 @@ export const onDownstreamTimeout = (
   if (pendingCall === undefined) return
   delete memory.pendingCalls[handshakeNumber]
   memory.results.push({ atUs: now, ok: false })
-  // Seen from the client, the next service is behind this one.
-  out.note('no answer from behind', { op: pendingCall.call.op })
+  // Note the timeout, but send the caller no reply. Reporting a failure could be wrong, because the next service may
+  // have executed the call.
+  out.note(DOWNSTREAM_TIMEOUT_NOTE, { op: pendingCall.call.op })
 }

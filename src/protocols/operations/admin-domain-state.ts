@@ -33,8 +33,9 @@ export type AdministrativeDomainDisk = UnreplicatedStore & {
   lastHandshakeNumber: number
 }
 /**
- * The memory of a node that simulates one administrative domain, that is, one company. The one node plays both the
- * company's service, which handles calls over TLS, and its support desk, which handles tickets.
+ * The volatile state of a node that simulates a whole company (an administrative domain). The company runs a service,
+ * which exchanges calls with other companies' services over TLS, and a support desk, where customers report outages of
+ * the service.
  */
 export type AdministrativeDomainMemory = {
   readonly self: NodeId
@@ -43,29 +44,29 @@ export type AdministrativeDomainMemory = {
   nowUs: number
   /** The calls that are being forwarded to the next service, keyed by the number of each call's TLS handshake. */
   pendingCalls: { [n: string]: InboundServiceCall }
-  /**
-   * The TLS handshakes that other services have started with this one, keyed by the caller. `last` is the caller's
-   * highest handshake number, which is kept so that a duplicate or late `client-hello` is ignored. `waiting` lists the
-   * handshakes in which the caller's certificate has yet to arrive.
-   */
-  inboundHandshakes: { [node: string]: { last: number; waiting: number[] } }
+  /** The TLS handshakes that other services have started with this service, keyed by the caller. */
+  inboundHandshakes: {
+    [node: string]: {
+      /** The caller's highest handshake number so far, for recognising a duplicate or late `client-hello`. */
+      last: number
+      /** The numbers of the handshakes that are still waiting for the caller's certificate. */
+      waiting: number[]
+    }
+  }
   /** What TLS handshakes have revealed about each peer's root CAs. */
   peerRootCas: TlsRootsByPeer
   /** The outcomes of recent calls, from which the service's error rate is computed. */
   results: { atUs: number; ok: boolean }[]
-  /**
-   * The open support tickets. A lab can script a breaking change, after which the service refuses all writes. In a
-   * ticket, a customer asks the company to revert that change.
-   */
+  /** The open support tickets. Each ticket is a customer's complaint that the service has started to refuse writes. */
   tickets: { readonly from: NodeId; readonly sinceUs: number; workingHoursSpent: number }[]
-  /** Whether a support ticket has been resolved, so that the service accepts writes again. */
+  /** True once the support desk has resolved a ticket by undoing the change that made the service refuse writes. */
   isBreakingChangeReverted: boolean
 }
 /**
- * The timers of a node that simulates one company (an administrative domain):
- * - `hour` fires every second of the run, which stands for an hour. The node then takes any step of the root CA
- *   rotation that is due, and works on support tickets.
- * - `wait:<n>` is the reply timeout of a forwarded call. `n` is the number of that call's TLS handshake.
+ * The timers of a node that simulates a company (an administrative domain):
+ * - `hour` runs the company's hourly tasks, such as replacing TLS certificates and answering customers' complaints.
+ * - `wait:<id>` fires when a call that was forwarded to another service has timed out. `<id>` is the call's key in
+ *   `pendingCalls`.
  */
 export type AdministrativeDomainTimer = 'hour' | `wait:${string}`
 export type AdministrativeDomainState = ProtocolState<AdministrativeDomainDisk, AdministrativeDomainMemory>

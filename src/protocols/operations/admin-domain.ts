@@ -15,10 +15,10 @@
  * (`dates`), or when handshakes show that its peers are ready (`evidence`). This is parallel change, or expand and
  * contract (Sato, "ParallelChange", martinfowler.com, 2014).
  *
- * A company may also make a breaking change: from the hour `newDefaultH`, its service refuses writes, as if some
- * default had become stricter. It does not count these refusals as errors, and services downstream see nothing at all,
- * so its dashboard and theirs stay green. When a customer files a ticket, support eventually reverts the change, and
- * the service accepts writes again.
+ * A lab can also have a company make a breaking change, after which the company's service refuses all writes. No
+ * dashboard at that company or further along the path shows the outage: the service does not count deliberate refusals
+ * as errors, and the later services never receive the writes. The outage lasts until a customer files a support ticket
+ * and the support team reverts the change.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -43,7 +43,12 @@ import {
   dueCaRotationPhase,
   isInMaintenanceWindow,
 } from './certificate-rotation.ts'
-import { compressedHoursSinceStart, formatLocalTime, isLocalHourBetween, US_PER_COMPRESSED_HOUR } from './local-time.ts'
+import {
+  compressedHoursSinceStart,
+  formatLocalDayAndHour,
+  isLocalHourBetween,
+  US_PER_COMPRESSED_HOUR,
+} from './local-time.ts'
 import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage } from './messages.ts'
 
 /** The local hours between which the company's support team works on customers' tickets. */
@@ -64,11 +69,14 @@ const enterRotationPhase = (
 }
 
 /**
- * Simulates an hour's work on support tickets, each of which asks the company to revert its breaking change. A ticket
- * is resolved, and the change reverted, after `config.replyH` working hours.
+ * Simulates the past hour of work at this node's support desk, where customers complain that the service refuses their
+ * writes. Once a ticket has had `replyH` working hours, the desk resolves the ticket and the service accepts writes
+ * again.
  */
 const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: AdministrativeDomainOutbox): void => {
   const { zoneH, replyH } = memory.config
+  // Check whether the hour that has just ended was a working hour. Test its midpoint, because `now` is on the boundary
+  // between two hours.
   const middleOfLastHourUs = now - US_PER_COMPRESSED_HOUR / 2
   if (!isLocalHourBetween(zoneH, middleOfLastHourUs, WORKDAY_START_H, WORKDAY_END_H)) return
   for (const ticket of memory.tickets) if (now - ticket.sinceUs >= US_PER_COMPRESSED_HOUR) ticket.workingHoursSpent += 1
@@ -143,7 +151,7 @@ const view = ({ disk, memory }: AdministrativeDomainState): NodeView => {
     role: phase,
     values: displayedValuesOf(disk.values, ({ index }) => `#${index}`),
     facts: [
-      { label: 'time', value: formatLocalTime(zoneH, nowUs) },
+      { label: 'time', value: formatLocalDayAndHour(zoneH, nowUs) },
       numberFact('errors', failed === 0 ? 0 : Math.round((100 * failed) / results.length), ' %'),
       ...(hasMadeBreakingChange
         ? [{ label: 'default', value: isBreakingChangeReverted ? 'not for us' : 'strict' }]

@@ -72,17 +72,18 @@ export const isInMaintenanceWindow = (
 ): boolean => isLocalHourBetween(zoneH, nowUs, windowFromH, windowToH)
 
 /**
- * Returns the phase that a service should be in on a flag day (`plan: moment`). All services jump to the final phase at
- * the hour `momentH`, which is in UTC unless `localTime` is set. With `onlyInWindow`, a service also waits for its
- * maintenance window.
+ * Returns the phase that a service should be in if the root CA is replaced in a single step (`plan: moment`). The
+ * service jumps to the final phase, `new`, at the agreed hour `momentH`. With `onlyInWindow`, the service also waits
+ * for its maintenance window.
  */
-const phaseInFlagDayCutover = (
+const phaseInOneStepRotation = (
   config: AdministrativeDomainConfig,
   phase: CaRotationPhase,
   now: number,
 ): CaRotationPhase => {
   const { localTime, zoneH, momentH, onlyInWindow } = config
-  const hour = localTime ? localTimeInCompressedHours(zoneH, now) : compressedHoursSinceStart(now)
+  const utcOffsetH = localTime ? zoneH : 0
+  const hour = localTimeInCompressedHours(utcOffsetH, now)
   return hour >= momentH && (!onlyInWindow || isInMaintenanceWindow(config, now)) ? 'new' : phase
 }
 
@@ -105,9 +106,8 @@ const isOldRootUnused = ({ quietH }: AdministrativeDomainConfig, peers: TlsRoots
   )
 
 /**
- * The shortest time between two steps of a gradual rotation of the root CA. Steps are taken in a daily maintenance
- * window, which in the labs lasts two or three hours. Half a day rules out a second step in the same window, and allows
- * one in the next day's.
+ * The minimum time between two phase changes while a service gradually replaces its root CA. Phases change only in a
+ * daily maintenance window of a few hours, so this limits a service to one phase change per window.
  */
 const MIN_HOURS_BETWEEN_PHASES = 12
 
@@ -150,6 +150,6 @@ export const dueCaRotationPhase = (
 ): CaRotationPhase => {
   if (config.plan === 'none') return rotation.phase
   return config.plan === 'moment'
-    ? phaseInFlagDayCutover(config, rotation.phase, now)
+    ? phaseInOneStepRotation(config, rotation.phase, now)
     : phaseInGradualRotation(config, rotation, peers, now)
 }

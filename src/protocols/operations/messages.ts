@@ -7,18 +7,19 @@ import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
 import type { PresentedCertificate, RootCa, TlsAlert } from './certificate.ts'
 
 /**
- * The messages of `admin-domain.ts` and `on-call.ts`. A request passes through the services of several companies, each
- * of which is one administrative domain.
- *
- * Each call from one service to the next has its own TLS 1.3 handshake with client authentication (RFC 8446, section
- * 2). `n` is the number that the caller gives the handshake.
- *
- * A customer's on-call team, which is a node too, sends `ticket` to report an outage to a service's owner. The reply is
- * `resolved`.
+ * Any message to or from a node that simulates a whole company (an administrative domain; see `admin-domain.ts`). A
+ * company serves clients, calls other companies' services over TLS, and answers support tickets.
  */
-export type AdministrativeDomainMessage =
-  | Call
-  | CallReply
+export type AdministrativeDomainMessage = ClientMessage | TlsMessage | SupportMessage
+
+/** The messages between a client and a service. Clients do not use TLS. */
+type ClientMessage = Call | CallReply
+
+/**
+ * The messages between two services. Every call has its own TLS 1.3 handshake with client authentication (RFC 8446,
+ * section 2). `n` is the id of the handshake, which the calling service assigns.
+ */
+type TlsMessage =
   | { readonly t: 'client-hello'; readonly n: number; readonly op: RequestId; readonly accepts: readonly RootCa[] }
   | {
       readonly t: 'server-hello'
@@ -30,8 +31,9 @@ export type AdministrativeDomainMessage =
   | CallOverTls
   | { readonly t: 'alert'; readonly n: number; readonly op: RequestId; readonly alert: TlsAlert }
   | CallReplyOverTls
-  | { readonly t: 'ticket' }
-  | { readonly t: 'resolved' }
+
+/** An on-call team reports an outage to the company at fault with `ticket`, and the company replies `resolved`. */
+type SupportMessage = { readonly t: 'ticket' } | { readonly t: 'resolved' }
 
 type CallOverTls = {
   readonly t: 'request'
@@ -41,10 +43,7 @@ type CallOverTls = {
 }
 type CallReplyOverTls = { readonly t: 'response'; readonly n: number; readonly answer: CallReply }
 
-/**
- * Selects by its tag `t` one of the messages that companies (administrative domains) exchange. Their services call each
- * other over TLS, and their customers file support tickets.
- */
+/** The member of the `AdministrativeDomainMessage` union with the given tag, such as `'client-hello'`. */
 export type AdministrativeDomainMessageOf<Type extends AdministrativeDomainMessage['t']> = Extract<
   AdministrativeDomainMessage,
   { t: Type }
@@ -54,8 +53,8 @@ export type AdministrativeDomainMessageOf<Type extends AdministrativeDomainMessa
 const CERTIFICATE_BYTES = 1500
 
 /**
- * Gives a label, a purpose and a size to a message of a lab with several companies, each of which is an administrative
- * domain. Their services call each other over TLS, and their customers file support tickets.
+ * Returns a message's label on the screen, its category of traffic and its size in bytes. Used by the protocols in
+ * `admin-domain.ts` and `on-call.ts`.
  */
 export const describeAdministrativeDomainMessage = (m: AdministrativeDomainMessage): MessageInfo => {
   switch (m.t) {

@@ -23,25 +23,27 @@ import { MS_PER_COMPRESSED_HOUR, US_PER_COMPRESSED_HOUR } from './local-time.ts'
 import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage } from './messages.ts'
 
 /**
- * The options of a service's on-call team (`on-call` in lab files). For example,
- * `{ probes: shop, owner: cdn, findH: 2 }` describes a team that probes the node `shop`. Two hours after an alarm, it
- * finds that the failing service's owner is the company `cdn`.
+ * The options of a node that simulates an on-call team (`on-call` in lab files). The team does not really diagnose an
+ * outage: the lab scripts which node gets the blame, and how long the diagnosis takes.
+ *
+ * For example, with `{ probes: shop, owner: cdn, findH: 2 }`, the team sends the node `shop` a test call every hour. If
+ * the calls keep failing, the team raises an alarm, and two hours later sends a support ticket to the node `cdn`.
  */
 export const onCallTeamOptions = defineOptions({
   probes: nodeOption({ default: '', doc: 'The node to which the team sends its hourly probe; empty for no probes.' }),
   owner: nodeOption({
     default: '',
-    doc: 'The owner of the failing service: the company with which the team files a ticket; empty for none.',
+    doc: 'The node that the team blames for an outage, and to which it sends a support ticket; empty for none.',
   }),
   findH: numberOption({
     min: 0,
     default: 0,
-    doc: 'How many hours after the alarm the team takes to find the failing service.',
+    doc: 'How many hours the diagnosis takes, from the alarm to the support ticket.',
   }),
   penaltyUsd: numberOption({
     min: 0,
     default: 0,
-    doc: "What the owner of the failing service pays the team's company for each hour of outage, in US dollars.",
+    doc: "What the company at fault pays the team's company for each hour of outage, in US dollars.",
   }),
 })
 

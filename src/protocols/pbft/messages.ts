@@ -136,7 +136,11 @@ export const digestOfRequest = (request: Signed<PbftRequest> | null): string =>
 
 /** The size of a signature, including the signer's name. */
 const SIGNATURE_BYTES = 64
-/** A rough guess for the size of a new-view message. Changing it would change the sizes in existing runs. */
+/**
+ * A rough guess at how many signatures one view-change message carries. Used to estimate the size of a new-view
+ * message, which contains several view-change messages. Keep the value, so that saved runs replay with the same message
+ * sizes.
+ */
 const ESTIMATED_SIGNATURES_PER_VIEW_CHANGE = 4
 
 const shortDigest = (digest: string): string => digest.slice(0, 3)

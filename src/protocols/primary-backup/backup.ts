@@ -9,11 +9,11 @@ import { compareEpochs, type Epoch, type ReplicateRequest, type SnapshotFromPrim
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
 /**
- * Accepts `from` as primary: adopts its epoch, restarts the failover timer and forwards the calls that were waiting for
- * a primary. Returns false if this node refuses.
+ * Handles a claim by the node `from` to be the primary of `epoch`. If this node accepts the claim, it adopts `epoch`,
+ * restarts its failover timer and forwards any queued calls to the primary. Returns whether the claim was accepted.
  *
- * With the `fencing` option, the node refuses a sender of an earlier epoch, and replies `fenced`. Without that option,
- * it refuses only if it believes that it is the primary itself.
+ * With the `fencing` option, a claim for an outdated epoch is rejected. Without `fencing`, a backup accepts every
+ * claim, even an outdated one, and a primary accepts none.
  */
 export const tryFollowPrimary = (
   state: PrimaryBackupState,
@@ -32,7 +32,8 @@ export const tryFollowPrimary = (
   adoptEpoch(state, epoch, out)
   memory.heardUs = now
   armFailoverTimer(state, out)
-  forwardCalls(memory, memory.primary, out)
+  const { of: primary } = epoch
+  forwardCalls(memory, primary, out)
   return true
 }
 

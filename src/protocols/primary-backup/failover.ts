@@ -36,20 +36,20 @@ export const armFailoverTimer = (state: PrimaryBackupState, out: PrimaryBackupOu
 }
 
 /**
- * Makes this node the primary after the old one has been silent for too long. The node cannot tell whether that primary
- * is dead, slow or partitioned. Does nothing if failover is manual, or if this node is already primary or has lost its
- * disk.
+ * Promotes this node to primary when its failover timer fires, and suspects the previous primary of being down. The
+ * previous primary may in fact only be slow or partitioned. Does nothing if this node may not take over (see
+ * `successionRank`).
  */
 export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const mayTakeOver = successionRank(state) !== null
   if (!mayTakeOver) return
   const { disk, memory } = state
-  const { of: silentPrimary } = disk.epoch
-  // `disk.epoch` still names this node if an operator has demoted it and its successor has never been heard from. The
-  // silent node is then that successor. So this node takes over again, but does not suspect itself.
-  if (silentPrimary !== memory.self && memory.suspected !== silentPrimary) {
-    memory.suspected = silentPrimary
-    out.note(NOTE_TEXTS.suspect, { node: silentPrimary })
+  const { of: lastKnownPrimary } = disk.epoch
+  // Never let a node suspect itself. For example, an operator demotes n1 in favour of n2, but n2 is down and never
+  // announces a new epoch. When n1 takes over again, its `lastKnownPrimary` is still n1.
+  if (lastKnownPrimary !== memory.self && memory.suspected !== lastKnownPrimary) {
+    memory.suspected = lastKnownPrimary
+    out.note(NOTE_TEXTS.suspect, { node: lastKnownPrimary })
   }
   promote(state, now, out)
 }

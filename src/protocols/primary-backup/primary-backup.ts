@@ -188,8 +188,7 @@ const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out):
     default:
       assertNever(event)
   }
-  // `memory.forwarded` also holds calls that are still waiting for a primary to be sent to. If this node has become the
-  // primary, it executes those itself.
+  // If this node has become the primary, execute the calls that it queued for forwarding while it knew of no primary.
   if (isServingPrimary(state) && memory.forwarded.length > 0)
     for (const { from, call } of takeCallsQueuedForLeader(memory))
       receivePrimaryBackupCall(state, from, call, event.now, out)

@@ -27,8 +27,8 @@ const MAX_ENTRIES_PER_MESSAGE = 64
 const REPAIR_RETRY_HEARTBEATS = 4
 
 /**
- * Starts acting as primary, after a promotion or a restart: forgets what it knew of the backups' logs, and starts the
- * heartbeats.
+ * Starts acting as primary after a promotion or a restart. Resets the record of each backup's progress, and starts
+ * sending heartbeats.
  */
 export const startLeading = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
@@ -36,11 +36,13 @@ export const startLeading = (state: PrimaryBackupState, now: number, out: Primar
   memory.isIsolated = false
   memory.hasFallenBackToAsync = false
   memory.primary = memory.self
-  // Reads treat the entries that are already in the log as committed, because clients may have been told that they are.
+  // Make the whole existing log visible to reads (see `readLocalValue`), because the previous primary may have
+  // acknowledged any of these writes. `commitIndex` itself only advances as the replication mode allows.
   memory.inheritedIndex = disk.lastLogIndex
   memory.progress = {}
   for (const peer of memory.peers)
     memory.progress[peer] = { acked: 0, sent: lastIndexTreatedAsDurable(state), lastResend: null }
+  // Measure the backups' silence from now, so that `stopServingIfIsolated` gives them time to reply.
   memory.heardUs = now
   out.cancelTimer(FAILOVER_TIMER)
   out.note('becomes primary', { epoch: disk.epoch.n })
@@ -148,8 +150,8 @@ export const stopServingIfIsolated = (
 }
 
 /**
- * The highest log index that the replication mode lets the primary commit. It never exceeds the last entry that is
- * durable on the primary's own disk.
+ * The highest log index that the primary may commit. An entry must be on as many backups as the replication mode
+ * requires. With the `awaitSync` option, the entry must also have been synced to the primary's own disk.
  */
 const committableIndex = (state: PrimaryBackupState): number => {
   const { mode } = state.memory.config
@@ -161,11 +163,15 @@ const committableIndex = (state: PrimaryBackupState): number => {
   return Math.min(durable, ...peers.map(ackedBy))
 }
 
-/** Raises the primary's commit index as far as the replication mode (`mode`) allows, and trims the log. */
+/**
+ * Raises the primary's commit index as far as the replication mode allows, and then trims old committed entries from
+ * the log to bound its size. Entries that a backup still lacks are kept, up to a limit, so that the backup can catch
+ * up.
+ */
 export const advancePrimaryCommit = (state: PrimaryBackupState): void => {
   const { peers, progress } = state.memory
-  const firstNeeded = Math.min(...peers.map(peer => progress[peer]?.acked ?? 0)) + 1
-  commitThrough(state, committableIndex(state), firstNeeded)
+  const firstIndexMissingOnAnyBackup = Math.min(...peers.map(peer => progress[peer]?.acked ?? 0)) + 1
+  commitThrough(state, committableIndex(state), firstIndexMissingOnAnyBackup)
 }
 
 const hasWaitingSemiSyncWrites = ({ config, hasFallenBackToAsync, pendingWrites }: PrimaryBackupMemory): boolean =>

@@ -7,8 +7,12 @@ import type { KvMachineState } from '../shared/kv-machine.ts'
 import type { PrimaryBackupConfig } from './config.ts'
 import type { Epoch, EpochStart, PrimaryBackupLogEntry, PrimaryBackupMessage } from './messages.ts'
 
+/** The state of a primary or a backup that survives a crash. */
 export type PrimaryBackupDisk = {
-  /** Whether the node has ever started with this disk. A restarted node that finds it false has lost its old disk. */
+  /**
+   * False on a blank disk, and set to true when the node starts. Used to detect a lost disk: the simulator's `started`
+   * event says that the node has `restarted`, yet this flag is false.
+   */
   hasStarted: boolean
   /**
    * The epoch that this node follows: a number and the name of its primary. With the `fencing` option, it is the latest
@@ -19,8 +23,8 @@ export type PrimaryBackupDisk = {
    */
   epoch: Epoch
   /**
-   * Whether this node is the primary. `epoch` alone does not tell, because it can also name a node that an operator has
-   * demoted, or one that has lost its disk.
+   * Whether this node is the primary. Use this flag instead of comparing the node's id with `epoch.of`, the id of the
+   * epoch's primary. The two ids can also be equal after the node has been demoted or has lost its disk.
    */
   isPrimary: boolean
   /** The highest epoch number that this node has seen, so that it never reuses one. */

@@ -39,13 +39,14 @@ import { markSuspect } from './suspicion.ts'
 // This file has the coordinator's side of a client's call. Any node may coordinate (Dynamo, section 4.5): it sends the
 // call to the replicas of the key, and waits for R or W of them.
 
+const RECOVERING_FROM_DISK_LOSS_REASON = 'its disk was lost, and it copies first'
+
 /**
- * Starts coordinating a client's read or write, or refuses it. With the option `minorityAnswer: error`, a strict quorum
- * refuses a call if too few replicas seem reachable. A read is also refused if this node has lost its disk and is still
- * copying the other nodes' data.
+ * Starts coordinating a client's read or write. Refuses the call instead if too few replicas seem reachable (see
+ * `shouldFailFast`). Also refuses a read while this node is recovering from a lost disk.
  *
- * A refusal tells the client that its write will never take effect. `disk.admissions` therefore records which writes
- * were accepted and which were refused, so that a duplicate of a refused write is refused too.
+ * A refusal promises the client that its write will never take effect. To keep that promise when the network duplicates
+ * a call, the node records in `disk.admissions` whether it accepted or refused each write.
  */
 export const receiveQuorumCall = (
   state: QuorumState,
@@ -59,15 +60,15 @@ export const receiveQuorumCall = (
   const fail = (reason: string): void => replyToCall(memory.self, out, from, call, { outcome: 'fail', reason })
   if (!isWrite && !isRead(call)) fail(`a quorum store knows no ${call.kind}`)
   else if (shouldFailFast(memory, call) || (isWrite && wasAttemptRefused(disk.admissions, call))) {
-    // If this node has already agreed to coordinate this attempt, the write may still take effect. So a network
-    // duplicate of the attempt is dropped without a reply, instead of being refused.
+    // Ignore a duplicate of a write that this node accepted earlier, while enough replicas were reachable. A refusal
+    // would tell the client that the write has failed, although the original may still take effect.
     if (wasAttemptAccepted(disk.admissions, call)) return
-    if (isWrite) saveAcceptedAndRefusedWrites(state, withRefusedAttempt(disk.admissions, call), out)
+    if (isWrite) saveAdmissions(state, withRefusedAttempt(disk.admissions, call), out)
     fail('too few replicas in reach')
   } else if (isWrite) {
-    saveAcceptedAndRefusedWrites(state, withAcceptedAttempt(disk.admissions, call), out)
+    saveAdmissions(state, withAcceptedAttempt(disk.admissions, call), out)
     startWrite(state, from, call, now, out)
-  } else if (isRecoveringFromDiskLoss(state)) fail('its disk was lost, and it copies first')
+  } else if (isRecoveringFromDiskLoss(state)) fail(RECOVERING_FROM_DISK_LOSS_REASON)
   else startRead(state, from, call, out)
 }
 
@@ -90,11 +91,7 @@ const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
  * Persists which writes this node has accepted and refused, so that it never refuses one copy of a duplicated call and
  * accepts the other.
  */
-const saveAcceptedAndRefusedWrites = (
-  { disk, memory }: QuorumState,
-  admissions: AdmissionRecord,
-  out: QuorumOutbox,
-): void => {
+const saveAdmissions = ({ disk, memory }: QuorumState, admissions: AdmissionRecord, out: QuorumOutbox): void => {
   const neverRefusesWrites = memory.config.minorityAnswer === 'silent'
   if (neverRefusesWrites) return
   disk.admissions = admissions
@@ -213,20 +210,21 @@ const sendReplicaRead = (
 }
 
 /**
- * Records a replica's acknowledgement of a write, or its reply to a read, and moves the request on. The reply's `slot`
- * names the replica for which it counts, because the sender may be a fallback node that stands in for that replica.
+ * Records a replica's reply to a read or a write that this node is coordinating, and answers the client if the reply
+ * completes a quorum. A reply from a fallback node counts for the replica that the fallback node replaces.
  */
 export const receiveReplicaReply = (
   state: QuorumState,
   m: ReplicaWriteReply | ReplicaReadReply,
   out: QuorumOutbox,
 ): void => {
-  const pending = state.memory.pending[m.id]
-  const progress = pending?.replicas.find(({ intendedReplica }) => intendedReplica === m.slot)
+  const { id, slot: intendedReplica } = m
+  const pending = state.memory.pending[id]
+  const progress = pending?.replicas.find(replica => replica.intendedReplica === intendedReplica)
   if (pending === undefined || progress === undefined) return
   if (m.t === 'stored') {
     progress.stored = true
-    // A read gets `stored` when it writes its result back. That is not a reply to the read itself.
+    // Count the acknowledgement as a reply only for a write. During a read, `stored` merely confirms a read repair.
     if (pending.kind === 'write') progress.replied = true
   } else if (progress.replied) return
   else {
@@ -237,16 +235,18 @@ export const receiveReplicaReply = (
 }
 
 /**
- * Counts the request's replicas that have `field` set. By default, as in Riak, a fallback node counts once for each
- * replica that it stands in for, so an isolated coordinator reaches a sloppy quorum alone. With `distinctStandIns`,
- * each node counts once.
+ * Counts the replicas that have `replied` to a request, or have `stored` its value, for comparison with the quorum
+ * size.
  */
-const countReplies = (
+const countTowardsQuorum = (
   { config }: QuorumMemory,
   { replicas }: CoordinatedRequest,
-  field: 'stored' | 'replied',
+  step: 'stored' | 'replied',
 ): number => {
-  const done = replicas.filter(progress => progress[field])
+  const done = replicas.filter(progress => progress[step])
+  // In a sloppy quorum, one node may stand in for several unreachable replicas. Count that node once per replica, as
+  // Riak does, unless `distinctStandIns` is set. An isolated coordinator can then stand in for every replica, and reach
+  // a quorum alone.
   return config.distinctStandIns ? new Set(done.map(({ contactedNode }) => contactedNode)).size : done.length
 }
 
@@ -259,7 +259,7 @@ const advanceRequest = (state: QuorumState, pending: CoordinatedRequest, out: Qu
   if (pending.phase === 'collecting' && pending.kind === 'read') resolveRead(state, pending, out)
   if (pending.phase !== 'answered' && pending.item !== null) {
     const needed = pending.kind === 'write' ? requiredReplies(memory, pending.call) : memory.config.w
-    if (countReplies(memory, pending, 'stored') >= needed) replyToClient(memory, pending, out)
+    if (countTowardsQuorum(memory, pending, 'stored') >= needed) replyToClient(memory, pending, out)
   }
   if (pending.phase === 'answered' && pending.replicas.every(({ replied }) => replied))
     finishRequest(state, pending, out)
@@ -273,7 +273,7 @@ const mergeReplies = ({ config }: QuorumMemory, { replicas }: CoordinatedRequest
 const resolveRead = (state: QuorumState, pending: CoordinatedRequest, out: QuorumOutbox): void => {
   const { memory } = state
   const { readRepair } = memory.config
-  if (countReplies(memory, pending, 'replied') < requiredReplies(memory, pending.call)) return
+  if (countTowardsQuorum(memory, pending, 'replied') < requiredReplies(memory, pending.call)) return
   const newest = mergeReplies(memory, pending)
   pending.item = newest
   if (readRepair !== 'before-return' || newest === null) {
@@ -331,22 +331,21 @@ const finishRequest = (state: QuorumState, pending: CoordinatedRequest, out: Quo
 }
 
 /**
- * Stops waiting for the replicas that have not replied to request `id` in time, and suspects them of being down.
- * Depending on the options, a fallback node or a hint then stands in for each of them.
- *
- * A request outlives its reply to the client, because a write should still reach all N replicas, and a read may still
- * repair stale ones.
+ * Handles the replicas that have not responded in time to the read or write `memory.pending[id]`. Suspects each silent
+ * replica of being down and, if the options allow, turns to a fallback node or stores a hint instead.
  */
 export const handleReplicaTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state
   const pending = memory.pending[id]
   if (pending === undefined) return
   for (const progress of pending.replicas) {
+    // While a read repair is under way (`writing-back`), the coordinator is waiting for the replica to store the value.
     const isMissing = pending.phase === 'writing-back' ? !progress.stored : !progress.replied
     if (!isMissing || progress.contactedNode === memory.self) continue
     markSuspect(state, progress.contactedNode, out)
     standInForReplica(state, pending, progress, out)
   }
+  // Finish up if the client already has its reply, because the coordinator was only waiting for the slowest replicas.
   if (pending.phase === 'answered') finishRequest(state, pending, out)
   else advanceRequest(state, pending, out)
 }
@@ -375,11 +374,8 @@ const standInForReplica = (
 }
 
 /**
- * Drops request `id` after `requestTimeoutMs`. Its client may already have a reply, if the request was only waiting for
- * the remaining replicas.
- *
- * Otherwise the request has failed to reach a quorum. A writer is told nothing, because the write is not rolled back
- * and may still take effect. A reader gets an error or nothing, as the option `minorityAnswer` says.
+ * Abandons the read or write `memory.pending[id]` once `requestTimeoutMs` has passed, whether or not it has reached a
+ * quorum.
  */
 export const handleRequestTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state
@@ -388,7 +384,9 @@ export const handleRequestTimeout = (state: QuorumState, id: string, out: Quorum
   const { phase, kind, from, call } = pending
   if (phase !== 'answered') {
     out.note(NOTE_TEXTS.gaveUp, { op: call.op })
-    if (kind === 'read' && memory.config.minorityAnswer === 'error')
+    const shouldReportFailures = memory.config.minorityAnswer === 'error'
+    // Report a failure only for a read. A write is not rolled back, so it may still take effect.
+    if (kind === 'read' && shouldReportFailures)
       replyToCall(memory.self, out, from, call, { outcome: 'fail', reason: 'too few replicas answered' })
   }
   removeRequest(state, pending, out)

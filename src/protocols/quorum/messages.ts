@@ -15,8 +15,8 @@ import { itemDigest, type VersionedItem, visibleValue } from '../shared/versione
 
 type ReplicaRequest = {
   /**
-   * Which of the key's N places, or slots, the request is for, given as the name of the replica that owns it. That
-   * replica is normally the receiver. In a sloppy quorum, the receiver may be a fallback node that stands in for it.
+   * The intended replica, which is normally the receiver of the request. In a sloppy quorum, the request may go to a
+   * fallback node instead, and this field tells the fallback node which replica it replaces.
    */
   readonly slot: NodeId
   readonly key: string
@@ -26,10 +26,13 @@ type ReplicaRequest = {
 export type ReplicaWriteRequest = ReplicaRequest & {
   readonly t: 'store'
   /**
-   * Echoed in the acknowledgement, so that the sender can tell what has been stored: a write for a client's request, a
-   * background repair (`BACKGROUND_REPAIR_ID`) or a hint (`handoffIdOf`).
+   * Matches the acknowledgement to this request. The value is one of:
+   * - the `id` of a `CoordinatedRequest`, which covers one attempt at the client's operation `op`;
+   * - `BACKGROUND_REPAIR_ID`, for a read repair in the background;
+   * - the result of `handoffIdOf`, for a hinted handoff.
    */
   readonly id: string
+  /** The versions of the key to store. */
   readonly item: VersionedItem
   /** The client's operation; null for background repair and hinted handoff. */
   readonly op: RequestId | null

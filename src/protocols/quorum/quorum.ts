@@ -127,15 +127,22 @@ const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: Q
   else handleRequestTimeout(state, timerSubject(timer), out)
 }
 
+/**
+ * Makes the ids of this node's future writes differ from all earlier ids, even if the node's write counters have gone
+ * back. A write's id consists of `disk.actor` and a counter.
+ */
+const startNewIncarnation = ({ disk, memory }: QuorumState, now: number): void => {
+  disk.actor = `${memory.self}~${now}`
+}
+
 const handleStart = (state: QuorumState, restarted: boolean, now: number, out: QuorumOutbox): void => {
   const { disk, memory } = state
   const hasLostDisk = restarted && !disk.hasStarted
-  const mergesByDot = memory.config.conflict !== 'lww'
-  // A write's id, its dot, is the name in `disk.actor` plus a counter. A node whose counters have gone back takes a new
-  // name, so that it does not issue the same dots again. A disk loss resets every counter, so it always brings a new
-  // name. A crash loses at most the unsynced increments. That matters only if versions are merged by dot, because the
-  // merge would take a new write for one that it has already seen.
-  if (hasLostDisk || (restarted && mergesByDot)) disk.actor = `${memory.self}~${now}`
+  // Avoid reusing write ids after a crash, which can undo the latest increments of the write counters. Otherwise a
+  // replica would discard a new write as already seen. Last write wins (`lww`) is not affected, because it compares
+  // timestamps.
+  const mustAvoidRepeatedIds = restarted && memory.config.conflict !== 'lww'
+  if (hasLostDisk || mustAvoidRepeatedIds) startNewIncarnation(state, now)
   if (hasLostDisk) startDiskLossRecovery(state)
   disk.hasStarted = true
   out.sync()

@@ -4,19 +4,15 @@ import type { StateTransferReply } from './messages.ts'
 import { storeLocally } from './replica.ts'
 import type { QuorumOutbox, QuorumState } from './state.ts'
 
-// This file handles a node that restarts without its disk. Such a node has lost the writes that it acknowledged
-// (amnesia), so quorums that include it no longer overlap. With the option `rejoin: copy-first` it serves no reads, for
-// clients or other coordinators, until it has copied every other node's data, as in Liskov and Cowling, "Viewstamped
-// Replication Revisited", MIT 2012, section 4.3. The node accepts writes meanwhile, because those are safe on the new
-// disk.
+// Recovery of a node that restarts without its disk. The node has forgotten writes that it acknowledged, so a read
+// quorum that includes the node could miss those writes.
 //
-// Copying from just enough nodes for quorums to overlap would be unsafe. Suppose that the node acknowledged a write
-// just before it crashed. The write's coordinator still counts that acknowledgement towards W, and may be the only node
-// that has the write so far. Any node could be that coordinator.
+// With the option `rejoin: copy-first`, the node therefore serves no reads until it has copied the data of every other
+// node (Liskov and Cowling, "Viewstamped Replication Revisited", MIT 2012, section 4.3). The node still accepts writes,
+// which are safe on the new disk.
 //
-// So the node keeps waiting while any other node is unreachable. A recovering node does not hand out its own data,
-// which is incomplete and would pass for a full copy. Two recovering nodes therefore wait for each other for ever:
-// losing two disks at once is more than this store can tolerate.
+// The recovery stalls while any other node is unreachable or is itself recovering. If two nodes lose their disks at
+// once, they wait for each other for ever.
 
 const STATE_TRANSFER_RETRY_MS = 200
 
@@ -45,6 +41,9 @@ export const continueDiskLossRecovery = (state: QuorumState, out: QuorumOutbox):
   const { recoveredFromNodes } = disk
   const isRecovering = recoveredFromNodes !== undefined
   if (!isRecovering) return
+  // Copy from every node, because a quorum of nodes could miss a write that is still in progress. For example, the
+  // coordinator n2 stores a write, and this node acknowledges the write and then loses its disk. Until the other
+  // replicas receive the write, only n2 has a copy, yet n2 still counts the acknowledgement towards the write quorum.
   const remaining = memory.nodes.filter(node => node !== memory.self && !recoveredFromNodes.includes(node))
   if (remaining.length === 0) {
     delete disk.recoveredFromNodes

@@ -26,9 +26,8 @@ const HINTED_HANDOFF_RETRY_MS = 200
 const isSameWrite = (a: ItemVersion, b: ItemVersion): boolean => a.op === b.op && isSameDot(a.dot, b.dot)
 
 /**
- * Merges `item` into this node's own versions of `key`, and reports each new write to the trace in an `applied` note.
- * Such a note can name only one overwritten write (`over`), so a write that replaces several siblings gets a note for
- * each.
+ * Merges `item` into this node's own versions of `key`, and records each new write in the trace with an `applied` note.
+ * A write that overwrites several versions gets one note per overwritten version.
  */
 export const storeLocally = (
   { disk, memory }: QuorumState,
@@ -46,8 +45,8 @@ export const storeLocally = (
   for (const version of after.versions) {
     const { op, dot } = version
     if (op === null || oldVersions.some(old => isSameWrite(version, old))) continue
-    // The checkers take notes with the same `index` for one application of a write. There is no log here to give an
-    // index, so the write's unique id, its dot, serves instead.
+    // Give all notes about this write the same `index`, the write's id. Otherwise the anomaly detectors would conclude
+    // from several notes that the write was applied several times.
     const index = formatDot(dot)
     if (replaced.length === 0) out.note(NOTE_TEXTS.applied, { key, op, over: null, index })
     for (const old of replaced) out.note(NOTE_TEXTS.applied, { key, op, over: old.op, index })
@@ -83,9 +82,8 @@ export const storeLocallyOrAsHint = (
 }
 
 /**
- * Stores a write that is meant for the replica named in `slot`. If that is another node, this one is standing in for
- * it, and keeps the write as a hint. The acknowledgement does not wait for the disk, as in Cassandra, so a crash can
- * still lose the write.
+ * Stores a write and acknowledges it. If the write is intended for another replica, this node is acting as a fallback
+ * node, and keeps the write as a hint.
  */
 export const receiveReplicaWriteRequest = (
   state: QuorumState,
@@ -93,10 +91,11 @@ export const receiveReplicaWriteRequest = (
   m: ReplicaWriteRequest,
   out: QuorumOutbox,
 ): void => {
-  const { id, slot, key, item, op } = m
-  storeLocallyOrAsHint(state, slot, key, item, out)
+  const { id, slot: intendedReplica, key, item, op } = m
+  storeLocallyOrAsHint(state, intendedReplica, key, item, out)
   if (isHandoff(m)) out.note('handed over', { from, key })
-  out.send(from, { t: 'stored', id, slot, key, op })
+  // Acknowledge without waiting for the disk, as Cassandra does. A crash can therefore lose an acknowledged write.
+  out.send(from, { t: 'stored', id, slot: intendedReplica, key, op })
 }
 
 /** This node's versions of a key, merged with any hint that it holds as a fallback node for `intendedReplica`. */
@@ -113,17 +112,17 @@ export const readLocallyWithHint = (
 }
 
 /**
- * Replies with this node's versions of a key. `slot` names the replica for which the read is meant. If this node is
- * standing in for that replica, the reply includes the writes that it holds as hints for it.
+ * Replies to a coordinator with this node's versions of a key. If the read is intended for another replica, this node
+ * is acting as a fallback node, and includes the writes that it holds as hints for that replica.
  */
 export const receiveReplicaReadRequest = (
   state: QuorumState,
   from: NodeId,
-  { id, slot, key, op }: ReplicaReadRequest,
+  { id, slot: intendedReplica, key, op }: ReplicaReadRequest,
   out: QuorumOutbox,
 ): void => {
-  const item = readLocallyWithHint(state, slot, key)
-  out.send(from, { t: 'fetched', id, slot, key, item, op })
+  const item = readLocallyWithHint(state, intendedReplica, key)
+  out.send(from, { t: 'fetched', id, slot: intendedReplica, key, item, op })
 }
 
 const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
@@ -139,25 +138,24 @@ const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
 export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
   memory.isHandoffTimerSet = false
-  for (const { replica, key, item } of disk.hints) {
-    if (isSuspectedDown(memory, replica)) continue
-    // `slot` tells the receiver whose write this is: here its own, so it does not keep it as another hint.
-    out.send(replica, { t: 'store', id: handoffIdOf(item), slot: replica, key, item, op: null })
+  for (const { replica: intendedReplica, key, item } of disk.hints) {
+    if (isSuspectedDown(memory, intendedReplica)) continue
+    out.send(intendedReplica, { t: 'store', id: handoffIdOf(item), slot: intendedReplica, key, item, op: null })
   }
   armHandoff(state, out)
 }
 
 /**
- * Deletes a hint once its replica, named in `slot`, has acknowledged it. `id` contains a digest of the versions that
- * were sent. If newer ones have been merged into the hint since, the digest differs, and the hint stays.
+ * Deletes a hint once the intended replica has acknowledged its delivery. Keeps the hint if newer writes have been
+ * merged into the hint since it was sent, because those writes still have to be delivered.
  */
 export const receiveHandoffAck = (
   { disk }: QuorumState,
-  { id, slot, key }: ReplicaWriteReply,
+  { id: deliveredId, slot: intendedReplica, key }: ReplicaWriteReply,
   out: QuorumOutbox,
 ): void => {
   const remaining = disk.hints.filter(
-    hint => hint.replica !== slot || hint.key !== key || handoffIdOf(hint.item) !== id,
+    hint => hint.replica !== intendedReplica || hint.key !== key || handoffIdOf(hint.item) !== deliveredId,
   )
   if (remaining.length === disk.hints.length) return
   disk.hints = remaining

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { formatLocalTime, isLocalHourBetween } from '../../../src/protocols/operations/local-time.ts'
+import { formatLocalDayAndHour, isLocalHourBetween } from '../../../src/protocols/operations/local-time.ts'
 
 test('an office clock shows its own zone, also before the first day', () => {
-  expect(formatLocalTime(-8, 2_000_000)).toBe('Fri 6pm')
-  expect(formatLocalTime(5.5, 20_250_000)).toBe('Sun 1am')
+  expect(formatLocalDayAndHour(-8, 2_000_000)).toBe('Fri 6pm')
+  expect(formatLocalDayAndHour(5.5, 20_250_000)).toBe('Sun 1am')
 })
 
 test('the time between two hours of the day may include midnight', () => {
