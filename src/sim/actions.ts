@@ -159,8 +159,8 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
 }
 
 /**
- * The highest bit that a bit-flip fault may invert in an integer of a node's state, where bit 0 is the lowest. The
- * result must be a safe integer. That would allow bit 52 too, so the exact limit is arbitrary.
+ * The highest bit position that a bit-flip fault may invert in an integer, counting from 0 for the least significant
+ * bit. The limit ensures that the result is still a safe integer.
  */
 export const MAX_FLIPPABLE_BIT = 51
 

@@ -31,13 +31,13 @@ export const sampleDistributionMs = (distribution: DurationDistributionMs, u: nu
 const MIXTURE_QUANTILE_SAMPLES = 1000
 
 /**
- * The quantile of a distribution at `p` (0 < p < 1), in milliseconds: 0.5 gives the median. For a mixture, the result
- * is an estimate from evenly spaced samples.
+ * Returns the `p`-quantile of a distribution (0 < p < 1), in milliseconds. For example, 0.5 gives the median. The
+ * result is only an estimate for a mixture of distributions.
  */
 export const distributionQuantileMs = (distribution: DurationDistributionMs, p: number): number => {
   if (typeof distribution === 'number') return distribution
-  // `sampleDistributionMs` is an inverse CDF: given `p` instead of a random number, it returns the quantile at `p`.
-  // Only its exponential and Pareto formulas run backwards, so that they need `1 - p`.
+  // Pass `1 - p` for these two distributions, because `sampleDistributionMs` maps small inputs to their large values.
+  // For example, the input 0.01 gives their 99th percentile.
   if ('exponential' in distribution || 'pareto' in distribution) return sampleDistributionMs(distribution, 1 - p)
   if ('empirical' in distribution)
     return sampleDistributionMs({ empirical: distribution.empirical.toSorted((a, b) => a - b) }, p)

@@ -33,11 +33,13 @@ const resolveAddress = (step: StepContext, address: NodeId): NodeId | null => {
 }
 
 /**
- * Hands a message to the network. `address` is a node's id or an alias in `World.addresses`. The message counts as sent
- * now, but enters its link only after `departureDelayUs`, which is normally the CPU time of the sender's event.
+ * Sends a message over the simulated network: either schedules its arrival, or records its loss. `address` is the
+ * receiver's node id, or an alias that `World.addresses` maps to a node id.
  *
- * The message is lost if its link is cut now, but cutting the link later does not stop it. `content` is not copied for
- * the receiver, so the caller must not keep a reference to it.
+ * The message counts as sent now, but enters its link only after `departureDelayUs`, which is normally the sender's CPU
+ * time. Cutting the link after this call does not stop the message.
+ *
+ * `content` is not copied for the receiver, so the caller must not keep a reference to `content`.
  */
 export const transmit = (
   step: StepContext,
@@ -49,18 +51,19 @@ export const transmit = (
   const { world } = step
   const to = resolveAddress(step, address)
   const link = getOrCreateLinkState(world, from, to ?? address)
+  // `nextIndex` still refers to the event being processed, because `endStep` has not incremented the index yet.
+  const currentEventIndex = world.nextIndex
   const message: MessageRecord = {
     id: messageId(from, to ?? address, ++link.sent),
     from,
     to: to ?? address,
     info: compiledNodeOf(step, from).protocol.describe(content),
     sentUs: world.nowUs,
-    // Not a time, but the current event's index in the trace.
-    sentAt: world.nextIndex,
+    sentAt: currentEventIndex,
   }
   const departsUs = world.nowUs + departureDelayUs
-  const reason = to === null ? 'no-such-address' : enterLink(step, link, message, content, departsUs)
-  if (reason !== undefined) step.effects.push({ type: 'lost', message, reason })
+  const lossReason = to === null ? 'no-such-address' : enterLink(step, link, message, content, departsUs)
+  if (lossReason !== undefined) step.effects.push({ type: 'lost', message, reason: lossReason })
 }
 
 /**

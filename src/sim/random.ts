@@ -2,9 +2,11 @@ import { fnv1a64, type Word64 } from './fnv.ts'
 import { philox4x32 } from './philox.ts'
 
 /**
- * The id of the stream of random numbers for each purpose. Workloads and generated questions define further ids of
- * their own. An id is an input of the generator, so changing or reusing one would make saved run codes replay
- * differently.
+ * The ids of the simulator's independent streams of random numbers, one stream for each kind of random decision.
+ * Workloads and generated questions define further ids in their own modules.
+ *
+ * Never change or reuse an id. The ids are inputs of the random generator, so a change would make saved run codes
+ * replay differently.
  */
 export const RANDOM_STREAMS = {
   latency: 1,
@@ -15,10 +17,15 @@ export const RANDOM_STREAMS = {
   sendOmission: 6,
   receiveOmission: 7,
   timer: 8,
+  /** How long an fsync takes. */
   sync: 9,
+  /** A Byzantine node's random choices of how to misbehave. */
   strategy: 10,
+  /** The secret keys for simulated signatures and encryption. */
   secret: 11,
+  /** The keystream of the simulated cipher. */
   keystream: 12,
+  /** The latencies that are sampled to estimate how stale a quorum store's reads are. */
   staleness: 13,
 } as const
 
@@ -44,7 +51,7 @@ export const sampleRandomBits = (
 
 /**
  * A uniform random number strictly between 0 and 1, with 52 random bits. It depends only on the seed, its purpose
- * (`stream`, such as one of `RANDOM_STREAMS`), the link, node or message that it is for (`substream`, from
+ * (`stream`, such as one of `RANDOM_STREAM_IDS`), the link, node or message that it is for (`substream`, from
  * `randomSubstreamIdOf`), and a counter (`ordinal`).
  *
  * There is no shared generator state, so injecting a fault does not shift unrelated random numbers. For example, the

@@ -112,7 +112,12 @@ export const envelopesInFlight = (
   ...world.held.map(({ envelope }) => ({ envelope, arrivesUs: null })),
 ]
 
-/** Like `envelopesInFlight`, but without the messages' contents. */
+/**
+ * Lists the messages that have been sent but have not arrived yet, in order of arrival. Messages stopped by a `hold`
+ * action come last, with `arrivesUs: null`.
+ *
+ * Each `message` has only metadata, such as the sender and the receiver. To get payloads too, use `envelopesInFlight`.
+ */
 export const messagesInFlight = (world: World): readonly InFlightMessage[] =>
   envelopesInFlight(world).map(({ envelope, arrivesUs }) => ({ message: envelope.record, arrivesUs }))
 

@@ -23,12 +23,11 @@ export const createStepContext = (spec: SimSpec, world: World): StepContext => (
   effects: [],
 })
 
-/**
- * Finishes a simulation step and returns its trace event. The step may have reset a timer or kept a node busy, so the
- * head of the queue is postponed if it can no longer run at its queued time.
- */
+/** Finishes a simulation step, and returns the trace event that records the step's cause and effects. */
 export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   const { world } = step
+  // Bring the event that is really due next to the head of the queue. When a timer is extended or a node becomes busy,
+  // the affected queue entries keep their old times, and are rescheduled lazily once they reach the head.
   refreshQueueHead(step)
   return { index: world.nextIndex++, atUs: world.nowUs, cause, effects: step.effects }
 }

@@ -91,7 +91,10 @@ const corruptValues: ByzantineStrategy = {
   },
 }
 
-/** A Byzantine node with the `delay-replay` strategy resends old messages. It remembers only its latest, this many. */
+/**
+ * How many of its most recently sent messages a Byzantine node with the `delay-replay` strategy keeps for resending.
+ * The limit stops the node's state from growing throughout a run.
+ */
 const MAX_REPLAYABLE_MESSAGES = 16
 
 const delayAndReplay: ByzantineStrategy = {

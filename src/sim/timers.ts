@@ -7,12 +7,12 @@ import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { NodeState, TimerState } from './world.ts'
 
 /**
- * How many counters a node keeps for picking its timers' random delays. A delay is a hash of the seed, the node, the
- * timer's name and a counter. The counter goes up each time, so that the next delay differs.
+ * The number of hash buckets in `NodeState.timerSampleCounts`. Each timer name hashes to a bucket, whose counter is the
+ * timer's position in a sequence of random delays.
  *
- * A protocol may use any number of timer names, so one counter per name would make the node's state grow. Instead, the
- * names share this many counters, a rough choice. Timers that share one still get independent delays, because their
- * names differ.
+ * The value is a rough compromise. With a single counter, drawing a delay for one timer would change the later delays
+ * of all the node's timers. With a counter per name, the node's state could grow without bound, because a protocol may
+ * use any number of timer names.
  */
 export const TIMER_SAMPLE_COUNTERS_PER_NODE = 32
 

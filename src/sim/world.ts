@@ -84,9 +84,10 @@ export interface NodeState {
   clock: ClockState
   timers: TimerState[]
   /**
-   * How many random delays the node's timers have been given, counted by a hash of the timer's name. The count is an
-   * input of the random generator, so that each delay is a fresh one. The name is an input too, so timers that share a
-   * count still get independent delays.
+   * How many random timer delays the node has drawn, per hash bucket of timer names. The count is fed to the random
+   * generator, so that a timer gets a new delay each time.
+   *
+   * A fixed number of buckets keeps the state small, even if a protocol uses a new timer name for every request.
    */
   timerSampleCounts: number[]
   /** The events that wait because the node is paused or busy, oldest first. */

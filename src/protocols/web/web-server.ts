@@ -33,17 +33,14 @@ import {
 } from './tcp.ts'
 import { decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding } from './text-encoding.ts'
 
-/** Declares a web server's options. Lab files use these keys, so they cannot be renamed. */
+/** The options that a lab file can set on a web server. The property names are the file's YAML keys. */
 export const webServerOptions = defineOptions({
-  /**
-   * The version of the server's API. A PUT stands for an order in a shop, and version 2 adds a field for gift wrapping.
-   */
   version: numberOption({
     integer: true,
     min: 1,
     max: 2,
     default: 1,
-    doc: 'Version 2 knows a field that version 1 does not.',
+    doc: 'The API version. Version 2 adds a field to PUT requests that version 1 does not know.',
   }),
   unknownFields: enumOption(['refused', 'ignored'], {
     doc: 'Whether the server refuses a request with a field that it does not know, or ignores the field.',
@@ -51,14 +48,12 @@ export const webServerOptions = defineOptions({
   charset: enumOption(TEXT_ENCODINGS, {
     doc: 'The encoding that the server answers in, and that it assumes when a client does not say which it uses.',
   }),
-  /** Short for "reads these charsets". */
   reads: textListOption<TextEncoding>({
     default: ['utf-8'],
     doc: 'The encodings that the server supports: it reads requests in them, and answers in one of them if a client does not accept `charset`.',
   }),
-  /** Short for "declares its charset", as with HTTP's `Content-Type` header. */
   declares: booleanOption({ default: false, doc: 'The server declares the encoding of each response.' }),
-  /** Labs that need large packets, to exceed an MTU, fetch a made-up large document: the key `report`. */
+  /** The server has a built-in dummy document named `report`, which labs fetch to produce large packets. */
   largeBytes: numberOption({
     integer: true,
     min: 1,

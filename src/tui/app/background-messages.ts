@@ -130,9 +130,9 @@ const onJudgingProgress = (
   model: AppModel,
   { judgingSetup, attempt }: AppMessageOf<'judging-progress'>,
 ): AppUpdateResult => {
-  const events = progressEventsOfAttempt(judgingSetup, attempt, model.progress)
+  const event = progressEventsOfAttempt(judgingSetup, attempt, model.progress)
   const next = updateScreen(model, 'exercise', state => onExerciseAttemptUpdated(state, attempt))
-  return [next, events.length === 0 ? [] : [{ type: 'record', events }]]
+  return [next, event === null ? [] : [{ type: 'record', events: [event] }]]
 }
 
 /** Handles the messages that concern an exercise: those that open it, and the judge's results. */

@@ -5,9 +5,11 @@ import type { AppModel } from './model.ts'
 import { effectToOpenRoutePage } from './route-transitions.ts'
 
 /**
- * Starts the app when the command line names nothing to open. The home screen appears, and previews the lesson page
- * that "Continue" leads to. A first-time user who is not on a route skips the home screen, and goes straight to that
- * page.
+ * Returns the app's first update for when the command line names nothing to open. A first-time user goes straight into
+ * the first lesson. Anybody who has saved progress or is on a route stays on the home screen.
+ *
+ * For the home screen, `shouldShow: false` loads the page that "Continue" leads to without leaving the menu, so that
+ * the menu can show a preview of the page.
  */
 export const defaultStartup = (model: AppModel): AppUpdateResult => {
   const { course, progress } = model

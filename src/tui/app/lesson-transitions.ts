@@ -71,12 +71,13 @@ const afterLastPage = (model: AppModel, state: LessonState): AppUpdateResult => 
  * plan, this opens the plan's next lesson or exercise.
  */
 export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): AppUpdateResult => {
-  const { id } = transition.state.judgingSetup.exercise
-  // A plan lists each exercise under the lesson that it follows, so the next activity is looked up from that lesson.
-  // Without a plan there is no such lesson.
-  const lesson = transition.advancesInWorkshopPlan ? lessonBeforeExercise(model, id) : undefined
-  if (lesson === undefined) return applyScreenTransition(model, 'exercise', transition)
-  return advanceAfterLesson(popScreen(model), lesson, id)
+  if (transition.advancesInWorkshopPlan) {
+    const { id } = transition.state.judgingSetup.exercise
+    const precedingLesson = lessonBeforeExercise(model, id)
+    const isExerciseInPlan = precedingLesson !== undefined
+    if (isExerciseInPlan) return advanceAfterLesson(popScreen(model), precedingLesson, id)
+  }
+  return applyScreenTransition(model, 'exercise', transition)
 }
 
 /**
@@ -140,11 +141,15 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? pageIndexToResume(lesson, model.progress) : resolvePageIndex(lesson, page)
+  // A page can continue the simulation of earlier pages. Rebuild that simulation, if needed, by playing the author's
+  // solutions to the earlier pages' goals.
   const previousRun = shouldSolveEarlierGoals(model, message, lesson, pageIndex)
     ? inheritedRunWithGoalsSolved(lesson, lab, pageIndex)
     : null
   const state = withSavedAnswers(initialLessonStateAt(lesson, lab, pageIndex, model.progress, previousRun), model)
   if (!shouldShow) return [{ ...model, lastLesson: state }, []]
+  // If the lesson is already open beneath other screens and no page was requested, show the same screen again on top,
+  // so that the learner keeps their current page and run.
   const alreadyOpen = model.screens.find(
     screen => screen.kind === 'lesson' && screen.state.lesson.id === lesson.id && !screen.state.lesson.route,
   )

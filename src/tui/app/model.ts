@@ -188,11 +188,11 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
 }
 
 /**
- * The long-running job that should be running now, if any: judging an exercise, a sweep over many seeds, or a search
- * for a finding.
+ * Returns the background work that the open screens need, if any, such as judging an exercise. `runApp` starts this
+ * work and aborts any other.
  *
- * Only one job runs at a time, that of the topmost screen that has one. So opening the help menu does not stop an
- * exercise's judge, but a sweep on a higher screen does.
+ * If several screens need background work, the topmost of them wins. For example, an exercise's judge keeps running
+ * under the help menu, but stops under a sandbox that is running a sweep.
  */
 export const currentBackgroundWork = (model: AppModel): BackgroundWork | undefined =>
   model.screens.flatMap(workOf).at(-1)

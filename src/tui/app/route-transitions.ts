@@ -16,8 +16,11 @@ export const effectToOpenRoutePage = (
   { lesson, page }: RoutePageRef,
 ): Extract<AppEffect, { type: 'open-lesson' }> => ({ type: 'open-lesson', id: lesson, route: { id, page } })
 
-/** Closes every screen but the home screen, where "Continue" then no longer resumes the route's last lesson. */
-const closeRouteLesson = (model: AppModel): AppModel => ({ ...model, lastLesson: null, screens: [HOME_SCREEN] })
+/**
+ * Returns to the home screen once the learner has read a route to its end. Clears `lastLesson` too, because "Continue"
+ * would otherwise reopen a page that the learner has already finished.
+ */
+const returnHomeAfterRoute = (model: AppModel): AppModel => ({ ...model, lastLesson: null, screens: [HOME_SCREEN] })
 
 /**
  * Opens the menu of where to go after a route. If the learner has not finished the route's quiz, the quiz is opened on
@@ -25,7 +28,7 @@ const closeRouteLesson = (model: AppModel): AppModel => ({ ...model, lastLesson:
  */
 const openRouteEnd = (model: AppModel, route: Route): AppUpdateResult => {
   const highlighted = menuEntriesAtRouteEnd(model, route.id)[0]?.value ?? ''
-  const end = pushScreen(closeRouteLesson(model), { kind: 'route-end', route: route.id, highlighted })
+  const end = pushScreen(returnHomeAfterRoute(model), { kind: 'route-end', route: route.id, highlighted })
   return statusOfRoute(route, model.progress) === 'finished'
     ? [end, []]
     : openQuiz(end, quizTopicOfRoute(route, model.course))
@@ -70,7 +73,9 @@ export const openAdjacentRoutePage = (
   const page = pagesOfRoute(route)[currentIndex + direction]
   if (page !== undefined) return [model, [effectToOpenRoutePage(route, page)]]
   if (direction === -1) return [model, []]
-  return hasRouteSummary(route) ? openOverview(closeRouteLesson(model), route, 'summary') : openRouteEnd(model, route)
+  return hasRouteSummary(route)
+    ? openOverview(returnHomeAfterRoute(model), route, 'summary')
+    : openRouteEnd(model, route)
 }
 
 /**

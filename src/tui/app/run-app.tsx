@@ -18,16 +18,14 @@ import { type AppModel, type BackgroundWork, currentBackgroundWork, currentScree
 import { TypeAheadGuard } from './type-ahead-guard.ts'
 import { isMenuVisible, updateApp } from './update.ts'
 
-/**
- * The app's interface to the outside world. If `record`, `saveSettings`, `exportRun` or `perform` throws, the app
- * carries on, and shows the error's message as a notice.
- */
+/** The I/O and background work that `runApp` needs from its caller, such as saving to disk and judging exercises. */
 export interface AppPorts {
   /**
-   * Adds the events to the learner's progress, saves them to disk, and returns the new progress. A failed write does
-   * not throw, because the new progress is still usable. Instead, `notice` tells the learner about it.
+   * Adds the events to the learner's progress, saves them to disk, and returns the new progress. If saving fails, the
+   * new progress is still returned, along with a `notice` that tells the learner about the failure.
    */
   record(events: readonly NewProgressEvent[]): Promise<{ readonly progress: Progress; readonly notice: string | null }>
+  /** Saves the user's settings. If this method throws, the app shows the error's message and carries on. */
   saveSettings(settings: UserSettings): Promise<void>
   /** Copies text to the clipboard. Resolves to true only if the copy is known to have worked. */
   copy(text: string): Promise<boolean>
@@ -46,8 +44,8 @@ export interface AppPorts {
   /** Watches the learner's solution file until `signal` aborts, and judges it after every save. */
   judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
   /**
-   * Performs any other effect, such as loading a lesson, and returns the message to dispatch. The effects above have
-   * methods of their own because `runApp` schedules them specially, or builds their messages itself.
+   * Performs an effect that has no dedicated method above, such as loading a lesson, and returns the result as a
+   * message for the app. If this method throws, the app shows the error's message and carries on.
    */
   perform(
     effect: Exclude<AppEffect, { type: 'record' | 'save-settings' | 'copy' | 'export-run' | 'quit' }>,
@@ -101,21 +99,21 @@ export const runApp = (
   let lastTickMs = 0
   let runningWork: { job?: BackgroundWork['job'] | undefined; stop: AbortController } = { stop: new AbortController() }
   let effectQueue = Promise.resolve()
-  // Every frame is drawn through this guard, so it also knows when the first one has been drawn.
+  // Drops keys that were typed before the learner could see the screen that the keys would act on.
   const typeAheadGuard = new TypeAheadGuard()
   const crash = (error: unknown): void => terminal.crash(error)
 
-  // The extra turn of the event loop lets the frame reach the terminal before slow work blocks the process.
+  // Wait one more turn of the event loop after drawing, so that the frame reaches the terminal before slow work begins.
   const waitForFirstFrameOnScreen = (): Promise<void> => typeAheadGuard.firstFrameDrawn.then(() => nextTurn())
   const perform = async (effect: AppEffect): Promise<void> => {
     if (effect.type === 'quit') return terminal.close()
     if (effect.type === 'copy') {
       const sentence = noticeAfterCopy(await ports.copy(effect.text))
-      // The clipboard can be slow. If a later key press has shown a notice in the meantime, keep that notice.
+      // The clipboard can be slow, so avoid overwriting a notice that a later key press has shown in the meantime.
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // Computing the review schedule loads a lot of code, which would delay the first frame. If the learner has asked
-    // for a review, though, that frame may need the schedule, so waiting for it would be a deadlock.
+    // Put off computing the review schedule until the first frame is visible, because the computation loads a lot of
+    // code. Do not wait if the schedule is for opening a review: at start-up, no frame is drawn until the review opens.
     if (effect.type === 'schedule-review' && !effect.startsReview) await waitForFirstFrameOnScreen()
     try {
       if (effect.type === 'record') {

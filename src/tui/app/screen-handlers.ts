@@ -32,7 +32,12 @@ interface ScreenHandlers {
   readonly onKey: (key: PressedKey) => AppUpdateResult
   /** Advances what the screen is playing. Ticks arrive only while `isScreenPlaying`. */
   readonly onTick?: (elapsedMs: number) => AppUpdateResult
-  /** Whether `onKey` uses this key from outside the keymap. Needed for keys that could be taken for a typing slip. */
+  /**
+   * Whether the screen has its own command for this key, beyond the commands in `keymap.ts`. Defaults to false.
+   *
+   * A bound key reaches `onKey` unchanged, whereas other keys are first corrected for caps lock and keyboard layout.
+   * For example, `K` arrives as `k` unless the screen binds `K`.
+   */
   readonly bindsKey?: (id: string) => boolean
   /** Whether `onKey` gets the escape key. By default, escape calls `goBack`. */
   readonly handlesEscape?: boolean

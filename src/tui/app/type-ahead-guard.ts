@@ -11,9 +11,11 @@ const waitForInputPoll = async (): Promise<void> => {
 }
 
 /**
- * Stops keys that were typed ahead from acting on a frame that the learner has not seen yet. It briefly delays the
- * app's first frame and each new page of a lesson. Meanwhile the keys waiting in the terminal are read, and `allows`
- * rejects those that would do harm.
+ * Stops buffered key presses from acting on a screen that the learner has not seen yet. For example, pressing enter
+ * twice while a lesson's page is loading must not skip that page.
+ *
+ * Before drawing the app's first frame or a new page, `drawWhenReady` waits until the terminal's buffered keys have
+ * been read. The caller checks every key with `allows`, which rejects unsafe keys during that wait.
  *
  * no-frame-yet ──► delaying-first-frame ──► drawn ◄──► delaying-page
  */
@@ -25,10 +27,10 @@ export class TypeAheadGuard {
   })
 
   /**
-   * Calls `draw`, after a short delay if this is the first frame or a new page. Keys that are read during the delay
-   * were pressed before the learner could see that frame.
+   * Calls `draw`. For the first frame or a new page, first waits until Node.js has read any buffered keys, so that
+   * `allows` can recognise them as typed ahead and reject them.
    *
-   * Further calls during the delay are ignored, so `draw` must always draw the latest state.
+   * Calls to this method during the wait are ignored, so `draw` must always draw the latest state.
    */
   async drawWhenReady(draw: () => void, isNewPage: boolean): Promise<void> {
     if (this.phase === 'delaying-first-frame' || this.phase === 'delaying-page') return
@@ -42,9 +44,9 @@ export class TypeAheadGuard {
   }
 
   /**
-   * Whether a key with this action should be handled rather than dropped. Before the first frame, the learner cannot
-   * know what a key will do, so only `quit` is handled. Before a new page, only `next` is dropped, because it would
-   * skip that page unseen.
+   * Whether to handle a key with this action now. If false, the caller drops the key.
+   * - Until the first frame is drawn, only `quit` is allowed, because the learner cannot know what other keys will do.
+   * - While a new page is waiting to be drawn, `next` is rejected, because `next` would skip the page unseen.
    */
   allows(action: KeyAction | undefined): boolean {
     return this.phase === 'drawn' || (this.phase === 'delaying-page' ? action !== 'next' : action === 'quit')

@@ -22,8 +22,8 @@ const proseFingerprintOf = (model: AppModel): string => {
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
   const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // A projector shows one pane at a time, and new text would replace the run that the room is watching. So the text
-  // that follows a reached goal does not count as new there.
+  // On a projector, keep the fingerprint the same when a goal is reached. Otherwise `updateFocus` would switch to the
+  // prose pane to show the goal's text, and hide the run that the audience is watching.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (showsPuzzleExplanation(model)) return 'puzzle explanation'
   const positionInTask =

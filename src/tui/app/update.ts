@@ -128,13 +128,13 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
 }
 
 /**
- * Whether the keymap or the current screen has a use for this letter or symbol. If not, `resolveIntendedKey` may treat
- * the key as a slip caused by caps lock or by another keyboard layout.
+ * Whether this letter or symbol is a command on the current screen. A bound key is handled exactly as typed. An unbound
+ * key is handled too, but `resolveIntendedKey` first checks the key for a caps lock or keyboard layout mistake.
  */
 const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
-  // An unlock code is digits, and AZERTY's unshifted 6 types `-`, which is normally bound. Report all keys as unbound,
-  // so that the learner is told to hold shift. Letters such as `q` still work.
+  // Have every key checked while a workshop's page is locked and the learner must type a numeric code. On AZERTY, the 6
+  // key types `-` without shift. If `-` counted as bound, `resolveIntendedKey` would not give its "hold shift" hint.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   return keyActionOf(id, keyScopesOf(screen)) !== undefined || (currentScreenHandlers(model).bindsKey?.(id) ?? false)
 }

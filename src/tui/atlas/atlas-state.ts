@@ -2,8 +2,8 @@ import { type AtlasExperiment, runFaultFreeExperiment, runPartitionExperiment } 
 import type { AtlasPreset, AtlasSystem } from '../../course/atlas/system.ts'
 
 /**
- * The results of two simulated experiments on one preset configuration of a real system: one with a partition, and one
- * without faults.
+ * A real system from the atlas, such as MongoDB, in one of its predefined configurations (`preset`). Includes the
+ * results of simulating that configuration twice: with a network partition, and without faults.
  */
 export interface PresetExperiments {
   readonly system: AtlasSystem
@@ -44,7 +44,7 @@ export type AtlasSystemScreenState = { readonly experiments: PresetExperiments; 
  * row, and the maps show the cluster at the time of that request's result.
  */
 export type AtlasComparisonScreenState = {
-  /** Each side's system, its chosen preset configuration, and the results of simulating that. */
+  /** The systems on the left and on the right of the screen. */
   readonly leftAndRight: readonly [PresetExperiments, PresetExperiments]
   readonly row: number
 }
@@ -52,15 +52,15 @@ export type AtlasComparisonScreenState = {
 /** The state of the menu in which the learner chooses a second system, to compare with the one they were viewing. */
 export type ComparisonMenuState = {
   readonly kind: 'compare-with'
-  /** The system that they were viewing, as simulated in the configuration that they chose. It goes on the left. */
+  /** The system that the learner was viewing when the menu opened. The comparison shows this system on the left. */
   readonly first: PresetExperiments
   /** The id of the system under the menu's cursor. */
   readonly highlighted: string
 }
 
 /**
- * Creates the state for comparing `first.system` with `system`. If they are the same, `first.preset` is compared with
- * that system's next preset.
+ * Simulates `system` in its first predefined configuration, and returns the state of a screen that compares the result
+ * with `first`. To compare a system with itself, uses the configuration after `first.preset`, so that the sides differ.
  */
 export const startComparison = (first: PresetExperiments, system: AtlasSystem): AtlasComparisonScreenState => ({
   leftAndRight: [

@@ -110,11 +110,15 @@ const onReplayKey = (
 }
 
 /**
- * Whether escape closes a text instead of leaving the exercise. With the starter code, an exercise opens on its
- * instructions, so there is no earlier mode to return to.
+ * Whether escape stays in the exercise, and only closes the instructions, the reference solution or a step's details.
+ * If false, escape leaves the exercise.
  */
-export const exerciseHandlesEscape = (state: ExerciseState): boolean =>
-  showsFullWidthText(state) && !(state.mode === 'task' && state.attempt.isStarter)
+export const exerciseHandlesEscape = (state: ExerciseState): boolean => {
+  // With the starter code, the instructions are the first screen that the learner sees, so escape should leave the
+  // exercise from there.
+  const showsOpeningInstructions = state.mode === 'task' && state.attempt.isStarter
+  return showsFullWidthText(state) && !showsOpeningInstructions
+}
 
 /**
  * Handles a key in an exercise.

@@ -74,9 +74,11 @@ const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => 
 type StatePanelKind = 'list' | 'map' | 'variables'
 
 /**
- * The panels of the cluster's state do not all fit above the story, so `tab` cycles through groups of them. A group has
- * one panel on a small stage, and two on a large one. For example, an exercise with a log may give `[['list',
- * 'variables'], ['list', 'map']]`. A replay without variables or disk contents has only the map.
+ * Returns the groups of panels that `tab` cycles through above the story. One group is visible at a time, with one
+ * panel on a small stage and two on a large stage.
+ *
+ * If the exercise defines a `list` panel, a large stage keeps that panel in every group:
+ * `[['list', 'variables'], ['list', 'map']]`.
  */
 const statePanelGroupsOf = (
   { panel }: Exercise,
@@ -97,10 +99,12 @@ interface ExerciseTabDestination extends Pick<ExerciseState, 'mode' | 'panelGrou
 }
 
 /**
- * Where the next press of `tab` leads, or null if no run is shown. The cycle is:
- * 1. The story, below each choice of panels in turn, such as the machines' variables and then the map.
- * 2. The sequence diagram, which the footer calls "timeline".
- * 3. On a small screen, the prose pane ("words"), from which `tab` leads back to the stage ("picture").
+ * Returns the view that the next press of `tab` switches to, or null if no replay is visible. Successive presses show:
+ * 1. each group of panels from `statePanelGroupsOf`, one group per press, such as the variables and then the map
+ * 2. the sequence diagram (labelled "timeline")
+ * 3. the prose pane (labelled "words"), only on a screen that is too small to show prose and stage side by side
+ *
+ * The cycle then starts again.
  */
 export const tabKeyDestinationInExercise = (
   state: ExerciseState,
@@ -118,7 +122,8 @@ export const tabKeyDestinationInExercise = (
       ? { ...firstView, label: labelOf(groups[0]![0]!) }
       : { ...firstView, focus: 'prose', label: 'words' }
   const panelGroupIndex = state.panelGroupIndex + 1
-  // When two panels are shown at once, the upper one is always the list. So the label names the lower one.
+  // Take the label from the next group's last panel, because only that panel changes. For example, going from
+  // `['list', 'variables']` to `['list', 'map']` is labelled "map".
   const newPanel = groups[panelGroupIndex]?.at(-1)
   return newPanel === undefined
     ? { ...firstView, mode: 'timeline', label: 'timeline' }
@@ -172,8 +177,11 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
 }
 
 /**
- * Draws the stage of an exercise, which normally shows the replay. If there is no replay, it shows the code around an
- * error in the learner's file. If there is no such error either, it is empty.
+ * Draws the stage of an exercise, which shows one of the following:
+ * - the replay as a sequence diagram, in `timeline` mode
+ * - the replay as a story with the cluster's state, in other modes
+ * - the code around an error in the learner's file, if there is no replay
+ * - nothing, if there is neither a replay nor an error in that file
  */
 export const drawExerciseStage = (state: ExerciseState, { size, theme }: ScreenContext): Line[] => {
   const layout = layoutOf(size)

@@ -39,20 +39,19 @@ export interface ExerciseState {
   readonly tipIndex: number | null
   readonly awaitsResetConfirmation: boolean
   /**
-   * Whether the exercise starts from the learner's file of the previous exercise in the same project. That file differs
-   * from the starter code, but is treated like it: until it is edited, the instructions stay open and the tips are the
-   * general ones.
+   * True if the learner starts from their own solution to the project's previous exercise, instead of from the starter
+   * code. `isUnedited` needs this flag to recognise that the learner has not begun work on this exercise yet.
    */
   readonly inheritsPreviousFile: boolean
 }
 
 /**
- * The screen's state when an exercise opens. It shows the instructions, and has no verdict yet. `inheritsPreviousFile`
- * is true if the learner starts from their own solution to the project's previous exercise, instead of the starter
- * code.
+ * Creates the state of a newly opened exercise, which shows the instructions (`task` mode). Pass `inheritsPreviousFile`
+ * if the learner starts from their own solution to the project's previous exercise.
  */
 export const initialExerciseState = (judgingSetup: JudgingSetup, inheritsPreviousFile: boolean): ExerciseState => ({
   judgingSetup,
+  // A placeholder until the judge first reports on the learner's file.
   attempt: { version: 0, text: '', isStarter: true, verdict: PENDING_VERDICT },
   mode: 'task',
   panelGroupIndex: 0,
@@ -119,16 +118,17 @@ export const startReplay = (state: ExerciseState, replayIndex: number): Exercise
 }
 
 /**
- * Stores the judge's latest report on the learner's file, whose verdict may still be pending.
- *
- * A new version of the file restarts the replay, and switches to the `run` mode to show it. The exception is the code
- * that the learner starts from: they have not edited it, and may still be reading the instructions.
+ * Stores the judge's latest report on the learner's file, whose verdict may still be pending. A new version of the file
+ * restarts the replay.
  */
 export const onExerciseAttemptUpdated = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
   const stored = { ...state, attempt, tipIndex: isNew ? null : state.tipIndex }
-  // Even a return to the starter code makes the details of a step out of date.
+  // Leave `step` mode when the file changes, because that mode shows the details of an event in the old version's
+  // replay.
   const showsStepOfOldReplay = isNew && state.mode === 'step'
+  // Show the replay after an edit. Do not switch for an unedited file, because the learner may still be reading the
+  // instructions.
   const isNewEdit = isNew && !isUnedited(stored)
   const switchesToRun = isNewEdit || showsStepOfOldReplay
   const next: ExerciseState = switchesToRun ? { ...stored, mode: 'run', panelGroupIndex: 0 } : stored
@@ -156,21 +156,21 @@ export const playReplayWithAddedFault = (
 }
 
 /**
- * The list of events for a `record` effect after a verdict. It has one event or none:
- * - A pass is recorded, unless `--runs` made the judge try too few runs.
- * - A failure is recorded if it breaks a different rule from the last recorded failure.
- * - Nothing is recorded for the starter code, or once the exercise has been passed.
+ * Returns the event that saves a verdict in the learner's progress, or null if there is nothing new to save.
+ * - A pass is saved, unless `--runs` made the judge try too few runs.
+ * - A failure is saved if the broken rule differs from that of the last saved failure.
+ * - Nothing is saved for the starter code, or once the exercise has been passed.
  */
 export const progressEventsOfAttempt = (
   judgingSetup: JudgingSetup,
   { verdict, isStarter }: ExerciseAttempt,
   progress: Progress,
-): readonly NewProgressEvent[] => {
+): NewProgressEvent | null => {
   const { exercise } = judgingSetup
   const recorded = progress.exercises.get(exercise.id)
-  if (verdict.status === 'judging' || verdict.status === 'unusable' || isStarter || recorded?.passed) return []
+  if (verdict.status === 'judging' || verdict.status === 'unusable' || isStarter || recorded?.passed) return null
   const rule = verdict.status === 'passed' ? null : (verdict.replays[0]?.rule ?? CODE_ERROR_PSEUDO_RULE)
   const lastBrokenRule = recorded?.stoppedBy
   const shouldRecord = rule === null ? hasEnoughRunsToPass(judgingSetup) : rule !== lastBrokenRule
-  return shouldRecord ? [{ kind: 'exercise-judged', exercise: exercise.id, rule }] : []
+  return shouldRecord ? { kind: 'exercise-judged', exercise: exercise.id, rule } : null
 }

@@ -102,10 +102,13 @@ const cursorAt = (
   return { replay, step, nowUs: replay.steps[step]?.atUs ?? 0, showsSummary, hasSteppedBack }
 }
 
-const toStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
+const moveByOneVisibleStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
   cursorAt(cursor.replay, cursor.showsSummary, positionAmongVisibleSteps(cursor) + direction, direction < 0)
 
-/** Moves the cursor forwards by one tick of playback, which normally covers `us` of simulated time. */
+/**
+ * Advances the cursor by `simulatedUs`, for one tick of playback. The cursor jumps further to skip the middle of a long
+ * gap between two steps, and stops early after `maxStoryLines` visible steps.
+ */
 const advanceCursor = (cursor: ReplayCursor, { simulatedUs, maxStoryLines }: PlaybackTickOptions): ReplayCursor => {
   const { replay, nowUs, showsSummary } = cursor
   const position = positionAmongVisibleSteps(cursor)
@@ -119,8 +122,9 @@ const advanceCursor = (cursor: ReplayCursor, { simulatedUs, maxStoryLines }: Pla
   return { ...furthest, step: replay.steps.findLastIndex(({ atUs }) => atUs <= targetUs), nowUs: targetUs }
 }
 
-/** Lets the stage's playback controls move through an exercise's replay. The driver's "run" is the cursor. */
+/** Adapts an exercise's replay to the shared playback controls: play, pause and step. */
 export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
+  // Keep only the fields of `ReplayCursor`, and drop the fields that `Playback` adds, such as `playing`.
   withoutPlaybackState: ({ replay, step, nowUs, showsSummary, hasSteppedBack }) => ({
     replay,
     step,
@@ -129,6 +133,7 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
     hasSteppedBack,
   }),
   storyLineCount: cursor => positionAmongVisibleSteps(cursor) + 1,
+  // Always allow top speed. Returning true would lower the speed limit, which is meant for runs that never end.
   showsBackgroundTraffic: () => false,
   // 0 means no fixed pace: playback adapts to the packets' latencies.
   fixedPaceUsPerS: () => 0,
@@ -138,8 +143,9 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
     return { run: next, isAtVisibleEvent: positionAmongVisibleSteps(next) > positionAmongVisibleSteps(cursor) }
   },
   isDone: isAtReplayEnd,
-  stepEvent: toStep,
-  stepStoryLine: toStep,
+  // Both kinds of stepping are the same here, because each visible event of a replay has its own story line.
+  stepEvent: moveByOneVisibleStep,
+  stepStoryLine: moveByOneVisibleStep,
 }
 
 /** Starts playback at the last visible step at or before `step`. At the end of the replay, it stays paused. */

@@ -163,7 +163,8 @@ const describeRecentStory = ({ lines, current, ...rest }: StoryView, theme: Them
  * by step.
  */
 const shouldKeepFaultsInView = ({ judgingSetup }: ExerciseState, cursor: ReplayCursor): boolean => {
-  // An `outline` in exercise.yaml already limits the summary to the faults and a few key events.
+  // Hide nothing if exercise.yaml has an `outline`. The outline already cuts the summary down to the faults and a few
+  // key events, so the summary needs no further shortening.
   if (judgingSetup.exercise.outline !== undefined) return false
   return cursor.showsSummary && cursor.replay.rule !== null && isAtReplayEnd(cursor)
 }
@@ -176,15 +177,16 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
 }
 
 /**
- * The panel with a replay's story. If `diagram` is given, that sequence diagram is drawn beside it, as in the
- * `timeline` mode. The panel asks for as many rows as the story needs, within `requestedRows`, and takes more if any
- * are spare.
+ * Creates the panel that shows a replay's story, beside the sequence diagram if `diagram` is given.
+ *
+ * The panel's minimum height is the height of the whole story, clamped to `minHeightBounds`. The panel has no maximum
+ * height.
  */
 export const storyPanelOfReplay = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,
   diagram: SequenceDiagramView | null,
-  requestedRows: { readonly min: number; readonly max: number },
+  minHeightBounds: { readonly min: number; readonly max: number },
 ): Panel => {
   const { replay, step, nowUs, showsSummary, hasSteppedBack, playing } = playback
   const rule = state.judgingSetup.exercise.rules[replay.rule ?? '']
@@ -207,13 +209,14 @@ export const storyPanelOfReplay = (
   }
   return {
     heightRange: width => {
-      const needed = 1 + countRows(linesAt(width, requestedRows.max).slice(0, requestedRows.max), width)
-      const min = Math.max(requestedRows.min, Math.min(requestedRows.max, needed))
+      const needed = 1 + countRows(linesAt(width, minHeightBounds.max).slice(0, minHeightBounds.max), width)
+      const min = Math.max(minHeightBounds.min, Math.min(minHeightBounds.max, needed))
       return { min, ideal: min, max: Infinity }
     },
     draw: (width, height, theme) => {
       const lines = linesAt(width, height)
-      // Hiding a line would also remove its arrow from a sequence diagram.
+      // Do not use `withFaultsInView` beside a sequence diagram. That function makes room for the faults by dropping
+      // story lines, so the diagram would lose the arrows of the dropped lines.
       const keepsFaultsInView = diagram === null && shouldKeepFaultsInView(state, playback)
       const view = viewOf(keepsFaultsInView ? withFaultsInView(lines, width, height - 1) : lines)
       return storyPanel(view, diagram).draw(width, height, theme)

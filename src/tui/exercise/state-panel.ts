@@ -22,11 +22,12 @@ import { type MachineStateCell, type MachineStateRow, machineStateRows, stateCel
 type MachineStates = RecordedClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
-/**
- * The cell widths needed to show machines side by side. `min` is enough if all values are short. `ample` is enough for
- * any values: long ones still have to be abbreviated, but remain legible.
- */
-const CELL_WIDTH = { min: 9, ample: 18 }
+/** The narrowest table cell, in columns, in which a variable's value is considered legible. */
+const MIN_CELL_WIDTH = 9
+/** The narrowest table cell, in columns, in which a long value is still considered legible once abbreviated. */
+const MIN_WIDTH_FOR_ABBREVIATED_VALUES = 18
+/** In a cell too narrow for abbreviated values, the whole value must fit in this many wrapped rows. */
+const MAX_VALUE_ROWS_IN_NARROW_CELL = 3
 /**
  * Limits on the number of rows that one value may take. They are tried in order until the whole panel fits its height.
  */
@@ -131,15 +132,17 @@ const rowsFor = (
 ): readonly MachineStateRow[] => machineStateRows(machines, states, before, machines.length > 1)
 
 /**
- * Whether the values are legible in cells of this width. `CELL_WIDTH.ample` always suffices, because long values are
- * abbreviated. Between `CELL_WIDTH.min` and that width, each value must fit in three rows.
+ * Whether all values are legible in table cells of this width. A wide cell can show any value, abbreviated if
+ * necessary. A narrow cell is acceptable only if the values are short enough to show in full.
  */
-const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean =>
-  width >= CELL_WIDTH.ample ||
-  (width >= CELL_WIDTH.min &&
-    rows.every(({ cells }) =>
-      cells.every(cell => formatValueSnapshot(cell?.value, { shortensUuids: true }).length <= 3 * width),
-    ))
+const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean => {
+  if (width < MIN_CELL_WIDTH) return false
+  if (width >= MIN_WIDTH_FOR_ABBREVIATED_VALUES) return true
+  const maxLength = MAX_VALUE_ROWS_IN_NARROW_CELL * width
+  return rows.every(({ cells }) =>
+    cells.every(cell => formatValueSnapshot(cell?.value, { shortensUuids: true }).length <= maxLength),
+  )
+}
 
 /**
  * Chooses one layout of the panel for all steps of a replay. The machines are shown side by side if there is room. The

@@ -47,17 +47,18 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
 }
 
 /**
- * The full details of the replay's current step: its message, and the machines' variables and disk keys. The stage
- * shows these only in abbreviated form.
+ * Lays out the full details of the replay's current step, which the stage only abbreviates: the step's sentence, the
+ * message's body, and each machine's variables and disk keys. If the learner's `machine.inspect` callback could not
+ * report the variables, the lines include the reason.
  */
 export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
   const step = latestVisibleStep(cursor) ?? cursor.replay.steps[0]!
   const text = formatReplayStep({ ...step, text: (cursor.showsSummary && step.summaryText) || step.text })
-  const { inspectProblem } = cursor.replay
+  const { inspectProblem: inspectCallbackError } = cursor.replay
   const parts = [
     wrapWithHangingMarker(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),
     step.messageBody === null ? [] : bodyLines(step.messageBody, columns),
-    inspectProblem === null ? [] : wrapText(line(inspectProblem, 'bad'), columns, columns),
+    inspectCallbackError === null ? [] : wrapText(line(inspectCallbackError, 'bad'), columns, columns),
     stateLines(exercise, cursor, columns),
   ]
   return parts.flatMap((part, index) => (index > 0 && part.length > 0 ? [blankLine, ...part] : part))

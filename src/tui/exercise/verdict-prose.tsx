@@ -16,13 +16,16 @@ interface Props {
 
 const BAR_COLUMNS = 16
 /**
- * A rough limit on the characters of the pane's last paragraph, such as a tip or an error. On a small screen, a longer
- * one leaves no room for a list of rules.
+ * Roughly how many characters the closing remark (a tip or an error) can have and still leave room for the list of
+ * rules on a small screen. With a longer remark, only the rule that the replay breaks is listed.
  */
-const MAX_SHORT_REMARK_LENGTH = 110
-/** The most rules that a small screen lists in full. */
-const MAX_LISTED_RULES = 5
-/** The most broken rules that a small screen picks from a longer list, besides the one that the replay breaks. */
+const MAX_REMARK_LENGTH_WITH_RULE_LIST = 110
+/** If an exercise has more rules than this, a small screen lists only rules that the solution breaks. */
+const MAX_RULES_TO_LIST_ALL = 5
+/**
+ * How many broken rules to list when a small screen has no room for all of the exercise's rules. The rule that the
+ * current replay breaks is always listed, even beyond this limit.
+ */
 const MAX_LISTED_BROKEN_RULES = 2
 
 const Paragraph = ({ style = 'plain', children }: { readonly style?: Style; readonly children: string }): ReactNode => (
@@ -89,12 +92,15 @@ const remarkOf = (state: ExerciseState): readonly [Style, string] => {
   return ['plain', 'That is good evidence, though not a proof. Press enter to compare your code with ours.']
 }
 
-/** The rules for which a small screen has room above `remark`. They always include the one that the replay breaks. */
+/**
+ * Chooses which of the exercise's rules to list on a small screen. The list shares the pane with `remark`, a closing
+ * paragraph such as a tip, so a long remark leaves room for only the rule that the replay breaks.
+ */
 const rulesForSmallScreen = ({ judgingSetup, attempt, playback }: ExerciseState, remark: string): readonly string[] => {
   const allRules = Object.keys(judgingSetup.exercise.rules)
   const isBrokenByReplay = (id: string): boolean => id === playback?.replay.rule
-  if (remark.length > MAX_SHORT_REMARK_LENGTH) return allRules.filter(isBrokenByReplay)
-  if (allRules.length <= MAX_LISTED_RULES) return allRules
+  if (remark.length > MAX_REMARK_LENGTH_WITH_RULE_LIST) return allRules.filter(isBrokenByReplay)
+  if (allRules.length <= MAX_RULES_TO_LIST_ALL) return allRules
   const firstBroken = allRules.filter(id => attempt.verdict.broken[id]).slice(0, MAX_LISTED_BROKEN_RULES)
   return allRules.filter(id => isBrokenByReplay(id) || firstBroken.includes(id))
 }

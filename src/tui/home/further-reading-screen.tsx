@@ -39,8 +39,8 @@ const scrollWindowOfOpenText = (
 }
 
 /**
- * How many rows a page's further reading, or its lesson's sources, are scrolled down after this key. The help menu
- * opens both texts. Returns 0 if neither is open.
+ * Returns the further-reading screen's new scroll offset after a key press, in rows from the top of the text. Returns 0
+ * if that screen is not open.
  */
 export const scrolledRowsAfterKey = (
   helpMenu: HelpMenuState,

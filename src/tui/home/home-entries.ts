@@ -123,14 +123,21 @@ const joinGroups = (...groups: readonly DescribedMenuEntries[]): DescribedMenuEn
     })),
   )
 
-/** The rows of the home menu that remain below the `topGroups` of entries and the collapsed tracks. */
-const rowsLeftForActivities = (topGroups: readonly DescribedMenuEntries[], { course, size }: ScreenContext): number => {
+/**
+ * Counts the rows left at the bottom of the home menu for activities such as the quiz and the sandbox, while all tracks
+ * are collapsed. `groupsAboveTracks` holds the entries at the top of the menu, such as "Continue".
+ */
+const rowsLeftForActivities = (
+  groupsAboveTracks: readonly DescribedMenuEntries[],
+  { course, size }: ScreenContext,
+): number => {
   const layout = layoutOf(size)
-  // `layout.rows` allows for two rows of key hints in the footer. A menu has only one, and gets the other for itself.
+  // Add a row, because `layout.rows` assumes a footer of two rows, and a menu's footer takes only one.
   const menuRows = layout.rows + 1
-  // A blank row follows each top group and the tracks. A screen with room for only one pane cannot spare those rows.
-  const blankRows = layout.isSideBySide ? topGroups.length + 1 : 0
-  return menuRows - topGroups.flat().length - course.tracks.length - blankRows
+  const groupCount = [...groupsAboveTracks, course.tracks].length
+  // Count a blank separator row after each group. Small screens leave the separators out to save space.
+  const blankRows = layout.isSideBySide ? groupCount : 0
+  return menuRows - groupsAboveTracks.flat().length - course.tracks.length - blankRows
 }
 
 /** The "More" entry expands like a track, so it needs an id that no real track can have. */
@@ -141,7 +148,7 @@ const OVERFLOW_GROUP_ID = '+'
  * Activities that do not fit go under "More". `expandedId` is the expanded track's id, or `OVERFLOW_GROUP_ID`.
  */
 export const homeEntries = (context: ScreenContext, expandedId: string | null): DescribedMenuEntries => {
-  const { tracks, gallery } = context.course
+  const { tracks, gallery: galleryDemos } = context.course
   const { isSideBySide } = layoutOf(context.size)
   const entriesOf = (track: Track): DescribedMenuEntries => [
     trackEntry(context, track),
@@ -155,18 +162,23 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
     ...homeEntriesForCodingProjects(context),
     todayEntry(context),
     ...FIXED_ACTIVITY_ENTRIES,
-  ].filter(({ value }) => value !== 'gallery' || gallery.length > 0)
-  const next = [...continueEntries(context), ...homeEntriesForReview(context), ...homeEntriesForPuzzles(context)]
-  const top = [next, menuEntriesOfRoutes(context)].filter(group => group.length > 0)
+  ].filter(({ value }) => value !== 'gallery' || galleryDemos.length > 0)
+  const nextStepEntries = [
+    ...continueEntries(context),
+    ...homeEntriesForReview(context),
+    ...homeEntriesForPuzzles(context),
+  ]
+  const groupsAboveTracks = [nextStepEntries, menuEntriesOfRoutes(context)].filter(group => group.length > 0)
   const menuWithActivities = (visible: DescribedMenuEntries): DescribedMenuEntries =>
-    joinGroups(...top, tracks.flatMap(entriesOf), visible)
-  const freeRows = rowsLeftForActivities(top, context)
+    joinGroups(...groupsAboveTracks, tracks.flatMap(entriesOf), visible)
+  const freeRows = rowsLeftForActivities(groupsAboveTracks, context)
   const expanded = tracks.find(({ id }) => id === expandedId)
   if (expanded !== undefined) {
-    // Either all tracks expand in place or none does, so measure the longest. The extra row is for its recap.
+    // Hide the other tracks if the whole menu does not fit around an expanded track. Measure the longest track, so that
+    // all tracks behave alike when expanded. A track takes one row per lesson, and one row for its recap.
     const longestTrackRows = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
-    const expandsInPlace = longestTrackRows + activities.length <= freeRows
-    if (expandsInPlace) return menuWithActivities(activities)
+    const fitsWithRestOfMenu = longestTrackRows + activities.length <= freeRows
+    if (fitsWithRestOfMenu) return menuWithActivities(activities)
     return isSideBySide ? joinGroups(entriesOf(expanded), activities) : entriesOf(expanded)
   }
   if (activities.length <= freeRows) return menuWithActivities(activities)
