@@ -17,16 +17,16 @@ interface Candidate {
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
   readonly attemptCount: number
   /**
-   * Whether the question is one of the topic's diagnoses. A diagnosis describes a failure, and its options are the
-   * titles of lessons: "Which fallacy is behind it?" Only a topic that is one track has diagnoses.
+   * True if the options are lesson titles, and the learner must pick the lesson that fits a described failure: "One
+   * order in 5,000 never ships. Which fallacy is behind it?"
    */
-  readonly isDiagnosis: boolean
+  readonly isLessonTitleQuestion: boolean
 }
 
 const HALF_ROUND = QUESTIONS_PER_ROUND / 2
 
 const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly AnswerEvent[]): readonly Candidate[] => {
-  const diagnosisIds = course.tracks.find(({ id }) => id === topic.id)?.diagnosisQuestionIds ?? []
+  const lessonTitleQuestionIds = course.tracks.find(({ id }) => id === topic.id)?.diagnosisQuestionIds ?? []
   return topic.handWrittenSets.flatMap(({ id, questionIds }) =>
     questionIds.map((questionId): Candidate => {
       const ref: HandWrittenQuestionRef = { kind: 'hand-written', ownerId: id, questionId }
@@ -39,26 +39,29 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
         lesson: whereQuestionIsTaught(course, ref).id,
         status: !last ? 'unseen' : !last.right ? 'missed' : last.certainty === CERTAINTY_GUESSED ? 'guessed' : 'known',
         attemptCount: history.length,
-        isDiagnosis: id === topic.id && diagnosisIds.includes(questionId),
+        isLessonTitleQuestion: id === topic.id && lessonTitleQuestionIds.includes(questionId),
       }
     }),
   )
 }
 
 /**
- * How many more questions a round needs to reach two minimums. They make sure that the round practises telling a
- * track's lessons apart, which is what `diagnoses` ask for ("Which fallacy is behind it?").
- * - Half of the round are diagnoses, if the track has enough of them.
- * - Each lesson whose title is the right answer to a diagnosis gets a question of some kind.
- *
- * One question can count towards both.
+ * Returns how many questions must still be added to `picked` to meet both of these minimums:
+ * - Half of the round comes from `lessonTitleQuestions`, whose right answer is the title of a lesson. If there are too
+ *   few for that, all of them are asked.
+ * - Every lesson that `lessonTitleQuestions` cover gets at least one question, of any kind.
  */
-const questionsNeededForMinimums = (diagnoses: readonly Candidate[], picked: readonly Candidate[]): number => {
-  const missingLessons = new Set(diagnoses.map(({ lesson }) => lesson))
+const questionsNeededForMinimums = (
+  lessonTitleQuestions: readonly Candidate[],
+  picked: readonly Candidate[],
+): number => {
+  const missingLessons = new Set(lessonTitleQuestions.map(({ lesson }) => lesson))
   for (const { lesson } of picked) missingLessons.delete(lesson)
-  const missingDiagnoses =
-    Math.min(HALF_ROUND, diagnoses.length) - picked.filter(({ isDiagnosis }) => isDiagnosis).length
-  return Math.max(missingLessons.size, missingDiagnoses)
+  const missingLessonTitleQuestions =
+    Math.min(HALF_ROUND, lessonTitleQuestions.length) -
+    picked.filter(({ isLessonTitleQuestion }) => isLessonTitleQuestion).length
+  // Take the maximum rather than the sum, because one question can count towards both minimums.
+  return Math.max(missingLessons.size, missingLessonTitleQuestions)
 }
 
 /**
@@ -77,24 +80,24 @@ const trackOf = ({ lesson }: Candidate): string | undefined => lesson.split('/')
 const penaltiesOf = (
   candidate: Candidate,
   picked: readonly Candidate[],
-  diagnoses: readonly Candidate[],
+  lessonTitleQuestions: readonly Candidate[],
 ): readonly number[] => {
   const count = (matches: (other: Candidate) => boolean): number => picked.filter(matches).length
   const leavesNoRoomForMinimums =
-    questionsNeededForMinimums(diagnoses, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
+    questionsNeededForMinimums(lessonTitleQuestions, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
   const isMissed = candidate.status === 'missed'
   const isMissedBeyondHalf = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND
   const rank = RANKS[isMissedBeyondHalf ? 'missedBeyondHalf' : candidate.status]
-  // Spread the questions evenly over tracks and lessons, unless some ask the learner to name a lesson (`diagnoses`). If
-  // no lesson could come up twice, the learner could rule out those that have already been the answer.
+  // Spread the questions evenly over tracks and lessons, but not in a quiz where lesson titles are answers. An even
+  // spread would make each title the right answer only once, so the learner could answer by elimination.
   const picksFromSameTrackAndLesson =
-    diagnoses.length > 0
+    lessonTitleQuestions.length > 0
       ? []
       : [count(other => trackOf(other) === trackOf(candidate)), count(other => other.lesson === candidate.lesson)]
-  // Half of a round should be diagnoses, the questions that ask the learner to name a lesson. Beyond that, avoid them,
-  // because a track has few and later rounds need some too.
-  const wantsDiagnosis = count(({ isDiagnosis }) => isDiagnosis) < HALF_ROUND
-  const isUnwantedKind = candidate.isDiagnosis !== wantsDiagnosis
+  // Prefer questions whose answer is a lesson title until they fill half of the round, and then prefer other questions.
+  // A track has only a few lesson-title questions, so some must be saved for later rounds.
+  const wantsLessonTitleQuestion = count(({ isLessonTitleQuestion }) => isLessonTitleQuestion) < HALF_ROUND
+  const isUnwantedKind = candidate.isLessonTitleQuestion !== wantsLessonTitleQuestion
   return [
     Number(leavesNoRoomForMinimums),
     rank,
@@ -109,12 +112,10 @@ const compareLexicographically = (a: readonly number[], b: readonly number[]): n
   a.map((value, at) => value - (b[at] ?? 0)).find(difference => difference !== 0) ?? 0
 
 /**
- * Picks the next `QUESTIONS_PER_ROUND` questions of a long quiz (one round), given the learner's earlier `answers`.
- * Wrongly answered and unseen questions come first, then guessed ones. Each group is shuffled by `seed`, so that the
- * order does not reveal which lesson a question comes from.
+ * Picks the questions for the next round of a long quiz, up to `QUESTIONS_PER_ROUND`. Questions that the learner got
+ * wrong or has never seen are preferred, going by the earlier `answers`. See `penaltiesOf` for the full criteria.
  *
- * Some tracks have diagnoses: questions that describe a failure and ask which lesson explains it. They fill about half
- * of a round on that track, so that the learner practises telling its lessons apart.
+ * `seed` breaks ties, and shuffles the round so that the order does not reveal which lesson a question comes from.
  */
 export const pickQuizRound = (
   course: CourseIndex,
@@ -123,12 +124,13 @@ export const pickQuizRound = (
   seed: string,
 ): readonly HandWrittenQuestionRef[] => {
   const all = shuffle(candidatesOf(course, topic, answers), seed)
-  const diagnoses = all.filter(({ isDiagnosis }) => isDiagnosis)
+  const lessonTitleQuestions = all.filter(({ isLessonTitleQuestion }) => isLessonTitleQuestion)
   const picked: Candidate[] = []
+  // Pick one question at a time, and rank the rest afresh, because the penalties depend on what is already picked.
   while (picked.length < Math.min(QUESTIONS_PER_ROUND, all.length)) {
     const ranked = all
       .filter(candidate => !picked.includes(candidate))
-      .map(candidate => ({ candidate, penalties: penaltiesOf(candidate, picked, diagnoses) }))
+      .map(candidate => ({ candidate, penalties: penaltiesOf(candidate, picked, lessonTitleQuestions) }))
       .sort((a, b) => compareLexicographically(a.penalties, b.penalties))
     picked.push(...ranked.slice(0, 1).map(({ candidate }) => candidate))
   }

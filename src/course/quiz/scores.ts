@@ -32,18 +32,16 @@ export interface LessonOrTrackScore {
 }
 
 /**
- * Reduces a saved answer to what scoring needs. In the event, `item` is the question's id, and `lesson` is the lesson
- * or track whose `quiz.yaml` has the question.
- *
- * Do not pass an answer to a generated question, because the result always refers to a question in a `quiz.yaml`.
+ * Converts a saved answer into the form that scoring uses. Only hand-written questions, which come from a `quiz.yaml`,
+ * are supported.
  */
 export const toScorableAnswer = ({
-  lesson,
-  item,
+  lesson: lessonOrTrackId,
+  item: questionId,
   right,
   certainty,
 }: AnswerEvent): ScorableAnswer & { readonly questionRef: HandWrittenQuestionRef } => ({
-  questionRef: { kind: 'hand-written', ownerId: lesson, questionId: item },
+  questionRef: { kind: 'hand-written', ownerId: lessonOrTrackId, questionId },
   right,
   certainty,
 })
@@ -126,11 +124,12 @@ export const latestLessonScores = (course: CourseIndex, progress: Progress): rea
 export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 
 /**
- * Finds the lessons that the learner may already know: they have not started them, yet have never missed or guessed one
- * of their questions. Only the lessons of the quiz that has just ended (`endedQuizScores`) are considered. The returned
- * scores also count the questions answered in earlier quizzes.
+ * Returns a score for each lesson that the learner seems to know without having started it. A lesson qualifies if it
+ * appears in `endedQuizScores`, the result of the quiz that has just ended, and the learner has never missed or guessed
+ * any of its questions.
  *
- * A score may rest on a single answer, so check `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising a skip.
+ * Each returned score covers all quizzes so far, but may still rest on a single answer. Check
+ * `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising the learner to skip the lesson.
  */
 export const perfectScoresOfUnstartedLessons = (
   course: CourseIndex,
@@ -140,10 +139,12 @@ export const perfectScoresOfUnstartedLessons = (
   const answers = answersTo(questionSets(course.tracks), progress)
   const isPerfectIn = (scores: readonly LessonOrTrackScore[], id: string): boolean =>
     scores.some(score => score.id === id && score.rightWithoutGuessing === score.asked)
+  // Leave out the scores of tracks. `lessonScores` creates those scores for questions that belong to no lesson.
   const isTrackScore = ({ id }: LessonOrTrackScore): boolean => course.tracks.some(track => track.id === id)
   // Check every attempt, not only the latest. A right answer after a wrong one proves little, because the answer had
   // been shown.
   const scoresOfAllAttempts = lessonScores(course, answers.map(toScorableAnswer))
+  // Build the result from the latest answers only, so that a question that was asked twice counts once.
   return lessonScores(course, latestScorableAnswers(answers))
     .filter(score => !isTrackScore(score) && lessonProgress(progress, score.id).status === 'new')
     .filter(({ id }) => isPerfectIn(endedQuizScores, id) && isPerfectIn(scoresOfAllAttempts, id))

@@ -40,14 +40,15 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPageByQuestion => {
 }
 
 /**
- * Whether the right answer is the title of the lesson that teaches the question, as in "Which fallacy is behind it?"
+ * Whether the question asks the learner to pick `lesson` by its title. For example, the question "Which fallacy is
+ * behind it?" may have the right answer "Latency is zero", which is also the title of a lesson.
  */
-const isDiagnosis = (question: QuizQuestion, lesson: Lesson): boolean =>
+const isLessonTitleQuestion = (question: QuizQuestion, lesson: Lesson): boolean =>
   question.kind === 'single' && question.options.some(({ say, right }) => right && say === lesson.title)
 
 /**
- * Builds the course index's entry for the questions in a track's own `quiz.yaml`. It lists the diagnoses (questions
- * that ask which lesson explains a failure) separately, because a quiz on the track reserves room for them.
+ * Builds the course index's entry for the questions in a track's own `quiz.yaml`. Questions whose right answer is a
+ * lesson title are also listed separately, because a quiz on the track reserves room for them.
  */
 export const summariseTrackQuiz = (
   track: string,
@@ -59,10 +60,10 @@ export const summariseTrackQuiz = (
     const lesson = lessons.find(candidate => pageIdOfTrackQuestion(question, candidate) !== undefined)
     return lesson === undefined ? [] : { question, lesson }
   })
-  const diagnoses = withLesson.filter(({ question, lesson }) => isDiagnosis(question, lesson))
+  const lessonTitleQuestions = withLesson.filter(({ question, lesson }) => isLessonTitleQuestion(question, lesson))
   return {
     questionIds: questions.map(({ id }) => id),
-    diagnosisQuestionIds: diagnoses.map(({ question }) => question.id),
+    diagnosisQuestionIds: lessonTitleQuestions.map(({ question }) => question.id),
     teachingPageByQuestion: Object.fromEntries(
       withLesson.map(({ question, lesson }) => [
         question.id,

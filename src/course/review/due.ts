@@ -10,8 +10,8 @@ export interface ScheduledQuestion {
   /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
   /**
-   * Whether the learner was sure but wrong when they last answered. Of several answers on that day, the first wrong one
-   * counts.
+   * True if the learner said "sure" but was wrong in their most recent attempt at the question. Further attempts on the
+   * same day as a mistake are ignored.
    */
   readonly wasConfidentlyWrong: boolean
 }

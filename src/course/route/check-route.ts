@@ -28,10 +28,10 @@ const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext
 }
 
 /**
- * Which texts the route adds to this page, by the keys that its author wrote in the route file: `scene` for the text
- * above the page, and `closing` for the text below it.
+ * Returns the YAML keys with which the route file adds text to this page, for use in an error message. The key `scene`
+ * adds an introduction above the page, and the key `closing` adds a remark below it.
  */
-const addedTextKeys = ({ shownPages }: RouteStop, { id }: Page): readonly string[] => {
+const yamlKeysOfAddedText = ({ shownPages }: RouteStop, { id }: Page): readonly string[] => {
   const entry = shownPages.find(({ pageId }) => pageId === id)
   return [...(entry?.introduction ? ['scene'] : []), ...(entry?.closing ? ['closing'] : [])]
 }
@@ -47,7 +47,7 @@ const routeErrors = (
     const lesson = excerptForRouteStop(stop, fullLesson)
     // Report only the pages to which the route adds text, because `checkLesson` covers the rest.
     return findPageProblems(lesson, resolveLabWithBuiltIns(fullLesson.lab)).flatMap(({ page, problem }) => {
-      const added = addedTextKeys(stop, page).join(' and ')
+      const added = yamlKeysOfAddedText(stop, page).join(' and ')
       if (added === '') return []
       return errorAt(
         ['stops', at],

@@ -64,8 +64,10 @@ export const pageIndexInRoute = (route: Route, wanted: RoutePageRef | undefined)
   pagesOfRoute(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
 /**
- * A copy of the lesson with only the stop's pages, under the stop's title. It serves to measure or reuse those pages,
- * as a workshop does. For a learner who is following the route, use `lessonOnRoute`.
+ * Returns a copy of `lesson` that shows only the pages that the route stop lists, and has the stop's title.
+ *
+ * To show the lesson to a learner who is following the route, use `lessonOnRoute`, which also sets the route's id so
+ * that the learner's place on the route is saved.
  */
 export const excerptForRouteStop = ({ title, shownPages }: RouteStop, lesson: Lesson): Lesson => ({
   ...excerptOf(lesson, shownPages),

@@ -31,32 +31,36 @@ const ignoredMeasureWarnings = ({ claims = [] }: LabDefinition): readonly LabErr
   )
 
 /**
- * Finds likely mistakes in a lab file, such as misspelt names. This can be slow, because it simulates the lab.
+ * Finds likely mistakes in a lab file, such as misspelt names. Each warning is returned as a `ContentError` whose
+ * message starts with "warning:". This can be slow, because it simulates the lab.
  *
- * For a lesson's lab, also pass the lesson's `pages` and the path of its `lesson.md` (`file`). The pages' scripts
- * (`start:`) and conditions (`at:`) use names from the lab, so they are checked in the same simulation.
+ * If the lab belongs to a lesson, pass `lesson` to also check the names in each page's `start:` script and `at:`
+ * condition.
  */
 export const labWarnings = (
   definition: LabDefinition,
   labFile: TextFile,
-  { pages, file }: { readonly pages: readonly Page[]; readonly file: string } = { pages: [], file: '' },
+  lesson?: { readonly pages: readonly Page[]; readonly markdownPath: string },
 ): readonly ContentError[] => {
   const lab = resolveLabWithBuiltIns(definition)
   const { yaml, migration } = parseAndMigrateLabYaml(labFile)
   // Skip the names in a migrated lab's `cards`. The migration generates those, so the author cannot correct them.
   const inLab = runtimeNameReferencesIn(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
-  const inPages = pages.flatMap(({ startScript, jumpToCondition, line }) =>
-    [startScript, jumpToCondition]
-      .flatMap(setting => factLabelsIn(setting ?? '', lab))
-      .map(name => ({ kind: 'fact' as const, name, at: { file, line } })),
-  )
+  const inPages =
+    lesson?.pages.flatMap(({ startScript, jumpToCondition, line }) =>
+      [startScript, jumpToCondition]
+        .flatMap(setting => factLabelsIn(setting ?? '', lab))
+        .map(name => ({ kind: 'fact' as const, name, at: { file: lesson.markdownPath, line } })),
+    ) ?? []
   const references = [...inLab.map(reference => ({ ...reference, at: yaml.locate(reference.path) })), ...inPages]
-  const pageRuns = pages.flatMap(({ startScript }) => (startScript ? parseKnobsAndScript(startScript, lab.names) : []))
+  const parsedStartScripts = (lesson?.pages ?? []).flatMap(({ startScript }) =>
+    startScript ? parseKnobsAndScript(startScript, lab.names) : [],
+  )
   return [
     ...[...unknownNodeWarnings(lab), ...slowDiskWarnings(lab), ...ignoredMeasureWarnings(definition)].map(
       ({ path, message }) => warning(yaml.locate(path), message),
     ),
-    ...findUnknownNames(lab, references, pageRuns).map(({ at, message }) => warning(at, message)),
+    ...findUnknownNames(lab, references, parsedStartScripts).map(({ at, message }) => warning(at, message)),
   ]
 }
 
@@ -76,7 +80,7 @@ export const lessonWarnings = (
   const { file } = files.lesson
   return [
     ...pages.flatMap(page => pageWarnings(page, file, glossary)),
-    ...labWarnings(lab, files.lab, { pages, file }),
+    ...labWarnings(lab, files.lab, { pages, markdownPath: file }),
     ...(puzzle && files.puzzle ? labWarnings(puzzle, files.puzzle) : []),
   ]
 }

@@ -38,11 +38,13 @@ export const stringsIn = (
 export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly string[] => {
   // The lab language has only these two keywords that take the label of a fact.
   if (!/\b(fact|shows)\b/.test(text)) return []
-  // Panels and charts use `*` as a wildcard for a node. Substitute any real node, so that the text parses.
+  // Replace the wildcard `*` with the id of a real node, so that the text parses. Panels and charts use `*` to mean any
+  // node.
   const expression = text.replaceAll('*', nodes[0]?.id ?? '')
-  // The caller does not know which of the three the text is, so try each parser.
+  // Try every parser, because `text` may be a condition, a measure or a script.
   return [parseCondition, parseMeasureExpression, parseKnobsAndScript].flatMap(parse => {
     try {
+      // The parsers store the label in a property named `fact`, for both the `fact` and the `shows` keyword.
       return stringsIn(parse(expression, names)).flatMap(([path, name]) => (path.at(-1) === 'fact' ? name : []))
     } catch (error) {
       if (error instanceof ScriptError) return []

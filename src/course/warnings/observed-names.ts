@@ -37,8 +37,8 @@ export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): rea
 ]
 
 /**
- * Makes up runs that press each of the lab's keyboard keys once, to bring out names that the lab's own runs miss. One
- * run uses the initial settings, and there is a further run for each value of each knob.
+ * Generates runs that press each of the lab's command keys once, at evenly spaced times. This reveals facts and notes
+ * that appear only after a key press. There is one run with the initial settings, and one for each value of each knob.
  */
 const keyPressRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly RunInputs[] => {
   const gapMs = Math.max(0, untilUs / 1000 - openAtMs) / (keys.length + 1)
@@ -76,11 +76,11 @@ const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => 
 }
 
 /**
- * Simulates a lab to collect the fact labels, data keys, trace notes and fault kinds that its file may refer to. They
- * cannot be listed in advance, because many depend on options, peers or data.
+ * Simulates a lab and returns the fact labels, data keys, notes and fault kinds that occur. The caller uses the result
+ * to find misspelt names in the lab file.
  *
- * It tries the runs that the lab file describes, then `extraRuns`, and then runs that press every keyboard key. It
- * stops as soon as `isEnough` returns true.
+ * `extraRuns` are simulated in addition to the runs that the lab file describes. To save time, no further run is
+ * started once `isEnough` returns true.
  */
 export const collectNamesBySimulating = (
   lab: Lab,
@@ -88,8 +88,8 @@ export const collectNamesBySimulating = (
   isEnough: (names: ObservedNames) => boolean,
 ): ObservedNames => {
   const names: ObservedNames = { facts: new Set(), keys: new Set(), notes: new Set(), faults: new Set() }
-  // A protocol reports some facts and notes only when a reply fails to arrive, so also try a network that loses
-  // messages.
+  // Also try a network that loses many messages, because protocols report some facts and notes only when a reply fails
+  // to arrive.
   const lossyLab: Lab = { ...lab, network: { ...lab.network, loss: 0.3 } }
   const trials = [
     ...[...runsDeclaredIn(lab), ...extraRuns, ...keyPressRunsOf(lab)].map(inputs => [lab, inputs] as const),

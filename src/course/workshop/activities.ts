@@ -15,8 +15,8 @@ export interface LessonOrPuzzleActivity {
   readonly number: number
   readonly pages: readonly TimedPage[]
   /**
-   * Whether `pages` are only a part of the lesson, because time runs out during it. The plan then has the first part
-   * among the activities that it takes, and the rest among those that it lists as left out.
+   * True if the lesson was split in two because the workshop runs out of time. Set on both parts: the first is in
+   * `WorkshopPlan.schedule`, and the second in `WorkshopPlan.leftOut`.
    */
   readonly isPartialLesson?: boolean
   readonly minutes: number

@@ -43,21 +43,22 @@ type Entry = z.infer<typeof entrySchema>
 type ErrorFactory = (key: string, sentence: string) => ContentError
 
 /**
- * The material that the user named on the command line to learn or teach: a track, a route, a lesson, a workshop file
- * or a course of their own. It has the form of a `Course`, so that the screens can treat all of these alike.
+ * A course that contains only what the user chose on the command line. Even a single lesson, a route or a workshop file
+ * is wrapped in a `Course`, so that the screens need to handle only one type.
  */
 export interface ChosenCourse extends Course {
   /** The title to show for the material. If absent, `titleOfCourse` uses the tracks' titles. */
   readonly title?: string
   /**
-   * Whether the user has already chosen the pages and exercises, by naming a workshop file or a route, or by listing
-   * lessons as in `cap:1-3`. If time is short, a workshop then follows that sequence until time runs out. Otherwise the
-   * planner chooses the pages that fit.
+   * True if the user has specified the exact pages and exercises, through a workshop file, a route, or a list of
+   * lessons such as `cap:1-3`.
+   * - If true, `planWorkshop` takes the pages in order until time runs out.
+   * - If false or absent, `planWorkshop` may skip pages to fit in more lessons.
    */
   readonly hasFixedSequence?: boolean
   /**
-   * The exercises that the user listed, in a workshop file or on the command line. If absent, the planner chooses from
-   * the course's exercises. Each one's `after` is the id of the lesson that it follows in the workshop, or
+   * The exercises that the user listed, in a workshop file or on the command line. If absent, `planWorkshop` chooses
+   * from the course's exercises. Each exercise's `after` is the id of the lesson that it follows in the workshop, or
    * `NO_PRECEDING_LESSON_ID`.
    */
   readonly listedExercises?: readonly ExerciseSummary[]
@@ -69,8 +70,8 @@ export interface ChosenCourse extends Course {
 }
 
 /**
- * A copy of the course whose index lists only these lessons, and no routes, which would lead to other lessons. Those
- * can still be loaded by id, as run codes and `netsplit gallery` require.
+ * Returns a copy of the course whose index lists only `lessons`. Routes are removed from the index, because they lead
+ * to unlisted lessons.
  */
 const courseWithOnlyLessons = (course: Course, title: string, lessons: readonly Lesson[]): Course => ({
   ...course,
@@ -79,6 +80,7 @@ const courseWithOnlyLessons = (course: Course, title: string, lessons: readonly 
     routes: [],
     tracks: lessons.length === 0 ? [] : [{ id: 'workshop', title, lessons: lessons.map(lessonSummaryOf) }],
   },
+  // Keep unlisted lessons loadable by id, because run codes and `netsplit gallery` may refer to any lesson.
   lesson: id => lessons.find(lesson => lesson.id === id) ?? course.lesson(id),
 })
 
@@ -100,11 +102,10 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
   allLessons(index).some(lesson => lesson.id === id)
 
 /**
- * Moves each orphan exercise to after the last lesson of `chosen`. An orphan's `after` names a lesson that is not even
- * in `wholeCourse`, from which `chosen` was taken. That happens when an exercise in a user's own course names a bundled
- * lesson.
+ * Places each exercise whose `after` names an unknown lesson after the last lesson of `chosen`. A lesson is unknown if
+ * `wholeCourse` does not have it, as when an exercise in a user's own course names a bundled lesson.
  */
-const withOrphanExercisesAtEnd = (chosen: ChosenCourse, wholeCourse: Course): ChosenCourse => {
+const withExercisesOfUnknownLessonsAtEnd = (chosen: ChosenCourse, wholeCourse: Course = chosen): ChosenCourse => {
   const after = allLessons(chosen.index).at(-1)?.id ?? NO_PRECEDING_LESSON_ID
   const exercises = chosen.index.exercises.map(exercise =>
     hasLesson(wholeCourse, exercise.after) ? exercise : { ...exercise, after },
@@ -188,8 +189,9 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
         return lesson.pages.indexOf(page)
       }),
     )
-    // An optional page takes the unlock code that applies at its place in lesson.md. So hand out the codes first, and
-    // only then let `inReadingOrder` move the optional pages to the end.
+    // Lock each page listed under `locked`, and all later pages, with the code that the instructor will announce. Do
+    // this before `inReadingOrder` moves optional pages to the end. Otherwise an optional page would get the code of
+    // the lesson's last locked page, even if lesson.md has the optional page earlier.
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageShown(page, at, wanted)
       if (locked?.includes(at)) {
@@ -206,7 +208,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
     hasFixedSequence: true,
     listedExercises,
   }
-  if (listedExercises.length === 0) return withOrphanExercisesAtEnd(workshop, course)
+  if (listedExercises.length === 0) return withExercisesOfUnknownLessonsAtEnd(workshop, course)
   const index = { ...workshop.index, exercises: listedExercises }
   return { ...workshop, index, exercises: () => known, localExerciseIds: localExercises.map(({ id }) => id) }
 }
@@ -223,11 +225,9 @@ const readSingleLesson = (folder: string, course: Course): Course => {
   return courseWithOnlyLessons({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
 }
 
-/** Reads a user's own course. If it has no lessons, the workshop consists of all its exercises. */
+/** Loads a course that the user wrote. A course without lessons becomes a workshop made of all its exercises. */
 const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
-  const loaded = loadCourseFolder(folder, createLabEvaluator(), { bundled })
-  // The user chose all of the course, so it is both the chosen part and the whole.
-  const course = withOrphanExercisesAtEnd(loaded, loaded)
+  const course = withExercisesOfUnknownLessonsAtEnd(loadCourseFolder(folder, createLabEvaluator(), { bundled }))
   if (allLessons(course.index).length > 0) return course
   return { ...course, title: 'Your exercises', hasFixedSequence: true, listedExercises: course.index.exercises }
 }
@@ -257,12 +257,18 @@ const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
 const namedCourse = (name: string, course: Course): ChosenCourse => {
   const track = course.index.tracks.find(({ id }) => id === name)
   if (track !== undefined)
-    return withOrphanExercisesAtEnd({ ...course, index: { ...course.index, tracks: [track], routes: [] } }, course)
+    return withExercisesOfUnknownLessonsAtEnd(
+      { ...course, index: { ...course.index, tracks: [track], routes: [] } },
+      course,
+    )
   const route = findRoute(course.index, name)
   if (route !== undefined) return routeCourse(route, course)
   const lesson = allLessons(course.index).find(({ id }) => id === name)
   if (lesson !== undefined)
-    return withOrphanExercisesAtEnd(courseWithOnlyLessons(course, lesson.title, [course.lesson(name)]), course)
+    return withExercisesOfUnknownLessonsAtEnd(
+      courseWithOnlyLessons(course, lesson.title, [course.lesson(name)]),
+      course,
+    )
   const path = pathOfCourseArgument(name)
   if (hasExtension(path, ['.yaml', '.yml'])) return readWorkshop(path, course)
   if (findFile(path, 'lesson.md')) return readSingleLesson(path, course)
@@ -278,20 +284,23 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 
 /**
- * Narrows a course to the lessons and exercises that `selectionText` lists by number. Dots separate the entries, like
- * commas: `1.3-5.e2` means lesson 1, lessons 3 to 5, and exercise 2.
+ * Narrows a course to the lessons and exercises in `selectionText`, a dot-separated list such as `2.4-6.e1`. That
+ * example has three entries: lesson 2, lessons 4 to 6, and exercise 1.
  *
- * Throws ContentError if the list is invalid, or if the course's pages are already chosen, as those of a route are.
- * `argument` is what the user typed, for the error message.
+ * Throws ContentError if the list is invalid, or if `course.hasFixedSequence` is set. The error quotes `wholeArgument`,
+ * the command-line argument that contains the list, such as `fallacies:2.4-6.e1`.
  */
 export const narrowCourseToSelection = (
   course: ChosenCourse,
   selectionText: string,
-  argument = selectionText,
+  wholeArgument = selectionText,
 ): ChosenCourse => {
   if (course.hasFixedSequence)
-    throw new ContentError({ file: argument }, `this already says which pages it has; leave out ":${selectionText}"`)
-  const { lessons, exercises } = resolveWorkshopSelection(selectionText, course, argument)
+    throw new ContentError(
+      { file: wholeArgument },
+      `this already says which pages it has; leave out ":${selectionText}"`,
+    )
+  const { lessons, exercises } = resolveWorkshopSelection(selectionText, course, wholeArgument)
   const ids = lessons.map(({ id }) => id)
   // An exercise is placed after its own lesson or, if that is not selected, after the last one.
   const precedingLessonOf = ({ after }: ExerciseSummary): string | undefined =>
@@ -313,12 +322,14 @@ export const narrowCourseToSelection = (
 }
 
 /**
- * Loads the material that the command-line argument `name` asks to learn or teach, in the form of a course. `name` is
- * the id of a track, route or lesson of `course`, or the path of a workshop file or of the user's own lesson or course.
- * A suffix can narrow the result: `fallacies:1-3` is the first three lessons of that track.
+ * Builds a course that contains only what a command-line argument names. The argument can be:
+ * - the id of a track, route or lesson in `fullCourse`;
+ * - the path of a workshop file, or of a lesson or course that the user wrote.
+ *
+ * A suffix narrows the result further: `fallacies:1-3` is the first three lessons of the track `fallacies`.
  */
-export const resolveChosenCourse = (name: string, course: Course): ChosenCourse => {
-  const { base, selection } = splitOffSelectionSuffix(name)
-  const baseCourse = namedCourse(base, course)
-  return selection === undefined ? baseCourse : narrowCourseToSelection(baseCourse, selection, name)
+export const resolveChosenCourse = (argument: string, fullCourse: Course): ChosenCourse => {
+  const { base, selection } = splitOffSelectionSuffix(argument)
+  const baseCourse = namedCourse(base, fullCourse)
+  return selection === undefined ? baseCourse : narrowCourseToSelection(baseCourse, selection, argument)
 }

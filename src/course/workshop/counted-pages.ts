@@ -2,8 +2,8 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { Page } from '../lesson/page.ts'
 
 /**
- * The pages that the screen counts in "page 3 of 9". When a route or a planned workshop leaves pages out, it renumbers
- * the lesson, so only the remaining pages count. Pages that an instructor's workshop file leaves out still count.
+ * Returns the pages that make up the 9 in the screen's "page 3 of 9". If `isRenumbered` is set, as on a route, skipped
+ * pages are not counted. Otherwise every page counts, so the numbers on the screen may have gaps.
  */
 export const pagesCountedForNumbering = ({ pages, isRenumbered }: Lesson): readonly Page[] =>
   isRenumbered ? pages.filter(({ skipped }) => !skipped) : pages

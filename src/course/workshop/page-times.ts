@@ -48,9 +48,9 @@ export const selfStudyMinutes = (lesson: Lesson): number => {
 }
 
 /**
- * How long a workshop needs for each page that it shows, apart from optional pages. This is the median time that the
- * participants of `pastWorkshop` took, or an estimate if none of them finished the page. A prediction gets added time
- * for discussion, unless the measured time includes a discussion already.
+ * Returns the lesson's pages, each with the minutes that a workshop should allow for it. Optional and skipped pages are
+ * left out. The duration is the median time that the participants of `pastWorkshop` took, or an estimate if no
+ * participant finished the page.
  */
 export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly TimedPage[] => {
   const people = pastWorkshop.map(events => ({
@@ -61,20 +61,21 @@ export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): 
       event.kind === 'predicted' && event.lesson === lesson.id && event.vote === 2 ? event.prediction : [],
     ),
   }))
-  const { minGoalPage, minPuzzle } = WORKSHOP_PLANNING_MINUTES
+  const { minGoalPage: minimumForGoal, minPuzzle: minimumForPuzzle } = WORKSHOP_PLANNING_MINUTES
   return mainPath(lesson.pages).flatMap((page): TimedPage | [] => {
     if (page.skipped) return []
     const { task } = page
-    const discussion = (discussed: readonly string[]): number =>
-      task.kind === 'predict' && !discussed.includes(task.prediction) ? WORKSHOP_PLANNING_MINUTES.discussion : 0
+    const discussionMinutes = task.kind === 'predict' ? WORKSHOP_PLANNING_MINUTES.discussion : 0
     const measured = median(
       people.flatMap(({ spent, discussed }) => {
         const minutes = spent.get(page.id)
-        return minutes === undefined ? [] : minutes + discussion(discussed)
+        if (minutes === undefined) return []
+        const alreadyIncludesDiscussion = task.kind === 'predict' && discussed.includes(task.prediction)
+        return alreadyIncludesDiscussion ? minutes : minutes + discussionMinutes
       }),
     )
-    const minMinutes = task.kind === 'goal' ? minGoalPage : task.kind === 'puzzle' ? minPuzzle : 1
-    const estimate = Math.max(minMinutes, selfStudyMinutesOfPages(lesson, [page])) + discussion([])
+    const minimumMinutes = task.kind === 'goal' ? minimumForGoal : task.kind === 'puzzle' ? minimumForPuzzle : 1
+    const estimate = Math.max(minimumMinutes, selfStudyMinutesOfPages(lesson, [page])) + discussionMinutes
     return {
       page,
       displayedNumber: displayedPageNumber(lesson, page),

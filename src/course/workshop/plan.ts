@@ -26,8 +26,8 @@ export interface WorkshopPlan {
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly schedule: readonly ScheduledActivity[]
   /**
-   * The activities that do not fit. If time runs out in the middle of a lesson, the rest of that lesson is among them.
-   * A lesson that the plan shortens to a few chosen pages is not.
+   * The lessons, puzzles and exercises for which there is no time. This includes the second part of a lesson that was
+   * split because time ran out. Pages that `selection` omits from a scheduled lesson are not listed.
    */
   readonly leftOut: readonly WorkshopActivity[]
   readonly spareMinutes: number
@@ -154,13 +154,13 @@ export const workshopMinutesToCoverAll = (course: ChosenCourse, pastWorkshop: Pa
 const buildPlan = (
   minutes: number,
   { taken, leftOut }: ActivitySplit,
-  fillers: readonly WorkshopActivity[] = [],
+  optionalActivities: readonly WorkshopActivity[] = [],
 ): WorkshopPlan => {
-  const schedule = withBreaks([...taken, ...fillers], breaksFor(minutes), usableMinutes(minutes)).map(
+  const schedule = withBreaks([...taken, ...optionalActivities], breaksFor(minutes), usableMinutes(minutes)).map(
     (activity, index, all) => ({
       ...activity,
       at: WORKSHOP_PLANNING_MINUTES.welcome + totalMinutes(all.slice(0, index)),
-      isOptional: fillers.includes(activity),
+      isOptional: optionalActivities.includes(activity),
     }),
   )
   return {
@@ -191,11 +191,11 @@ const pageCount = (activities: readonly WorkshopActivity[]): number =>
   sum(activities.map(activity => ('pages' in activity ? activity.pages.length : 0)))
 
 /**
- * Plans as much of `course` as fits into `minutes`. If the user has already chosen the pages, as with a route, the plan
- * follows them until time runs out. Otherwise the planner shortens or drops lessons as needed. Unless it had to do
- * that, it fills spare time with incidents, and with exercises on the lessons covered.
+ * Builds the timetable for a workshop of `minutes` on `course`. If the course is too long,
+ * `selectActivitiesWithinBudget` decides what to keep. A course with `hasFixedSequence` is instead taught in order
+ * until time runs out.
  *
- * `fullIndex` lists every lesson, including those outside `course`. Page times measured in `pastWorkshop` replace the
+ * `fullIndex` lists every lesson, including lessons outside `course`. Page times measured in `pastWorkshop` replace the
  * estimates.
  */
 export const planWorkshop = (
@@ -206,10 +206,12 @@ export const planWorkshop = (
 ): WorkshopPlan => {
   const candidates = candidateActivitiesOf(course, pastWorkshop)
   const budgetMinutes = usableMinutes(minutes)
-  const planWithFillers = (activitySplit: ActivitySplit): WorkshopPlan => {
+  // Builds the plan, and fills any spare time with optional exercises and incidents.
+  const buildPlanAndFillSpareTime = (activitySplit: ActivitySplit): WorkshopPlan => {
     const latest = activitySplit.taken.findLast((activity): activity is LessonOrPuzzleActivity => 'pages' in activity)
     const exercises = without(exerciseActivitiesUpToLesson(latest?.lesson.id ?? '', course, fullIndex), candidates)
-    // If nothing of the course fits, the schedule stays empty, rather than consisting only of fillers.
+    // Add no optional activities if nothing from the course fits. The schedule must then stay empty, so that
+    // `netsplit teach` reports that the workshop is too short.
     const minutesLeft = activitySplit.taken.length > 0 ? budgetMinutes - totalMinutes(activitySplit.taken) : 0
     return buildPlan(
       minutes,
@@ -218,25 +220,31 @@ export const planWorkshop = (
     )
   }
   if (course.hasFixedSequence || totalMinutes(candidates) <= budgetMinutes)
-    return planWithFillers(takeWhatFits(candidates, budgetMinutes))
+    return buildPlanAndFillSpareTime(takeWhatFits(candidates, budgetMinutes))
 
-  const chosen = selectActivitiesWithinBudget(course, candidates, budgetMinutes, pastWorkshop)
-  const selection = formatWorkshopSelection(chosen)
-  // Participants will type `selection` in a command to get their pages. Build the plan by parsing the same string, so
-  // that their pages always match the plan.
-  const taken =
-    chosen.lessons.length === 0 ? [] : candidateActivitiesOf(narrowCourseToSelection(course, selection), pastWorkshop)
-  const leftOut = without(candidates, taken)
-  const dropsOnlyExercises = pageCount(taken) === pageCount(candidates)
+  const selection = selectActivitiesWithinBudget(course, candidates, budgetMinutes, pastWorkshop)
+  const selectionText = formatWorkshopSelection(selection)
+  // Derive the activities from `selectionText`, such as `1c.2-3`, because participants will pass that string to
+  // `netsplit learn`. This guarantees that the participants see the same pages as the plan lists.
+  const selectedActivities =
+    selection.lessons.length === 0
+      ? []
+      : candidateActivitiesOf(narrowCourseToSelection(course, selectionText), pastWorkshop)
+  const leftOut = without(candidates, selectedActivities)
+  const dropsOnlyExercises = pageCount(selectedActivities) === pageCount(candidates)
   if (dropsOnlyExercises) {
-    // Participants can open the whole course, without typing a selection. The plan must then number the exercises as
-    // the whole course does. `candidates` has those numbers, whereas `taken` counts only the selected exercises.
-    return planWithFillers({ taken: candidates.filter(activity => isAmong(activity, taken)), leftOut })
+    // Return a plan without a selection string, because every page is kept and participants can simply open the whole
+    // course. Take the activities from `candidates`, where each exercise has the same number as in the whole course. In
+    // `selectedActivities`, the exercises are renumbered from 1.
+    return buildPlanAndFillSpareTime({
+      taken: candidates.filter(activity => isAmong(activity, selectedActivities)),
+      leftOut,
+    })
   }
   const corePageMinutes = minutesForCorePages(course, pastWorkshop)
   return {
-    ...buildPlan(minutes, { taken, leftOut }),
-    selection,
+    ...buildPlan(minutes, { taken: selectedActivities, leftOut }),
+    selection: selectionText,
     ...(corePageMinutes > budgetMinutes && { minutesToCoverAllLessons: shortestWorkshopFor(corePageMinutes, minutes) }),
   }
 }

@@ -144,13 +144,14 @@ export const selectActivitiesWithinBudget = (
     if (builder.trySelectCorePages(entry)) continue
     // If not even the first lesson's core pages fit, take only its first pages instead, so that the plan is not empty.
     if (entry === mainLessons[0]) builder.trySelectFirstPages(entry, { withCorePages: false })
-    // Stop here, because later lessons build on this one.
+    // Select nothing more, because later lessons build on the lesson that did not fit.
     return builder.selection
   }
-  // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages. If there is only
-  // one lesson, its remaining pages get the time first.
+  // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages.
   const [shortest] = mainLessons.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
-  if (shortest !== undefined && lessons.length > 1) builder.selectExerciseIfItFits(shortest)
+  // In a course of one lesson, finishing the lesson has priority. Its exercises are added further below, if they fit.
+  const isSingleLessonCourse = lessons.length <= 1
+  if (shortest !== undefined && !isSingleLessonCourse) builder.selectExerciseIfItFits(shortest)
 
   const included: NumberedLesson[] = []
   for (const entry of lessons)

@@ -65,13 +65,14 @@ export const applyLessonSelection = (lesson: Lesson, { withCorePages, upToPage }
   const firstPages = pagesBeforePuzzle.slice(0, pagesBeforePuzzle.findIndex(({ number }) => number === upToPage) + 1)
   const corePages = withCorePages ? corePagesOf(lesson) : []
   const laterCorePages = corePages.filter(({ pageId }) => !firstPages.some(({ id }) => id === pageId))
-  // A core page may have an introduction that makes up for the skipped pages before it. Nothing is skipped before one
-  // of `firstPages`, so those are selected by id alone.
-  const kept = [...firstPages.map(({ id }) => toSelectedPage(id)), ...laterCorePages]
+  // Show `firstPages` without introductions. The introduction of a core page makes up for the skipped pages before it,
+  // and no page is skipped among `firstPages`.
+  const firstPagesWithoutIntroductions = firstPages.map(({ id }) => toSelectedPage(id))
+  const kept = [...firstPagesWithoutIntroductions, ...laterCorePages]
   const skipsOnlyPuzzle = pagesBeforePuzzle.every(({ id }) => kept.some(({ pageId }) => pageId === id))
   if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
-  // Do not make this copy an excerpt. The learner reads every page but the puzzle, which should count as finishing the
-  // lesson, and reading an excerpt does not.
+  // Skip the puzzle without calling `excerptOf`, which would set `isExcerpt` and so prevent the lesson from being
+  // marked as finished. Set `isRenumbered`, so that the total in "page 3 of 9" does not include the puzzle.
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))
   return { ...lesson, pages, isRenumbered: true }
 }
@@ -80,10 +81,11 @@ const LESSON_RANGE = /^(\d{1,3})(?:-(\d{1,3}))?(c)?(?:p(\d{1,3}))?$/
 const EXERCISE = /^e(\d{1,3})$/
 
 /**
- * Parses a selection as `formatWorkshopSelection` writes it, such as the `1-3` of `fallacies:1-3`. Returns the
- * exercises and lessons that it names, each lesson showing only its selected pages.
+ * Returns the lessons and exercises of `course` that `selectionText` lists. The text is a dot-separated list:
+ * `1-3.4c.5p2.e1` means lessons 1 to 3, the core pages of lesson 4, lesson 5 up to page 2, and exercise 1.
  *
- * Throws ContentError if the selection does not match `course`. The error quotes `wholeArgument`, here `fallacies:1-3`.
+ * Throws ContentError if the list does not match `course`. In place of a file name, the error quotes `wholeArgument`,
+ * the command-line argument that contains the list, such as `fallacies:1-3`.
  */
 export const resolveWorkshopSelection = (
   selectionText: string,

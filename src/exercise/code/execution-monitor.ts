@@ -51,34 +51,37 @@ export interface InstrumentationHooks {
 }
 
 /**
- * Watches the learner's and the exercise's code through the hooks that were compiled into that code. It counts steps
- * (loop iterations and function calls), so that an endless loop is stopped at the same point on every computer. Once
- * `codeError` is set, all instrumented code is halted.
+ * Receives the calls from the hooks that compile.ts inserts into the learner's and the exercise's code. It has two
+ * jobs:
+ * - Stop endless loops. The monitor counts steps (loop iterations and function calls) rather than time, so a loop is
+ *   stopped at the same point on every computer. Once `codeError` is set, all instrumented code is halted.
+ * - Collect details that help to explain a run to the learner, such as the line that returned a reply.
  */
 export class ExecutionMonitor {
   codeError: CodeErrorInfo | null = null
   steps = 0
   /**
-   * For each object that a function in the watched code has returned, the line of its latest `return`. A replay uses it
-   * to show where a reply was made. Null unless the run is recorded for a replay.
+   * Maps an object to the line of the `return` statement that most recently returned the object. A replay uses this map
+   * to show which line produced a reply. Null unless the run is being recorded.
    */
   returnLineByObject: WeakMap<object, number> | null = null
   /**
-   * The likeliest bug among the errors that the solution has caught: the first ReferenceError or, failing that, the
-   * first TypeError.
+   * A ReferenceError or TypeError that the solution has caught during this run. If the run fails, the learner is shown
+   * this error, because a `catch` block may be hiding a bug such as a misspelt name.
    */
   swallowedError: Error | null = null
   /**
-   * The listener to which the `afterExpression` hook reports. It gets the line of each statement of the solution that
-   * may have changed a variable, such as `x = 1` or `const id = next++`.
+   * Called with the line number whenever the solution has executed a statement that may change a variable, such as
+   * `x = 1`. `InvariantMonitor` sets this callback to find the line that broke an invariant.
    */
   onStatement: ((line: number) => void) | null = null
   #stepLimit = 0
   /** The simulated second in which the latest event began. The watchdog gets a heartbeat whenever it advances. */
   #latestSimulatedSecond = 0
   /**
-   * The TypeErrors and ReferenceErrors that the solution has caught during this event, counted to detect endless
-   * retries.
+   * The TypeErrors and ReferenceErrors that the solution has caught while handling the current event. These errors
+   * usually come from bugs, which retrying cannot fix. A large number therefore suggests that a retry loop is hitting
+   * the same bug for ever.
    */
   readonly #caughtInEvent = new Set<Error>()
   /**
@@ -104,16 +107,15 @@ export class ExecutionMonitor {
 
   /**
    * Prepares for the code to handle one event. The event may take `MAX_STEPS_PER_EVENT` steps, or what is left of the
-   * run's budget if that is less. The budget grows with `elapsedPeriods`, the number of periods of ten simulated
-   * seconds that have begun.
+   * run's budget if that is less. The budget grows with every ten seconds of simulated time.
    */
-  startEvent(elapsedPeriods: number, nowMs: number): void {
-    // Whenever simulated time reaches a new second, tell the watchdog that the code is not hanging. Code that keeps
-    // time moving but does too much work is stopped by `#stepLimit`.
+  startEvent(tenSecondPeriodsBegun: number, nowMs: number): void {
+    // Send a heartbeat once per simulated second, so that the watchdog does not kill a long run that is still making
+    // progress.
     const second = Math.floor(nowMs / 1000)
     if (second > this.#latestSimulatedSecond) this.heartbeat()
     this.#latestSimulatedSecond = second
-    const runStepBudget = elapsedPeriods * STEP_ALLOWANCE_PER_TEN_SECONDS
+    const runStepBudget = tenSecondPeriodsBegun * STEP_ALLOWANCE_PER_TEN_SECONDS
     this.#stepLimit = Math.min(this.steps + MAX_STEPS_PER_EVENT, runStepBudget)
     this.#suspectLoop = null
     if (this.#caughtInEvent.size > 0) this.#caughtInEvent.clear()

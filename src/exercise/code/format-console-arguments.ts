@@ -4,19 +4,19 @@ import type { ExecutionMonitor } from './execution-monitor.ts'
 const OPTIONS = { customInspect: false }
 
 /**
- * Formats the arguments of `console.log` or `machine.show` without running any of the learner's code. If that code
- * would be needed, as when `%s` calls an object's own `toString`, the values go through `util.inspect` instead. A value
- * for which that fails too becomes `[object]`.
+ * Formats the arguments of `console.log` or `machine.show` without running any of the learner's code, such as a custom
+ * `toString`.
  *
- * The judge formats values only in the rerun that it records for the learner. A `toString` that throws or has side
- * effects would make that rerun differ from the judged run.
+ * Running that code is unsafe because the judge runs a scenario twice, and formats values only the second time, while
+ * recording. A `toString` that throws or has side effects would make the two runs differ.
  */
 export const formatConsoleArguments = (monitor: ExecutionMonitor, values: readonly unknown[]): string => {
-  const withoutStack = (value: unknown): unknown => (types.isNativeError(value) ? `${value}` : value)
+  const errorToNameAndMessage = (value: unknown): unknown => (types.isNativeError(value) ? `${value}` : value)
+  const formatted = monitor.withCodeBlocked(() => formatWithOptions(OPTIONS, ...values.map(errorToNameAndMessage)))
+  if (formatted !== undefined) return formatted
+  // Fall back to inspecting each value separately. Formatting has thrown, usually because it tried to call the
+  // learner's code, as `%s` does for an object with its own `toString`.
   const formatValue = (value: unknown): string =>
     typeof value === 'string' ? value : (monitor.withCodeBlocked(() => inspect(value, OPTIONS)) ?? '[object]')
-  return (
-    monitor.withCodeBlocked(() => formatWithOptions(OPTIONS, ...values.map(withoutStack))) ??
-    values.map(formatValue).join(' ')
-  )
+  return values.map(formatValue).join(' ')
 }

@@ -32,13 +32,13 @@ const createRealmIntrinsics = () => ({
   Promise,
   Error,
   parse: JSON.parse,
-  // The globals that a loaded file must not replace, as in `Map = null`. Strict code cannot assign to `eval` anyway,
-  // and a file sees only a stand-in for `globalThis`.
+  // List the globals that a loaded file must not overwrite, as in `Map = null`. Leave out `eval`, because strict mode
+  // already forbids assigning to it. Leave out `globalThis`, because each file gets its own object under that name.
   protectedGlobalNames: Object.freeze(
     Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name)),
   ),
-  // Wraps a function in one that belongs to the realm. When the wrapper is used as a promise callback, it goes into the
-  // realm's microtask queue, which `drain` runs, rather than into Node's queue.
+  // Wraps a function in a function that belongs to the realm. As a promise callback, the wrapper goes into the realm's
+  // microtask queue, which `Realm.drain` runs, rather than into Node's queue.
   wrapInRealm:
     <Values extends unknown[], Result>(action: (...values: Values) => Result) =>
     (...values: Values): Result =>
@@ -70,9 +70,9 @@ export class Realm {
   /** Undoes a run's assignments to built-in objects. */
   readonly restoreBuiltIns: () => void
   /**
-   * `DONT_CONTEXTIFY` gives the context an ordinary global object, so that assigning to an undeclared name always
-   * throws. With Node's default global object, such an assignment throws only the first few times, and then succeeds. A
-   * mistyped name would fail a few runs, and then become a variable that all machines share.
+   * The `node:vm` context. `DONT_CONTEXTIFY` makes an assignment to an undeclared variable throw every time, as strict
+   * mode requires. Without the flag, Node lets some of these assignments succeed, so a typo could create a global that
+   * all machines share.
    */
   readonly #context = createContext(constants.DONT_CONTEXTIFY, {
     microtaskMode: 'afterEvaluate',
@@ -130,17 +130,20 @@ export class Realm {
       return moduleExports !== undefined || Object.hasOwn(imports, name)
     })
     const filename = `exercise-file-${this.#files.push(file) - 1}`
-    // The wrapper redeclares every global with `const`, so that the loaded code cannot replace one by assigning to it.
     const names = this.intrinsics.protectedGlobalNames.join()
-    const wrapped = `(all => { const {${names}} = all; return [{${names}}, (__hooks, module, exports, require, globalThis, global) => function () {${code}\n}] })(this)`
+    // Wrap the file in a function, as CommonJS does. Keep `code` on the first line, to preserve its line numbers.
+    const moduleFactorySource = `(__hooks, module, exports, require, globalThis, global) => function () {${code}\n}`
+    // Redeclare every global as a `const` around the file, so that an assignment such as `Map = null` throws. The
+    // script evaluates to a pair: an object with the globals, and the module factory.
+    const script = `(all => { const {${names}} = all; return [{${names}}, ${moduleFactorySource}] })(this)`
     try {
-      const [globals, bind] = runInContext(wrapped, this.#context, { filename })
+      const [globals, moduleFactory] = runInContext(script, this.#context, { filename })
       const hooks: InstrumentationHooks = { ...this.monitor.hooksFor(file, isSolution), enterCatch: this.#onCaught }
       const require = (name: string): unknown => nodeModules.get(name) ?? lookup(imports, name)?.evaluate() ?? {}
       const evaluate = (): ModuleExports => {
         const module = { exports: {} }
         const moduleGlobal = Object.create(globals)
-        bind(hooks, module, module.exports, require, moduleGlobal, moduleGlobal)()
+        moduleFactory(hooks, module, module.exports, require, moduleGlobal, moduleGlobal)()
         return module.exports
       }
       return { file, evaluate }

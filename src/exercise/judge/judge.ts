@@ -19,8 +19,8 @@ export interface JudgeWorkers {
   start(): void
   stop(): void
   /**
-   * Tells the workers which run the judge has reached. They take only later runs, so that the judge seldom has to wait
-   * for them.
+   * Tells the workers the index of the run that the judge needs next. The judge goes through the runs in order, and
+   * executes many of them itself. The workers stay ahead of this index, so that their results are ready in time.
    */
   advanceTo(runIndex: number): void
   /**
@@ -68,8 +68,8 @@ const areWorkersWorthStarting = (runner: SolutionRunner, runsDone: number, total
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<JudgedRecording> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
-  // Shrinking uses `failure.scenario`, whose random faults have been replaced by fixed ones. The replacement can
-  // reorder events within a microsecond and hide the failure. In that case, record the original scenario.
+  // Fall back to the original scenario if the shrunk scenario does not break `rule`. This can happen because shrinking
+  // starts from an inexact copy of the failing run, in which simultaneous events may occur in a different order.
   return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
 }
 
@@ -122,11 +122,12 @@ const MAX_FAILURES_PER_RULE = 100
 const MAX_REPLAYS_PER_RULE = 3
 
 /**
- * Runs a solution through random scenarios in search of one that breaks a rule. Yields updates of the verdict: the
- * growing counts of runs, then a failing run as soon as one has been shrunk, and finally the status. After a failure,
- * the judge tries further runs, within a budget, to count how often each rule is broken.
+ * Runs a solution through random scenarios in search of a failure: a run that breaches at least one of the exercise's
+ * rules. Yields updates of the verdict: the growing counts of runs, then a failing run as soon as one has been shrunk,
+ * and finally the status. After a failure, the judge tries further runs, within a budget, to count how often each rule
+ * is broken.
  *
- * `workers` only make the search faster. They try upcoming runs on other cores, and the judge skips those that pass.
+ * The optional `workers` speed up the search by trying runs in parallel. They never change the verdict.
  */
 export async function* judgeSolution(
   runner: SolutionRunner,
@@ -150,9 +151,10 @@ export async function* judgeSolution(
       if (failures.length > 0) workers?.stop()
       else if (areWorkersWorthStarting(runner, runCount, runs)) workers?.start()
       workers?.advanceTo(runCount)
-      const costOfSkippedRun = await workers?.costOfPassingRun(runCount)
-      if (costOfSkippedRun) {
-        runner.totalCostInEvents += costOfSkippedRun
+      const costInEvents = await workers?.costOfPassingRun(runCount)
+      const hasPassedInWorker = typeof costInEvents === 'number'
+      if (hasPassedInWorker) {
+        runner.totalCostInEvents += costInEvents
         runCount++
       } else {
         const scenario = runner.generateScenario(seed, runCount)

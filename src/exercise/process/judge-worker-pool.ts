@@ -61,11 +61,13 @@ export class JudgeWorkerPool implements JudgeWorkers {
   }
 
   /**
-   * Picks a worker's next run, far enough ahead that the result should be ready when the judge gets there. An equal
-   * share of the runs is left for the judge to execute itself.
+   * Returns the index of the next run to give to a worker. The judge goes through the runs in order, so the index is at
+   * least `MIN_RUNS_AHEAD` beyond the judge's current run. That gives the worker time to finish before the judge needs
+   * the result.
    */
   #assignNextRun(): number {
     this.#lastAssignedIndex = Math.max(this.#lastAssignedIndex + 1, this.#judgeRunIndex + MIN_RUNS_AHEAD)
+    // Leave an equal share of the runs for the judge to execute itself: with three workers, every fourth run.
     if (this.#lastAssignedIndex % (this.#count + 1) === 0) this.#lastAssignedIndex++
     return this.#lastAssignedIndex
   }

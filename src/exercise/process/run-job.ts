@@ -58,29 +58,31 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
     const spawnOptions = { env, signal, killSignal: 'SIGKILL', windowsHide: true } as const
     const child = spawn(process.execPath, [...HEAP_FLAGS, program], spawnOptions)
     let report: JudgeJobReport = PENDING_VERDICT
-    let errors = ''
+    // The child's stderr and any errors from spawning or writing to the child. Used to explain why the child died.
+    let errorText = ''
     const apply = (change: Partial<JudgeJobReport>): void => {
       if (signal?.aborted || report.status !== 'judging') return
       report = { ...report, ...change }
       onChange?.(report)
     }
-    const collect = (error: unknown): void => {
-      errors += error
+    const appendToErrorText = (error: unknown): void => {
+      errorText += error
     }
     createInterface({ input: child.stdout }).on('line', line => {
-      // Ignore the watchdog's error once a `machine.inspect` callback has run, because the callback may be what hung.
-      // The `close` handler then retries the job without the callbacks.
+      // Ignore the watchdog's error if the child has started to call the learner's `machine.inspect` callbacks. The
+      // error may come from a callback rather than from the solution, so the `close` handler below retries the job
+      // without the callbacks.
       if (!(isFromWatchdog(line) && report.hasBegunInspecting)) apply(parseUpdate(line))
     })
-    child.stderr.on('data', collect)
-    child.stdin.on('error', collect).end(JSON.stringify(job))
-    child.on('error', collect).on('close', (code, killedBy) => {
+    child.stderr.on('data', appendToErrorText)
+    child.stdin.on('error', appendToErrorText).end(JSON.stringify(job))
+    child.on('error', appendToErrorText).on('close', (code, killedBy) => {
       // A `machine.inspect` callback may have killed the child. Those callbacks are only for display and must not
       // affect the verdict, so retry without them.
       if (report.hasBegunInspecting && report.status === 'judging' && !signal?.aborted)
         return resolve(runJudgeJob({ ...job, skipsInspect: true }, options))
-      const isOutOfMemory = /^(FATAL ERROR|# Fatal).*(memory|invalid (size|array length))/im.test(errors)
-      const reason = sanitizeAndTruncate(/^\w*Error\b.*/m.exec(errors)?.[0] ?? `${killedBy ?? code}`)
+      const isOutOfMemory = /^(FATAL ERROR|# Fatal).*(memory|invalid (size|array length))/im.test(errorText)
+      const reason = sanitizeAndTruncate(/^\w*Error\b.*/m.exec(errorText)?.[0] ?? `${killedBy ?? code}`)
       const text = isOutOfMemory ? OUT_OF_MEMORY_MESSAGE : `The judge stopped without a verdict (${reason}); try again.`
       apply({
         status: isOutOfMemory ? 'failed' : 'unusable',

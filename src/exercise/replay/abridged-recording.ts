@@ -52,23 +52,23 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries)
  * The bodies of the packets in `entries`. There may not be room to keep all of them whole, so the packets in the run's
  * `summary` are served first, and newer packets before older ones.
  */
-const bodiesOf = (
+const packetBodiesOf = (
   entries: readonly RunLogEntry[],
   summary: SummaryEntries,
   narrator: ExerciseNarrator,
 ): ReadonlyMap<ExercisePacket | null, RecordedPacketBody> => {
   const newestFirst = [...entries].reverse()
   const entriesByPriority = [...newestFirst.filter(entry => summary.has(entry)), ...newestFirst]
-  const bodies = new Map<ExercisePacket | null, RecordedPacketBody>()
+  const packetBodies = new Map<ExercisePacket | null, RecordedPacketBody>()
   let room = BODY_LIMITS.totalChars
   for (const { packet } of entriesByPriority) {
-    if (packet === null || bodies.has(packet)) continue
+    if (packet === null || packetBodies.has(packet)) continue
     const { length: fullLength } = packet.json
     const json = fullLength <= room ? packet.json : packet.json.slice(0, BODY_LIMITS.truncatedChars)
     if (fullLength <= room) room -= fullLength
-    bodies.set(packet, { title: sanitizeAndTruncate(narrator.describePacket(packet)), json, fullLength })
+    packetBodies.set(packet, { title: sanitizeAndTruncate(narrator.describePacket(packet)), json, fullLength })
   }
-  return bodies
+  return packetBodies
 }
 
 const flightOf = (
@@ -91,10 +91,9 @@ export const REPLAY_STEP_DEFAULTS = {
 } as const
 
 /**
- * Turns the full log of a run into a recording of bounded size. If the log is too long, routine entries such as
- * background traffic are dropped first. The result has:
- * - `steps`: the story, with a step for each kept entry that has text, and a `gap` where entries were dropped. The
- *   steps that belong to the summary, the short form of the story, also have a `summaryText`.
+ * Turns the full log of a run into the recording that the replay screen plays. A log with more than `MAX_ENTRIES`
+ * entries is abridged, by dropping the least important entries. The result has:
+ * - `steps`: the sentences of the story, with a `gap` step wherever sentences were dropped
  * - `messages`: the flights of packets, for the map to draw
  * - `clusterStates`: the state of the machines and links after each change
  */
@@ -105,15 +104,17 @@ export const buildAbridgedRecording = (
   const summary = summariseRunLog(entries)
   const kept = selectEntries(entries, summary)
   const keptEntries = entries.filter(entry => kept.has(entry))
-  const bodies = bodiesOf(keptEntries, summary, narrator)
+  const packetBodies = packetBodiesOf(keptEntries, summary, narrator)
   const summaryPackets = new Set(keptEntries.filter(entry => summary.has(entry)).map(({ packet }) => packet))
   const [steps, messages, clusterStates]: [ReplayStep[], RecordedPacketFlight[], RecordedClusterState[]] = [[], [], []]
   let skipped = 0
   let latestState: RunLogEntry['clusterState'] | null = null
   for (const entry of entries) {
     const { atUs, kind, line, machine, packet, latenciesMs = [], arrowKind, clusterState } = entry
+    // Keep the flight of a packet that the summary mentions, even if the entry that sends the packet was dropped.
     if (packet !== null && (kept.has(entry) || summaryPackets.has(packet))) {
-      const isHiddenInSummary = !summaryPackets.has(packet) && !summaryPackets.has(packet.call ?? packet)
+      const isReplyToSummaryPacket = packet.call !== null && summaryPackets.has(packet.call)
+      const isHiddenInSummary = !summaryPackets.has(packet) && !isReplyToSummaryPacket
       messages.push(...latenciesMs.map(ms => flightOf(packet, ms, isHiddenInSummary)))
     }
     // The first entry is used even if it is not in `kept`, because it gives the recording its initial state.
@@ -130,7 +131,7 @@ export const buildAbridgedRecording = (
       const summaryText = summary.has(entry) ? sanitizeAndTruncate(sentence, MAX_SUMMARY_SENTENCE_LENGTH) : null
       const latencyMs = arrowKind === 'lost' ? null : (latenciesMs[0] ?? atUs / 1000 - (packet?.atMs ?? 0))
       const arrow = packet && arrowKind ? flightOf(packet, latencyMs, false) : null
-      steps.push({ atUs, kind, text, summaryText, line, machine, arrow, messageBody: bodies.get(packet) ?? null })
+      steps.push({ atUs, kind, text, summaryText, line, machine, arrow, messageBody: packetBodies.get(packet) ?? null })
     }
     if (clusterState !== latestState) clusterStates.push({ ...clusterState, atUs, stepCount: steps.length })
     latestState = clusterState

@@ -1,4 +1,4 @@
-/** Enough stack frames for the solution's handler and a few helpers, plus those of netsplit's own code. */
+/** Enough stack frames for the solution's handler and a few wrapper functions, plus those of netsplit's own code. */
 const MAX_FRAMES = 12
 
 /**
@@ -15,22 +15,28 @@ const linesOnStack = (): readonly number[] => {
 }
 
 /**
- * Finds the line of the solution that made the current call to the `machine` API, such as `machine.send`, so that the
+ * Finds the line of the learner's solution that is responsible for the current call to the `machine` API, so that the
  * story can cite that line.
  *
- * The most useful line is the one that spells out the message type or disk key (`typeOrKey`). If the solution sends
- * through a helper, as in `retry('charge')`, that call says more than the `machine.send` inside `retry`.
+ * For example, suppose that line 20 calls the learner's own function `retry('charge')`, which calls `machine.send` on
+ * line 5. The finder returns line 20, because that line names the message type.
  */
 export class CallerLineFinder {
   readonly #lines: readonly string[]
   /**
-   * The line from which a helper was last called, such as that of `retry('charge')`. The key is made of the arguments
-   * of `find` and the line inside the helper.
+   * The line that most recently called each of the learner's wrapper functions, such as the line `retry('charge')`.
+   * `find` falls back on this line when an `await` inside the wrapper has removed the caller from the stack.
    */
-  readonly #lastCallerOfHelper = new Map<string, number>()
-  /** A cache for `#onlyLineWith`. */
+  readonly #lastCallerOfWrapper = new Map<string, number>()
+  /**
+   * For each message type or disk key looked up so far, the single source line that contains it in quotes. Null if
+   * several lines contain it, or none.
+   */
   readonly #onlyLineByTypeOrKey = new Map<string, number | null>()
-  /** Results of `find` that are safe to reuse without reading the stack. The key is made of the arguments of `find`. */
+  /**
+   * Cached results of `find`. A result is cached only if the message type or disk key appears in quotes on just one
+   * source line, because later calls are then expected to come from the same line.
+   */
   readonly #cachedLines = new Map<string, number>()
 
   constructor(source: string) {
@@ -38,13 +44,11 @@ export class CallerLineFinder {
   }
 
   /**
-   * Returns the first of these that exists:
-   * - the innermost line on the stack that has `typeOrKey`, a message type or a disk key, as a string literal
-   * - the line that an earlier call from the same helper found in that way
-   * - the innermost line on the stack
+   * Returns the source line to cite for the current `machine` API call. Prefers the innermost line on the stack that
+   * contains `typeOrKey` in quotes. If no such line is known, returns the innermost line.
    *
-   * `activityId` identifies the machine and the request that it is working on. Only earlier calls with the same id
-   * count, because another request may reach the helper from another line.
+   * `typeOrKey` is the type of the message being sent, or the disk key being accessed. `activityId` identifies the
+   * machine and the request that it is working on, so that a line remembered for one request is not cited for another.
    */
   find(typeOrKey: string | undefined, activityId: string): number | null {
     // Without this cache, recording a long run with many messages would spend a third of its time on stack traces.
@@ -55,15 +59,17 @@ export class CallerLineFinder {
     if (typeOrKey === undefined || innermost === null) return innermost
     const caller = lines.find(line => this.#mentions(line, typeOrKey))
     if (caller === innermost) {
-      // If no other line has the literal, later calls would find this line too.
+      // Cache the result if no other source line contains `typeOrKey` in quotes, because later calls would find the
+      // same line.
       if (caller === this.#onlyLineWith(typeOrKey)) this.#cachedLines.set(`${activityId} ${typeOrKey}`, caller)
       return caller
     }
-    // The innermost line lacks the literal, so it is in a helper, such as a retry loop. After an `await`, the helper's
-    // caller may be gone from the stack. It is then most likely the caller that was seen at the previous attempt.
+    // Cite the caller of the learner's wrapper function, such as the line `retry('charge')`. We assume a wrapper
+    // because the innermost line does not spell out `typeOrKey`. Remember the caller for later calls, because an
+    // `await` inside the wrapper may remove the caller from the stack.
     const key = `${activityId} ${typeOrKey} ${innermost}`
-    if (caller !== undefined) this.#lastCallerOfHelper.set(key, caller)
-    return this.#lastCallerOfHelper.get(key) ?? innermost
+    if (caller !== undefined) this.#lastCallerOfWrapper.set(key, caller)
+    return this.#lastCallerOfWrapper.get(key) ?? innermost
   }
 
   /** The one line of the solution that has `typeOrKey` as a string literal. Null if several lines have it, or none. */

@@ -1,11 +1,10 @@
 import type { RunLogEntry } from './run-log-entry.ts'
 
 /**
- * Narrows a run's summary to what explains a broken rule, by marking all other log entries as `background`.
- *
- * `relevantTypes` names the types of request and of `world.note` that matter for that rule. Their entries stay, and if
- * it is undefined, those of every type stay. Faults stay too, but not each message that a cut link or a crashed machine
- * then loses.
+ * Marks the log entries that do not help to explain a broken rule as `background`, which hides them from the run's
+ * summary. Two kinds of entry are relevant, and stay unchanged:
+ * - requests and notes whose type is in `relevantTypes`, or all requests and notes if `relevantTypes` is undefined;
+ * - faults, except for messages lost at a cut link or a crashed machine.
  */
 export const demoteIrrelevantEntries = (
   entries: readonly RunLogEntry[],
@@ -13,10 +12,10 @@ export const demoteIrrelevantEntries = (
 ): readonly RunLogEntry[] =>
   entries.map(entry => {
     const { requestOrNoteType, kind, faultGroup } = entry
-    const isRelevant =
-      requestOrNoteType === undefined
-        ? kind === 'fault' && faultGroup?.cause !== 'unreachable-receiver'
-        : (relevantTypes?.includes(requestOrNoteType) ?? true)
+    const isRelevantRequestOrNote =
+      requestOrNoteType !== undefined && (relevantTypes?.includes(requestOrNoteType) ?? true)
+    const isRelevantFault = kind === 'fault' && faultGroup?.cause !== 'unreachable-receiver'
+    if (isRelevantRequestOrNote || isRelevantFault) return entry
     // Clear `faultGroup` too, or the summary would still count the entry in a sentence such as "12 messages are lost".
-    return isRelevant ? entry : { ...entry, importance: 'background', faultGroup: undefined }
+    return { ...entry, importance: 'background', faultGroup: undefined }
   })

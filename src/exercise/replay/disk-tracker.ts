@@ -44,15 +44,16 @@ export class DiskTracker {
     return this.#unsynced.size > 0
   }
 
-  /** Finds out which unsynced keys the simulator has made durable by now, and marks them as synced. */
+  /** Marks each unsynced key as synced if its value has become durable on the simulated disk. */
   refreshUnsynced(): void {
+    // Store each value again, because `#put` compares the value with the durable value and updates `#unsynced`.
     for (const key of [...this.#unsynced]) this.#put(key, this.#values.get(key))
   }
 
-  /** Reverts the tracker's copy of each unsynced key to its durable value, and returns those keys. */
+  /** Records a crash: reverts each unsynced key to its durable value, and returns the keys whose writes were lost. */
   recordCrash(): readonly string[] {
-    // A disk can finish a sync while its machine is paused. The machine has not heard of it then, and nor has the
-    // tracker.
+    // Refresh first, because the tracker is not notified of a sync that finishes while the machine is paused. Otherwise
+    // keys that are already durable would be reported as lost.
     this.refreshUnsynced()
     const keys = [...this.#unsynced]
     for (const key of keys)

@@ -64,14 +64,13 @@ export const formatValueSnapshotToFit = (value: unknown, maxLength: number): str
   if (!isContainerValue(value)) return truncated
   const [open, items, close] = bracketsAndItemsOf(value, { shortensUuids: true })
   const isRecord = containerKindOf(value) === 'object'
-  // Each of the three forms below shows more than the one before, and replaces it if it fits. The first is a bare
-  // count, or the text cut off.
+  // Start with the least informative form: a count such as `[9 items]`, or the truncated text.
   let best = isRecord || items.length === 1 ? truncated : `${open}${items.length} items${close}`
-  // The second is an array's last item, itself shortened.
+  // For an array, prefer to show the last item, shortened to fit.
   const prefix = open + (items.length > 1 ? `${items.length - 1} more, ` : '')
   if (Array.isArray(value) && maxLength - prefix.length > MIN_ITEM_LENGTH)
     best = prefix + formatValueSnapshotToFit(value.at(-1), maxLength - prefix.length - 1) + close
-  // The third is as many whole items as fit.
+  // If whole items fit, show as many as possible, with a count of the rest: `[7 more, a, b]`.
   for (let count = 1; count < items.length; count++) {
     const more = `${items.length - count} more`
     const text =

@@ -2,9 +2,11 @@ import type { ExercisePacket } from '../run/packet.ts'
 import type { RecordedClusterState, ReplayStep } from '../run/recording.ts'
 
 /**
- * Marks the log entries of similar message faults, so that the run's summary can tell them in one sentence, such as "12
- * messages are delayed". Entries form a group by sharing one tag object. Equal fields are not enough, because the
- * delays in a later part of the run get a sentence of their own.
+ * Identifies a group of message faults that the run's summary merges into one sentence, such as "12 messages are
+ * delayed".
+ *
+ * Tags are compared by reference. For example, `TrafficClassifier` creates a new tag after a crash, so that the delays
+ * before and after the crash are counted separately.
  */
 export interface FaultGroupTag {
   /** What happens to the messages, such as "are delayed". */
@@ -19,12 +21,12 @@ export interface FaultGroupTag {
  */
 export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' | 'machine'> {
   /**
-   * How much the entry matters to the run's summary, from most to least:
-   * - `scenario`: one of the scenario's requests, or a fault such as a crash or a cut link. It is always shown.
-   * - `main`: shown, but replaced by a count if it repeats.
-   * - `peer-message`: a message between the solution's machines. It is shown only if the run has no changes of
-   *   variables to show, which tell the same story better.
-   * - `background`: left out.
+   * Decides whether the run's summary shows the entry:
+   * - `scenario`: one of the scenario's requests, or a fault such as a crash or a cut link. Always shown.
+   * - `main`: the default, such as a disk write or a timeout. Shown, but repeats are replaced by a count.
+   * - `peer-message`: a message between two machines that run the learner's code. Shown only if the summary has no
+   *   variable updates, such as "n1 gets n2's gossip: term = 2".
+   * - `background`: routine activity, such as a repeated heartbeat. Never shown.
    */
   readonly importance: 'scenario' | 'main' | 'peer-message' | 'background'
   /**

@@ -12,11 +12,14 @@ const MAX_STRING_LENGTH = 300
 const MAX_VARIABLES = 30
 /**
  * How many values, nested ones included, are copied from one variable. The `reduced` limit applies once the run's
- * snapshots have used up `MAX_TOTAL_BYTES`.
+ * snapshots have used up `SOFT_LIMIT_TOTAL_BYTES`.
  */
 const MAX_VALUES = { normal: 5000, reduced: 50 }
-/** The approximate memory budget for all copies that one `Snapshotter` makes. Beyond it, each copy is much smaller. */
-const MAX_TOTAL_BYTES = 10e6
+/**
+ * A soft limit on the total size of the snapshots that one `Snapshotter` takes. Once the limit is reached, each further
+ * snapshot is truncated to `MAX_VALUES.reduced` values.
+ */
+const SOFT_LIMIT_TOTAL_BYTES = 10e6
 
 type Pair = readonly [unknown, unknown]
 
@@ -55,8 +58,11 @@ const BUILDERS: Readonly<Record<ContainerKind, (pairs: readonly Pair[]) => objec
 }
 
 /**
- * Creates a placeholder for a value that cannot be copied, such as a function. `previous` is what the last snapshot had
- * in the same place. It is reused if it has the same text, because snapshots are compared by reference.
+ * Returns a placeholder for a value that cannot be copied, such as a function. A placeholder is a boxed `String`, so
+ * that it cannot be mistaken for a real string.
+ *
+ * If the last snapshot had an equal placeholder in the same place (`previous`), returns `previous`. A new object would
+ * look like a change, because snapshots are compared by reference.
  */
 const toPlaceholder = (text: string, previous: unknown): unknown =>
   isPlaceholder(previous) && `${previous}` === text ? previous : Object(text)
@@ -101,7 +107,7 @@ export class Snapshotter {
 
   /** Makes a deep copy of `value`, truncated if too large. It reuses the unchanged parts of the snapshot `before`. */
   take(value: unknown, before: unknown): unknown {
-    this.#valuesLeft = this.#bytesCopied < MAX_TOTAL_BYTES ? MAX_VALUES.normal : MAX_VALUES.reduced
+    this.#valuesLeft = this.#bytesCopied < SOFT_LIMIT_TOTAL_BYTES ? MAX_VALUES.normal : MAX_VALUES.reduced
     return this.#copy(value, before, [])
   }
 

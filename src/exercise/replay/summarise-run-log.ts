@@ -6,8 +6,11 @@ import { type FaultGroupTag, type RunLogEntry, textOfRunLogEntry } from './run-l
 
 /** The summary replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
-/** The fewest failures, such as timeouts, in a retry loop of `MIN_REPEATS` attempts. The last attempt may succeed. */
-const MIN_REPEATED_FAILURES = MIN_REPEATS - 1
+/**
+ * An outcome of a retry loop, such as a timeout, counts as routine if it occurs at least this often. This is one less
+ * than `MIN_REPEATS`, because a loop of four attempts that finally succeeds has only three timeouts.
+ */
+const MIN_ROUTINE_OUTCOMES = MIN_REPEATS - 1
 /** If at least this many faults share a `FaultGroupTag`, the summary merges them into one sentence. */
 const MIN_GROUPED_FAULTS = 3
 
@@ -17,11 +20,13 @@ const MIN_GROUPED_FAULTS = 3
  */
 export type SummaryEntries = Map<RunLogEntry, { readonly mergedText?: string }>
 
-/** The packet that began the exchange that an entry is about: for a reply its call, and otherwise the packet itself. */
-const initiatingPacketOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
+/** Returns the packet that an entry is about or, if that packet is a reply, the request that the reply answers. */
+const requestPacketOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
 
-const sendsInitiatingPacket = ({ packet, latenciesMs }: RunLogEntry): boolean =>
+const sendsRequestPacket = ({ packet, latenciesMs }: RunLogEntry): boolean =>
   latenciesMs !== undefined && packet?.call === null
+
+const isVisibleVariableUpdate = ({ kind, text }: RunLogEntry): boolean => kind === 'change' && text !== null
 
 const describeRepeats = (repeats: readonly RunLogEntry[]): string => {
   const [first] = repeats as [RunLogEntry]
@@ -35,23 +40,22 @@ const describeRepeats = (repeats: readonly RunLogEntry[]): string => {
 }
 
 /**
- * Adds one segment of the log to the summary. If `MIN_REPEATS` or more of its entries share a `repeatKey`, the first
- * and the last are kept, and a count replaces the rest.
+ * Adds the entries of `segment` to `summary`, and collapses repeats. For example, seven attempts at the same call
+ * become the first attempt, "5 more times" and the last attempt.
  *
- * A segment runs from one of the scenario's requests or faults to the next, so a count never reaches across a crash,
- * for example.
+ * A segment is the part of the log between two of the scenario's requests or faults, so a count never spans a crash.
  */
 const addSegment = (segment: readonly RunLogEntry[], summary: SummaryEntries): void => {
-  const groups = [...groupBy(segment, ({ repeatKey }) => repeatKey).values()]
-  const retries = groups.filter(group => group.length >= MIN_REPEATS && sendsInitiatingPacket(group[0]!))
-  const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(initiatingPacketOf)))
-  for (const group of groups) {
-    // A count such as "5 more times" replaces the middle attempts of a retry loop, so hide what became of those
-    // attempts too, such as their timeouts. A group too small to be the loop's routine failures stays whole.
-    const visible =
-      group.length < MIN_REPEATED_FAILURES
-        ? group
-        : group.filter(entry => sendsInitiatingPacket(entry) || !summarisedAttempts.has(initiatingPacketOf(entry)))
+  const groupsOfSimilarEntries = [...groupBy(segment, ({ repeatKey }) => repeatKey).values()]
+  const retries = groupsOfSimilarEntries.filter(group => group.length >= MIN_REPEATS && sendsRequestPacket(group[0]!))
+  const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(requestPacketOf)))
+  for (const group of groupsOfSimilarEntries) {
+    // Hide the routine outcomes, such as timeouts, of the retries that the summary replaces with "5 more times". Keep a
+    // rare outcome, such as a single error reply among the timeouts.
+    const isRare = group.length < MIN_ROUTINE_OUTCOMES
+    const visible = isRare
+      ? group
+      : group.filter(entry => sendsRequestPacket(entry) || !summarisedAttempts.has(requestPacketOf(entry)))
     const repeats = visible.length < MIN_REPEATS ? [] : visible.slice(1, -1)
     for (const entry of repeats.length === 0 ? visible : [visible[0]!, visible.at(-1)!]) summary.set(entry, {})
     if (repeats.length > 0) summary.set(repeats[0]!, { mergedText: describeRepeats(repeats) })
@@ -64,9 +68,9 @@ const addSegment = (segment: readonly RunLogEntry[], summary: SummaryEntries): v
  */
 export const summariseRunLog = (entries: readonly RunLogEntry[]): SummaryEntries => {
   const summary: SummaryEntries = new Map()
-  // A change of variables names the message that caused it: "n1 gets n2's gossip: term = 2". So the messages between
-  // the solution's machines need rows of their own only if the run has no such changes.
-  const showsPeerMessages = entries.every(({ kind, text }) => kind !== 'change' || text === null)
+  // Hide all messages between the learner's machines if the log reports any variable update. An update already names
+  // the message that caused it, as in "n1 gets n2's gossip: term = 2". Messages that update no variable are hidden too.
+  const hidesPeerMessages = entries.some(isVisibleVariableUpdate)
   const summarisedGroups = new Set<FaultGroupTag | undefined>()
   for (const [faultGroup, faults] of groupBy(entries, entry => entry.faultGroup)) {
     if (faultGroup === undefined || faults.length < MIN_GROUPED_FAULTS) continue
@@ -88,7 +92,7 @@ export const summariseRunLog = (entries: readonly RunLogEntry[]): SummaryEntries
     } else if (
       text !== null &&
       !summarisedGroups.has(faultGroup) &&
-      (importance === 'main' || (importance === 'peer-message' && showsPeerMessages))
+      (importance === 'main' || (importance === 'peer-message' && !hidesPeerMessages))
     )
       segment.push(entry)
   }

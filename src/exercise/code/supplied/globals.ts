@@ -1,6 +1,9 @@
 import type { RealmHost } from './realm-host.ts'
 
-/** Gives the realm timers, `Date` and `performance.now` that follow the running machine's simulated clocks. */
+/**
+ * Installs simulated versions of `setTimeout`, the other timer functions, `Date` and `performance.now` in the `node:vm`
+ * context that runs the learner's code. They follow the clocks of whichever simulated machine is running.
+ */
 export const installSimulatedTime = ({ currentRuntime, define }: RealmHost): void => {
   const createTimerFunction =
     (repeats: boolean) =>
