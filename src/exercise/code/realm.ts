@@ -135,7 +135,7 @@ export class Realm {
     const moduleFactorySource = `(__hooks, module, exports, require, globalThis, global) => function () {${code}\n}`
     // Redeclare every global as a `const` around the file, so that an assignment such as `Map = null` throws. The
     // script evaluates to a pair: an object with the globals, and the module factory.
-    const script = `(all => { const {${names}} = all; return [{${names}}, ${moduleFactorySource}] })(this)`
+    const script = `(() => { const {${names}} = this; return [{${names}}, ${moduleFactorySource}] })()`
     try {
       const [globals, moduleFactory] = runInContext(script, this.#context, { filename })
       const hooks: InstrumentationHooks = { ...this.monitor.hooksFor(file, isSolution), enterCatch: this.#onCaught }
