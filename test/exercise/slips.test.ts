@@ -48,6 +48,7 @@ it.each([
   ['while (true) try { for (;;); } catch {}', 1, 'endless loop'],
   ['while (true) try { await machine.cal() } catch {}', 1, 'machine.cal is not a function'],
   ['while (true) try { amounts } catch (error) {}', 1, 'amounts is not defined'],
+  ['all.length', 1, 'all is not defined'],
   ['await machine.call(‘bank’)', 2, 'curly quotes'],
   ["await machine.call('bank’)", 2, 'curly quotes'],
   ['\u200bawait order', 2, 'invisible character (U+200B) in column 5'],

@@ -1,4 +1,4 @@
-import { plainText, takeColumns } from '../line.ts'
+import { line, plainText, truncateLine } from '../line.ts'
 import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { wrapText } from '../wrap-text.ts'
@@ -14,7 +14,7 @@ import { cardTextWidth } from './place-cards.ts'
  */
 const fitCardLines = (lines: readonly string[], { width, height }: CellBox, { glyph }: Theme): readonly string[] => {
   const room = width - 2
-  const fitting = lines.filter(line => stringWidth(line) <= room).slice(0, height - 2)
+  const fitting = lines.filter(text => stringWidth(text) <= room).slice(0, height - 2)
   if (fitting.length > 0) return fitting
   const [first = ''] = lines
   // Shorten a text such as `queue 12345` to its number, because `queue 12…` would read as a different number.
@@ -99,12 +99,14 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox
   canvas.text(x + 2, y, mark, card.letter === null ? style : 'key')
   // If there is no room for a zone's frame, each of its cards shows the zone's name instead.
   const zone = view.zones?.find(({ nodes }) => nodes.includes(card.id))
-  if (zone && !placement.frames.some(({ label }) => label === zone.label))
-    drawMapText(context, { x: x + 1, y: y + box.height - 1 }, takeColumns(zone.label, box.width - 2), 'plain')
+  if (zone && !placement.frames.some(({ label }) => label === zone.label)) {
+    const zoneName = plainText(truncateLine(line(zone.label), box.width - 2, theme))
+    drawMapText(context, { x: x + 1, y: y + box.height - 1 }, zoneName, 'plain')
+  }
   const textStyle: Style =
     card.fault === 'down' || view.dimmedIds?.includes(card.id) ? 'dim' : card.hasJustChanged ? 'fresh' : 'plain'
-  for (const [row, line] of fitCardLines(card.lines, box, theme).entries())
-    drawMapText(context, { x: x + (stringWidth(line) > cardTextWidth(box) ? 1 : 2), y: y + 1 + row }, line, textStyle)
+  for (const [row, text] of fitCardLines(card.lines, box, theme).entries())
+    drawMapText(context, { x: x + (stringWidth(text) > cardTextWidth(box) ? 1 : 2), y: y + 1 + row }, text, textStyle)
 }
 
 /** Draws a client's name and status text on the map. `statusAt` is undefined if there is no room for the status. */

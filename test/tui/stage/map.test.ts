@@ -172,6 +172,8 @@ describe('zones', () => {
 
   test('are named on their cards if a frame would enclose a stranger', () => {
     expect(textOf(viewOf(mesh(3, { map: ['n1 n2 n3'], zones: { East: ['n1', 'n3'] } })))).toMatch(/╰East.*╰─.*╰East/)
+    const longName = mesh(3, { map: ['n1 n2 n3'], zones: { 'behind the firewall': ['n1', 'n3'] } })
+    expect(textOf(viewOf(longName))).toMatch(/╰behind[ a-z]*…/)
   })
 
   test('leave run codes alone', () => {
