@@ -1,23 +1,37 @@
 // Texts that a protocol writes and another layer recognises. They appear in traces and labs, so they must not change.
 
-/** The texts of the notes (`Outbox.note`) that code outside the protocols reads. */
+/**
+ * The texts of the notes that a protocol adds to the trace (`Outbox.note`) and that other code looks for. Each text
+ * says what happened at the node that wrote the note.
+ */
 export const NOTE_TEXTS = {
+  /** The node applied a write to its copy of the data. */
   applied: 'applied',
+  /** The node undid a write that it had applied. */
   rolledBack: 'rolled back',
   /** A failure detector now believes that a node is down. */
   suspect: 'suspect',
   /** A failure detector now believes that a node is up. */
   trust: 'trust',
+  /** The node reached a decision, such as commit or abort. */
   decided: 'decided',
+  /** A candidate in an election received a vote. */
   getsVote: 'gets a vote',
+  /** The node refused to vote for a candidate. */
   refusesVote: 'refuses a vote',
+  /** The node won an election. */
   becomesLeader: 'becomes leader',
-  /** A merchant on a blockchain hands over the goods for a confirmed payment. */
+  /** A merchant on a blockchain handed over the goods for a confirmed payment. */
   delivers: 'delivers',
+  /** A server stopped waiting for the nodes that it had called on a client's behalf. */
   gaveUp: 'gave up',
+  /** A server received a reply that it was no longer waiting for. */
   lateAnswer: 'late answer',
+  /** A service retried a call to another service. */
   asksAgain: 'asks again',
+  /** A server dropped a request because its work queue was full. */
   queueFull: 'queue full',
+  /** A server received a request that it had already executed, and did not execute the request again. */
   duplicateRecognised: 'duplicate recognised',
 } as const
 

@@ -9,10 +9,11 @@ export interface MessageRecord {
   readonly from: NodeId
   readonly to: NodeId
   readonly info: MessageInfo
+  /** The simulated time at which the message was sent. */
   readonly sentUs: number
   /**
-   * The `TraceEvent.index` of the event that sent the message. It is not a time. The field cannot be renamed, because
-   * traces are exported as they are, and users' scripts may read it.
+   * The position in the trace (`TraceEvent.index`) of the event that sent the message. The name is part of the exported
+   * trace format.
    */
   readonly sentAt: number
 }
@@ -44,11 +45,11 @@ export type LossReason =
  */
 export type TraceCause =
   | { readonly type: 'start'; readonly node: NodeId; readonly restarted: boolean; readonly diskKept: boolean }
-  /** The node handles the message, either on arrival or after it waited in the inbox of a paused or busy node. */
+  /** The node handles a message. This is the only event for a message that is handled as soon as it arrives. */
   | { readonly type: 'deliver'; readonly node: NodeId; readonly message: MessageRecord }
   /**
-   * The message reached its receiver but was not handled. Either it waits in the inbox of a paused or busy node, or the
-   * event has a `lost` effect, for example because the node is down.
+   * A message reaches a node that cannot handle it now. If the node is paused or busy, the message waits in the inbox
+   * for a later `deliver` event. If the node is down or drops the message, this event has a `lost` effect.
    */
   | { readonly type: 'arrive'; readonly node: NodeId; readonly message: MessageRecord }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }

@@ -60,8 +60,8 @@ const PROTOCOL_ROLES = [
 ] as const
 
 /**
- * The states that some protocols report in `NodeView.role`, in place of a role such as `leader`. They are unrelated to
- * whether a node is up, paused or down. A lab can select nodes by them, as it can by role.
+ * Protocol-specific states that a node can report in `NodeView.role`, in place of a role such as `leader`. They are
+ * listed here so that a lab's commands can select the nodes in a state, as in `crash(ready)`.
  */
 const SELECTABLE_STATES = [
   // The four steps in which a node replaces a root certificate:
@@ -73,8 +73,10 @@ const SELECTABLE_STATES = [
   'ready',
   'moved',
   'new',
-  // The states of a node that simulates an on-call team: its alarm is off (`quiet`) or on (`ringing`), or it is
-  // `waiting` for another organisation to fix the outage.
+  // The states of the on-call protocol, in which a node plays the team that monitors an online service:
+  // - `quiet`: the team's alarm is off.
+  // - `ringing`: the alarm is on, because the service has stopped answering.
+  // - `waiting`: the team has filed a support ticket, and is waiting for a supplier to fix the problem.
   'quiet',
   'ringing',
   'waiting',

@@ -48,7 +48,8 @@ const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present
   const { protocol, config, isProtocolReplaced } = effectiveRole(lab, node.role, chosen)
   const defaults: ProtocolConfig = {
     ...(node.kind === 'client' && clientDefaults(node, present)),
-    // A protocol cannot tell that its disk is slow, so it has to be told to sync its writes and wait for them.
+    // Make the protocol wait for fsync if the disk has latency, because a crash then loses unsynced writes. With a
+    // `syncMs` of 0, every write is durable at once, so there is nothing to wait for.
     ...(node.syncMs !== 0 && { awaitSync: true }),
   }
   const nodeConfig: ProtocolConfig = Object.assign(
@@ -71,7 +72,7 @@ const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present
 /** Builds the simulator's input (its nodes, their protocols and the network) for a lab with the given knob settings. */
 export const buildSimSpec = (lab: Lab, settings: KnobSettings, seed: number): SimSpec => {
   const chosen = chosenValues(lab, settings)
-  const absent = new Set(chosen.flatMap(value => value.without))
+  const absent = new Set(chosen.flatMap(value => value.excludedNodes))
   const present = lab.nodes.filter(node => !absent.has(node.id))
   const links: { [link: string]: Partial<LinkSpec> } = { ...lab.links }
   for (const value of chosen) {

@@ -88,15 +88,15 @@ export interface KnobValue {
   readonly label: string
   /** Replacement protocols, keyed by the name of the `LabRole` whose nodes run them. YAML: `roles`. */
   readonly protocolByRole: { readonly [role: string]: ProtocolWithOptions }
-  /** YAML: `roles` and `set`. */
+  /** Protocol options for all nodes of a `LabRole`, keyed by the role's name. They override the role's own options. */
   readonly optionsByRole: { readonly [role: string]: ProtocolConfig }
   /** Overrides of protocol options for single nodes. YAML: `set`. */
   readonly optionsByNode: { readonly [node: string]: ProtocolConfig }
   readonly network: Partial<LinkSpec>
   /** The link properties that this value overrides, by directed link, such as `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
-  /** The nodes that are left out of the run. */
-  readonly without: readonly NodeId[]
+  /** The nodes that are left out of the run. YAML: `without`. */
+  readonly excludedNodes: readonly NodeId[]
   /**
    * The zones that the map shows instead of the lab's own, as when this value moves a machine to another region. Null
    * keeps the lab's zones.
@@ -114,14 +114,14 @@ export interface Knob {
   readonly initial: string
   readonly values: readonly KnobValue[]
   /**
-   * Whether the knob can change in mid-run. If not, the learner's change starts a new run, and a scripted `set` command
-   * is refused. YAML: `restarts`.
+   * Whether a command can change the knob while a run is in progress. If false, the knob's value can only be chosen
+   * before the run starts. A lab file can turn this off with `restarts: true`.
    */
   readonly canChangeDuringRun: boolean
   /**
-   * Whether pressing `key` starts a new run although `canChangeDuringRun` is true. A lab sets this so that each of the
-   * learner's attempts has one setting throughout, while scripts and old run codes can still change the knob in
-   * mid-run. YAML: `restarts: on-screen`.
+   * Whether the run restarts when the learner presses `key`, even if the knob could change during the run. This keeps
+   * one value in force for the learner's whole attempt. Scripted commands are not affected. A lab file turns this on
+   * with `restarts: on-screen`.
    */
   readonly forcesRestartOnKeyPress: boolean
 }
@@ -181,8 +181,12 @@ interface ChartHeading {
 export interface LabBarChart extends ChartHeading {
   readonly kind: 'bars'
   readonly unit: ChartUnit
-  /** A bar shows a measured number, or a constant for comparison. YAML: `say`, and `measure` or `value`. */
-  readonly bars: readonly { readonly label: string; readonly quantity: MeasureExpression | number }[]
+  readonly bars: readonly {
+    /** The bar's caption. YAML: `say`. */
+    readonly label: string
+    /** The number that the bar shows: either measured in the run, or a constant for comparison. */
+    readonly quantity: MeasureExpression | number
+  }[]
 }
 
 /** A table of the same measures for several nodes. */

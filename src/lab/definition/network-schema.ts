@@ -18,13 +18,16 @@ const optionSchema = <Value extends Json>({ accepts, expects, doc }: OptionDecla
     )
 
 /**
- * The schema of an optional duration in ms: a constant, or a distribution that is sampled on each use. `doc` and
- * `shownDefault` only go into its description. A parsed definition holds only what its file says, and `resolveLab`
- * fills in the defaults.
+ * Creates the schema of an optional field that holds a duration in ms. The field accepts the same values as a link's
+ * latency: a constant or a random distribution.
+ *
+ * `doc` and `shownDefault` make up the field's documentation. The schema does not fill in a default.
  */
-export const createDurationDistributionSchema = (doc: string, shownDefault?: number) =>
-  // An option has to declare a default, but `optionSchema` ignores it.
-  optionSchema(durationDistributionOption({ default: 0, doc }), shownDefault)
+export const createDurationDistributionSchema = (doc: string, shownDefault?: number) => {
+  // Reuse the validator for link latencies. The 0 only fills a required argument, and never reaches the schema.
+  const declaration = durationDistributionOption({ default: 0, doc })
+  return optionSchema(declaration, shownDefault)
+}
 
 const property = <Value extends Json>(option: OptionDeclaration<Value>) => optionSchema(option, option.default)
 

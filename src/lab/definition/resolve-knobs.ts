@@ -88,7 +88,7 @@ const resolveValue = (
   ...protocolOverridesOf(definition, context, path),
   network: definition.network ?? {},
   links: resolveLinks(definition.links, context.names, [...path, 'links']),
-  without: parseStaticNodeIdsFromList(definition.without ?? [], context.names, [...path, 'without']),
+  excludedNodes: parseStaticNodeIdsFromList(definition.without ?? [], context.names, [...path, 'without']),
   zones: definition.zones === undefined ? null : resolveZones(definition.zones, context.names, [...path, 'zones']),
 })
 
@@ -110,14 +110,13 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
     key: definition.key ?? null,
     initial,
     values,
-    // `restarts: true` forbids any change in mid-run. `restarts: on-screen` still lets a script make one.
     forcesRestartOnKeyPress: definition.restarts === 'on-screen',
     canChangeDuringRun:
       definition.restarts !== true &&
       // In a puzzle, the learner sets each knob that has a key before the attempt, and cannot change it later.
       (context.definition.puzzle === undefined || definition.key === undefined) &&
-      // A knob cannot change during the run if any of its values leaves nodes out (`without`) or replaces a protocol.
-      values.every(value => value.without.length === 0 && Object.keys(value.protocolByRole).length === 0),
+      // A knob cannot change during the run if any of its values excludes nodes or replaces a protocol.
+      values.every(value => value.excludedNodes.length === 0 && Object.keys(value.protocolByRole).length === 0),
   }
 }
 

@@ -41,8 +41,9 @@ export const parseStaticNodeIds = (text: string, names: NodeNames, path: Definit
   })
 
 /**
- * Parses a YAML list of static node sets, such as `[n1..n3, gate]`, into one list of nodes. A static set cannot name a
- * role that changes during the run, such as `leader`. Throws a LabError at `path`.
+ * Parses several node sets, such as `['n1..n3', 'gate']`, and concatenates their members. Each set must be static,
+ * which means that its members are known before the run. Throws a LabError at `path` for an invalid set, or for a
+ * dynamic set such as `leader`.
  */
 export const parseStaticNodeIdsFromList = (
   texts: readonly string[],

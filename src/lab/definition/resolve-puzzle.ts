@@ -47,18 +47,19 @@ const resolveExplanation = (
 }
 
 /**
- * Parses and validates a lab's puzzle. If it has scenarios (`days` in the lab file), the learner must find knob
- * settings that work in all of them. Otherwise the learner must break the system by pressing keys.
+ * Converts a lab file's puzzle into a `Puzzle`, by parsing its commands and conditions and filling in defaults. Throws
+ * LabError if the puzzle is invalid.
  *
- * `openAtMs` is when the learner takes control of the run, so the author's example attempts (`solution` and `wrong`)
- * may press no key earlier. Throws LabError.
+ * `openAtMs` is the time at which the learner takes control of the run. The puzzle's solution and wrong attempts must
+ * not press a key before then.
  */
 export const resolvePuzzle = (
   definition: PuzzleDefinition,
   context: RunDefinitionContext,
   openAtMs: number,
 ): Puzzle => {
-  // A goal's `why` is one text, but a puzzle's is an object, which `resolveExplanation` handles.
+  // Resolve the fields that `Puzzle` inherits from `Goal`. Leave out `why`, because `resolveGoal` expects a string
+  // there, and a puzzle has an object.
   const { why: _, ...asGoal } = definition
   const goal = resolveGoal({ ...asGoal, id: 'puzzle' }, context, ['puzzle'])
   const scenarioNames = Object.keys(definition.days ?? {})

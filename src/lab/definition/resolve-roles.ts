@@ -60,8 +60,11 @@ export const resolveProtocolOption = (
 }
 
 /**
- * Validates every option of a config against `protocols`, all those that a knob can make the node run. Returns the
- * config with ranges such as `n1..n3` expanded to lists of nodes. Defaults are not filled in.
+ * Validates the protocol options in `config`, and returns a copy with node ranges such as `n1..n3` expanded. Throws
+ * LabError.
+ *
+ * `protocols` is a list because a knob can switch a node to another protocol. Each option must be declared by at least
+ * one of the protocols, and its value must be valid for every protocol that declares the option.
  */
 export const resolveProtocolConfig = (
   config: ProtocolConfig | undefined,

@@ -37,11 +37,10 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
 type VariantValues = { readonly [knobOrPlaceholder: string]: string }
 
 /**
- * Turns a run as written in a lab file into one that can be simulated. Throws LabError.
+ * Converts a lab file's description of a run into inputs for the simulator. Throws LabError.
  *
- * A claim that repeats its run with different values passes those of one repetition as `variantValues`. An entry named
- * after a knob sets that knob. Any other fills a placeholder: `{who: 'bob'}` replaces `$who` in the commands with
- * `bob`.
+ * `variantValues` customises the run. For example, `{machines: 'three', who: 'bob'}` sets the knob `machines` to
+ * `three`. If `who` is not a knob, each `$who` in the run's commands is replaced with `bob`.
  */
 export const resolveRunDefinition = (
   run: RunDefinition,
@@ -101,13 +100,12 @@ const resolvePrediction = (
 })
 
 /**
- * Parses a goal. Its solution and its wrong attempts inherit its knob settings. Throws LabError.
- *
- * The keys of a lab file are terse, and must stay as they are because people's files use them. The fields of `Goal`
- * spell out what the keys mean, so many of the names differ.
+ * Converts a lab file's goal into a `Goal`, by parsing its commands and conditions and filling in defaults. Throws
+ * LabError if the goal is invalid.
  */
 export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
   const requiredSettings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
+  // Apply the goal's knob settings to its example runs (`solution` and `wrong`), unless a run overrides them.
   const runOf = (run: RunDefinition, ...subPath: DefinitionPath): ResolvedRunDefinition =>
     resolveRunDefinition({ ...run, knobs: { ...requiredSettings, ...run.knobs } }, context, [...path, ...subPath])
   const parts = (definition.steps ?? []).map(({ say: description, when, now: progressTemplate = null }, index) => {
@@ -124,8 +122,6 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
   return {
     id: definition.id,
     description: definition.say,
-    // These two do not affect play. They ask `lesson check` to test that the goal cannot be reached without changing
-    // certain knobs, or by simply turning everything on.
     knobsThatMustChange: definition.needs ?? [],
     requiresTradeoff: definition.tradeoff ?? false,
     successExplanation: definition.why ?? null,

@@ -54,7 +54,7 @@ const step = z.strictObject({
   now: text.exactOptional().describe('How far it is, with measures in braces: `{waiting of alice} s so far`.'),
 })
 
-const deadEnds = z
+const losingConditions = z
   .array(
     z.strictObject({
       when: condition.describe('Once this condition holds, the attempt has failed.'),
@@ -62,7 +62,9 @@ const deadEnds = z
     }),
   )
   .exactOptional()
-  .describe('Dead ends at which the run stops. A count that has passed its limit stops it without an entry here.')
+  .describe(
+    'Conditions under which the learner has lost and the run stops. Exceeding an upper limit on a count stops the run automatically, and needs no entry here.',
+  )
 
 /** An entry of a lab file's `goals`: something that the learner has to make happen in a run. */
 export const goalSchema = z
@@ -90,14 +92,14 @@ export const goalSchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'Makes `lesson check` test that the goal is reached neither by setting each knob to its last value nor by pressing each key once.',
+        'Declares that the learner must weigh costs against benefits, so that turning everything on must not reach the goal. To test this, `lesson check` tries pressing every key once, and setting every knob to its last listed value, which is usually the strongest.',
       ),
     tips: z
       .array(text)
       .length(3, 'a goal has three tips, each stronger than the one before')
       .exactOptional()
       .describe('Three tips, each stronger than the one before.'),
-    lost: deadEnds,
+    lost: losingConditions,
     why: text
       .max(150, 'keep it to two lines of the screen, 150 characters')
       .exactOptional()
@@ -135,15 +137,14 @@ export const puzzleSchema = z.strictObject({
     .min(1)
     .max(4)
     .describe(
-      'Conditions that must all hold at the same moment, once during the run or, with `days`, at the end of each day.',
+      'The checklist that the learner sees. The order does not matter: all conditions must hold together at some moment of the run. With `days`, they must hold at the end of each day.',
     ),
   days: z
     .record(z.string(), z.strictObject({ say: text.describe('What goes wrong that day, in a few words.'), ...run }))
     .refine(days => [2, 3, 4].includes(Object.keys(days).length), 'a puzzle has two to four days')
     .exactOptional()
     .describe('For "make it hold": the runs on which the chosen switches are tried, by name.'),
-  // The conditions under which the learner has lost, so that the attempt ends.
-  lost: deadEnds,
+  lost: losingConditions,
   tips: z
     .array(text)
     .length(3, 'a puzzle has three tips: a question, the idea, the keys')
@@ -190,7 +191,9 @@ export const claimSchema = z
         over: z
           .record(z.string(), z.array(z.string()).min(1))
           .exactOptional()
-          .describe('Repeats the run for every combination: the values of a knob, or strings for `$name` in `do`.'),
+          .describe(
+            'Maps names to lists of values, and repeats the run for every combination. `{machines: [three, five]}` sets the knob `machines`. A name that is not a knob is a placeholder: `{who: [alice, bob]}` replaces `$who` in `do`.',
+          ),
       })
       .describe('The runs to make.'),
     seeds: z
@@ -203,7 +206,7 @@ export const claimSchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'Tries every order of the requests in `do` instead of seeds, as `explore --count` does. `expect` is then `see FINDING`, and a lesson quotes the number of orders as `{{ID.seeds}}`.',
+        'If true, makes one run for every possible order of the requests in `do` and their messages, instead of one for every seed. `expect` must then have the form `see FINDING`. The figure `{{ID.seeds}}` is the number of runs, so here it counts the orders.',
       ),
     expect: condition.exactOptional().describe('A condition that must hold at the end of the runs.'),
     in: z

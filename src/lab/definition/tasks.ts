@@ -13,9 +13,9 @@ export interface ResolvedRunDefinition {
    * The run's name among a claim's variants, such as `machines=three`. Empty if the run is not one of several variants.
    */
   readonly label: string
-  /** YAML: `knobs`. */
+  /** The knob values that the run starts with. YAML: `knobs`. */
   readonly settings: KnobSettings
-  /** YAML: `do`. */
+  /** The commands to execute during the run, such as key presses, requests and faults. YAML: `do`. */
   readonly commands: readonly ScheduledCommand[]
   /** The source text of `commands`. */
   readonly text: string
@@ -34,7 +34,7 @@ export interface WrongAttempt extends ResolvedRunDefinition {
  */
 export interface PredictionQuestion {
   readonly id: string
-  /** YAML: `ask`. */
+  /** The text of the question, as a quiz shows it. YAML: `ask`. */
   readonly question: string
   readonly run: ResolvedRunDefinition
   readonly options: readonly {
@@ -58,7 +58,7 @@ export interface PredictionQuestion {
  * they must all hold at the same moment.
  */
 export interface GoalPart {
-  /** YAML: `say`. */
+  /** The text beside the check mark. YAML: `say`. */
   readonly description: string
   readonly when: Condition
   /**
@@ -71,7 +71,7 @@ export interface GoalPart {
 /** Something that the learner has to make happen in a run. The goal is reached once the condition `when` holds. */
 export interface Goal {
   readonly id: string
-  /** YAML: `say`. */
+  /** Tells the learner what to achieve. YAML: `say`. */
   readonly description: string
   /**
    * The separate conditions that together make up this goal's `when`. Empty if the lab file gives the goal as a single
@@ -82,14 +82,14 @@ export interface Goal {
   /** The goal counts as reached only while these knobs have these values. YAML: `knobs`. */
   readonly requiredSettings: KnobSettings
   /**
-   * The knobs without which the goal should be out of reach. They do not affect play: `lesson check` only uses them to
-   * test the goal, by trying to reach it with each one left alone. YAML: `needs`.
+   * Knobs that the author expects every solution to change. Used only by `lesson check`, which reports an error if it
+   * can reach the goal without changing one of these knobs. YAML: `needs`.
    */
   readonly knobsThatMustChange: readonly string[]
   /**
-   * Whether the learner should have to weigh costs against benefits to reach the goal. If so, `lesson check` tries two
-   * thoughtless attempts, and fails if either works: setting every knob to its last value (usually the strongest), and
-   * pressing each offered key once. YAML: `tradeoff`.
+   * Whether the author expects that turning everything on will not reach the goal. Used only by `lesson check`, which
+   * tries two naive attempts: pressing every key once, and setting every knob to its last (usually strongest) value.
+   * YAML: `tradeoff`.
    */
   readonly requiresTradeoff: boolean
   /**
@@ -107,13 +107,16 @@ export interface Goal {
   readonly tips: readonly string[]
   /** A run that reaches the goal. */
   readonly solution: ResolvedRunDefinition
-  /** YAML: `wrong`. */
+  /**
+   * Mistakes that the author expects learners to make. A learner who makes one of these mistakes is told why it fails.
+   * `lesson check` verifies that none reaches the goal. YAML: `wrong`.
+   */
   readonly wrongAttempts: readonly WrongAttempt[]
 }
 
 /** A scripted run of a puzzle. The learner's knob settings must reach the `goal` of every scenario. */
 export interface PuzzleScenario {
-  /** YAML: `say`. */
+  /** Tells the learner what goes wrong in this scenario. YAML: `say`. */
   readonly description: string
   readonly run: ResolvedRunDefinition
   /** The puzzle's goal, reduced to the conditions that apply to this scenario. It is checked when the run ends. */
@@ -160,8 +163,8 @@ export interface PuzzleExplanation {
 export interface Claim {
   readonly id: string
   /**
-   * The setups for which the claim must hold, such as one for each value of a knob. Each is simulated many times.
-   * YAML: `run` and its `over`.
+   * The runs for which the claim must hold. There are several if the lab file lists values to try:
+   * `over: {machines: [three, five]}` gives one variant with three machines and one with five.
    */
   readonly variants: readonly ResolvedRunDefinition[]
   /**
@@ -170,9 +173,9 @@ export interface Claim {
    */
   readonly seedCount: number
   /**
-   * Null for most claims, which are checked on random runs, one for each seed. Otherwise the check goes through every
-   * interleaving of the requests and their messages, and counts those that show this finding. `expectedFrequency` then
-   * applies to that count, and `seedCount`, `expect` and `measure` are ignored. YAML: `orders`.
+   * If set, the claim is checked exhaustively instead of with random seeds. Every interleaving of the requests and
+   * their messages counts as one run, and `expectedFrequency` says how many of these runs must show this finding. The
+   * lab file asks for this with `orders: true`.
    */
   readonly findingToCountInInterleavings: FindingName | null
   /** The condition that is tested at the end of each run. Null if only `measure` is checked. */

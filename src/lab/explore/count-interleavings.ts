@@ -37,14 +37,16 @@ const MAX_PATH_LENGTH = 500
 export const countInterleavings = (space: StateSpace, maxTransitions: number): InterleavingCounts | null => {
   let [total, withFinding, transitionsTaken] = [0, 0, 0]
   const path: PathEntry[] = []
-  // Whether `path` stays canonical if `transition` is appended. It does not if `transition` could have gone ahead of an
-  // earlier one at a higher node index.
+  // Returns whether `path` followed by `transition` is the one order that we count among equivalent orders. When two
+  // transitions could swap places, we count the order in which the lower node index goes first. For example, of two
+  // independent deliveries to nodes 0 and 1, we count "0, 1" and skip "1, 0".
   const isCanonical = (transition: number, node: number): boolean => {
     for (let index = path.length - 1; index >= 0; index--) {
       const earlier = path[index] as PathEntry
-      // A transition cannot overtake one at its own node, or move to a point at which it was not yet possible.
-      const canOvertake = earlier.node !== node && earlier.enabled.has(transition)
-      if (!canOvertake) return true
+      // Accept the order on reaching a transition that must stay ahead of `transition`: either both happen at the same
+      // node, or `transition` was not yet possible at that point.
+      const canSwap = earlier.node !== node && earlier.enabled.has(transition)
+      if (!canSwap) return true
       if (earlier.node > node) return false
     }
     return true

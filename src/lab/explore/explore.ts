@@ -8,23 +8,25 @@
  * **Transitions.** A message arrives, a timer fires, a client makes its next request, or one of the chosen faults
  * happens (state-space.ts). Messages can be delayed arbitrarily, unless the option `deliversBeforeTimers` is set.
  *
- * **Time** passes only when a timer fires. A timer has a range of delays, such as 150 to 300 ms on its node's clock. It
- * can be next unless its range starts after another timer's has ended. The search tries each timer that can be next,
- * but only at its earliest time. So even a complete search misses a run that needs a timer to fire late.
+ * **Time** passes only when a timer fires. Each timer has a range of delays. If timer A is due in 150 to 300 ms and
+ * timer B in 200 to 250 ms, either can fire first, so the search tries both orders. A timer always fires at the
+ * earliest time in its range, so even a complete search misses a run that needs a timer to fire late.
  *
- * A protocol that sets timers but does not depend on its clock's reading can declare `ignoresClock`. Its clock then
- * stands still, which leaves fewer distinct states. For all other protocols, such as leases, the clock advances.
+ * A protocol that never reads the time can declare `ignoresClock`. Its timers fire as usual, but the search does not
+ * distinguish states that differ only in what such a node's clock shows.
  *
  * **Two searches** alternate (state-space-search.ts). The exhaustive search is breadth-first, so it finds the shortest
- * counterexample. The delay-bounded search prefers runs with few delays and faults, and gets deeper (Emmi, Qadeer and
- * Rakamaric, "Delay-Bounded Scheduling", POPL 2011).
+ * counterexample. The delay-bounded search delivers most messages promptly, and tries runs with few late messages and
+ * few faults first. With fewer choices at each step, it reaches long runs sooner (Emmi, Qadeer and Rakamaric,
+ * "Delay-Bounded Scheduling", POPL 2011).
  *
  * **Before searching**, the requests are simply run with a few hundred seeds (seed-search.ts), because a run in which
  * nobody holds messages back is more realistic.
  *
  * **Grace periods.** Some findings need time to pass: a write counts as lost only after the cluster has had time to
  * recover. When a state suggests such a finding, the search lets the run continue undisturbed for that long and checks
- * again (state-shows-finding.ts). The transitions during that wait do not count towards the depth.
+ * again (state-shows-finding.ts). The transitions during that wait do not count towards the limit on a run's length
+ * (`SearchLimits.depth`).
  *
  * **A counterexample** counts only if the simulator reproduces it. Its transitions become commands that hold and
  * release messages (replay-path.ts), the simulator runs the commands with its usual latencies, and the checkers must
@@ -75,10 +77,10 @@ export interface ExploreOptions {
 }
 
 /**
- * What `explore` has found, either in the end or so far. It looks for a counterexample: a run that shows the finding.
+ * The final or intermediate result of the model checker's search for a counterexample: a run that shows the finding.
  */
 export interface ExplorationResult {
-  /** The counterexample, as the inputs that reproduce it. Null if there is none so far. */
+  /** The inputs that reproduce the counterexample. Null if no counterexample has been found. */
   readonly found: RunInputs | null
   /**
    * Whether the result is conclusive. A counterexample is then a shortest one. If there is none, then none exists
@@ -88,18 +90,19 @@ export interface ExplorationResult {
   /** Why the result is not conclusive. Null if the search is complete. */
   readonly incompleteReason: string | null
   /**
-   * What `explore` is busy with, for a progress display. A final result always has `searching`.
-   * - `trying-seeds`: the simulator makes ordinary runs, in case one already shows the finding.
-   * - `searching`: the model checker visits states.
-   * - `replaying`: the simulator confirms a suspected counterexample.
+   * The current activity, for a progress display. Meaningless in a final result.
+   * - `trying-seeds`: simulating ordinary runs with random latencies, in case one already shows the finding.
+   * - `searching`: visiting the states of the state space.
+   * - `replaying`: confirming a suspected counterexample in the simulator.
    */
   readonly phase: 'trying-seeds' | 'searching' | 'replaying'
   /**
-   * The number of transitions in the counterexample or, without one, in the longest path of the breadth-first search.
-   * It is 0 if trying seeds gave the counterexample.
+   * The number of transitions in the counterexample. Without a counterexample, the length of the longest path that the
+   * exhaustive search has explored. It is 0 for a counterexample from the `trying-seeds` phase, because that phase does
+   * not count transitions.
    */
   readonly depth: number
-  /** How many states are stored. `explore` runs two searches, and a state that both have reached counts twice. */
+  /** The number of states stored by the exhaustive search plus the number stored by the delay-bounded search. */
   readonly states: number
   /** The memory that the stored states take up. */
   readonly bytes: number
@@ -108,7 +111,10 @@ export interface ExplorationResult {
 /** The search gives up after this many counterexamples that the simulator could not reproduce. A rough choice. */
 const MAX_FAILED_REPLAYS = 30
 const NOT_REPRODUCED = 'the search suspected some runs that the simulator could not reproduce'
-/** The `incompleteReason` of a search that ran out of states after a time had overflowed (see `NEVER_US`). */
+/**
+ * The `incompleteReason` for a lab whose times are too large for the model checker. Times are stored as 32-bit signed
+ * integers in µs, which overflow after about 35 minutes. After an overflow, the search may have missed runs.
+ */
 export const TIME_OVERFLOWED = 'a timer or a clock goes beyond 35 minutes, which the search cannot represent'
 
 /** Splits a request by several clients into one for each client, and gives a value to each write that has none. */
@@ -152,6 +158,8 @@ function* reproduce(
   path: readonly SearchTransition[],
 ): Generator<void, RunInputs | null, void> {
   const { lab, inputs, atUs, finding } = options
+  const hasGracePeriod = GRACE_PERIOD_BY_FINDING[finding] !== undefined
+  const [firstRequest] = requests
   const firstSeed = inputs.seed ?? lab.seed
   for (let seed = firstSeed; seed < firstSeed + MAX_SEED_ATTEMPTS; seed++) {
     let wasReplayed = false
@@ -160,11 +168,11 @@ function* reproduce(
       yield
       if (commands === null) continue
       wasReplayed = true
-      // Some findings count only after a while, as a write is lost only if it stays missing. The run must last that
-      // long, and `shrinkIfReproduced` derives its end from its last command. So also try with an extra read, much
-      // later, just to lengthen the run. The read borrows its client and key from the first request.
-      const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
-      for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
+      const variants = [commands]
+      // Also try a longer run if the anomaly must persist for a grace period. Otherwise the run could end before the
+      // detector reports the finding.
+      if (hasGracePeriod && firstRequest !== undefined) variants.push(withLateRead(lab, commands, firstRequest))
+      for (const variant of variants) {
         const found = yield* shrinkIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
         if (found !== null) return yield* trySeedsWithoutHoldCommands(options, found)
       }
@@ -206,14 +214,15 @@ function* alternateSearches(
 }
 
 /**
- * Runs the model checker, which searches for a run that shows the finding.
+ * Runs the model checker, which looks for a run that shows `options.finding`.
  *
- * It first simulates ordinary runs with different seeds. If none shows the finding, two searches of the state space
- * take turns. The exhaustive one finds a shortest run, or proves that there is none within the bounds. The
- * delay-bounded one tries only few delays and faults at first, and so reaches longer runs. A run that either finds
- * counts only if the simulator reproduces it.
+ * It first simulates ordinary runs with different seeds. If none shows the finding, two searches take turns:
+ * - The exhaustive search tries every order of events, shortest runs first.
+ * - The delay-bounded search skips most orders by delivering nearly all messages promptly, and so reaches long runs
+ *   sooner.
  *
- * Now and then the generator yields a function that builds the result so far, so that the caller can stop.
+ * Each counterexample is confirmed in the simulator before it is returned. The generator regularly yields a function
+ * that builds the result so far, so that the caller can stop early.
  */
 export function* explore(options: ExploreOptions): InterruptibleComputation<ExplorationResult> {
   const { lab, inputs, atUs, limits } = options
@@ -226,7 +235,8 @@ export function* explore(options: ExploreOptions): InterruptibleComputation<Expl
     found: RunInputs | null = null,
     depth = exhaustive.depth,
   ): ExplorationResult => {
-    // A search holds the initial state even before its first turn. That must not add 1 to the count.
+    // Leave the delay-bounded search out of the count until it has started. Otherwise its copy of the initial state
+    // would add 1 to the count for a small lab, which the exhaustive search finishes alone.
     const hasDelayBoundedStarted = delayBounded.visited.size > 1
     const states = exhaustive.visited.size + (hasDelayBoundedStarted ? delayBounded.visited.size : 0)
     return {

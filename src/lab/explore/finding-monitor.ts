@@ -22,17 +22,29 @@ interface MonitorState {
 }
 
 /**
- * Detectors expect timestamps in µs, but the monitor has only its logical time, a counter that advances with the
- * clients' invocations and responses. Each tick becomes 2 µs: one for the client's event, and one for the events that
- * follow it. A detector can then tell that a crash, say, came after an invocation.
+ * The spacing of the made-up timestamps that detectors get for clients' invocations and responses. A spacing of 2 µs
+ * leaves room for a crash, say, to fall strictly between two of these events.
  */
 const US_PER_LOGICAL_TIME = 2
-/** The timestamp of an invocation or a response. */
+/**
+ * Makes up a timestamp for a client's invocation or response. Detectors expect timestamps in µs, but the monitor has
+ * only `logicalTime`, a counter that invocations and responses advance.
+ */
 const clientEventUs = (logicalTime: number): number => US_PER_LOGICAL_TIME * logicalTime
-/** The timestamp of any other event, such as a crash: just after the latest invocation or response. */
+/**
+ * Makes up a timestamp for an event that is neither an invocation nor a response, such as a crash. Invocations and
+ * responses get even timestamps (10 µs, 12 µs), so a crash that happens between them gets the odd one (11 µs).
+ */
 const otherEventUs = (logicalTime: number): number => clientEventUs(logicalTime) + 1
 
 const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
+
+/**
+ * The logical time at which a search starts. The detector has already seen the simulator's events up to `startUs`, so
+ * the timestamps that are derived from this time must be strictly later. Adding 2 ensures that, and keeps the time
+ * even, as an invocation's time is (see `FindingMonitor.#nextLogicalTime`).
+ */
+const initialLogicalTime = (startUs: number): number => roundUpToEven(startUs / US_PER_LOGICAL_TIME) + 2
 
 /** What detectors can see of the cluster after a transition. */
 export type DetectorClusterView = Pick<
@@ -41,9 +53,10 @@ export type DetectorClusterView = Pick<
 >
 
 /**
- * The findings whose detectors inspect the current state of the cluster. The other detectors need only the events, and
- * at most the state of the node at which an event happens. `lost-update` reads the replicas only to name the victim,
- * which the search ignores.
+ * The findings that can only be detected by inspecting the current state of the whole cluster.
+ *
+ * `lost-update` is left out on purpose. Its detector inspects the replicas only to report which of two writes was lost,
+ * and the search does not need that detail.
  */
 const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
   'acked-write-lost',
@@ -68,8 +81,9 @@ export interface FindingGracePeriod {
   /** The grace period restarts whenever servers exchange anything but heartbeats. */
   readonly requiresQuietNetwork?: true
   /**
-   * Set if only some cases of the finding need the period. For example, a replica that merely lags gets time to catch
-   * up, but the detector reports replicas with conflicting writes as diverged at once.
+   * Set if the detector sometimes reports the finding without waiting for the grace period. For example, replicas with
+   * conflicting writes count as diverged at once, whereas a lagging replica gets time to catch up. The model checker
+   * tries withholding messages (`StateSpace.mayWithholdMessages`) only for a grace period that has this flag.
    */
   readonly hasImmediateCases?: true
 }
@@ -78,12 +92,11 @@ const recoveryTimeUs = (lab: Lab): number => lab.settlingUs
 const clientTimeoutUs = (lab: Lab): number => lab.deadlineUs
 
 /**
- * The findings that count only once the anomaly has lasted for a while, their grace period. For example, a missing
- * write is lost only if it is still missing when the cluster has had time to recover.
+ * The grace period of each finding that has one: the time for which the anomaly must persist before it counts. For
+ * example, a missing write counts as lost only if it is still missing after the cluster has had time to recover.
  *
- * In the model checker, a detector sees only the order of events, so it cannot time the period. Instead,
- * `stateShowsFinding` delivers messages and fires timers until their delays add up to the period, and then asks the
- * detector again. `hasImmediateCases` marks a finding whose clear-cut cases need no such wait.
+ * The model checker enforces these periods itself, in `stateShowsFinding`, because it tells detectors only the order of
+ * events and not how much time has passed.
  */
 export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
   'acked-write-lost': { durationUsOf: recoveryTimeUs, requiresNoFaults: true },
@@ -99,8 +112,9 @@ export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: Finding
 }
 
 /**
- * The texts of the notes (`out.note`) that detectors read. To save time, a transition with none of these, and nothing
- * else of interest, is never shown to the detector.
+ * The texts of the notes that detectors read. Add a text here when a detector starts to read it. Otherwise
+ * `FindingMonitor.isRelevant` may treat a transition with that note as irrelevant, and the detector would miss the
+ * note.
  */
 const DETECTOR_NOTES: readonly string[] = [
   NOTE_TEXTS.applied,
@@ -123,10 +137,10 @@ export class FindingMonitor {
   readonly #states = new Interner<MonitorState>()
   /** The memoised results of `advance`: `nextStateIds[stateId].get(localTransition.id)`. */
   readonly #nextStateIds: Map<number, number>[] = []
-  /** Numbers the operations and detector states, so that a monitor state's key can be a short list of numbers. */
+  /** Assigns a numeric id to each operation and detector state. A `MonitorState`'s key is a list of these ids. */
   readonly #keyParts = new Interner<unknown>()
-  /** Caches those numbers by object identity. */
-  readonly #keyPartIds = new WeakMap<object, number>()
+  /** Remembers the id that `#keyParts` assigned to each object, to avoid looking the object up by its text again. */
+  readonly #keyPartIdByObject = new WeakMap<object, number>()
   /** The memoised results of `#textOf`. */
   readonly #canonicalTexts = new WeakMap<object, string>()
   /** The memoised results of `isRelevant`: whether a transition can affect the detector. */
@@ -138,16 +152,15 @@ export class FindingMonitor {
    */
   readonly readsClusterState: boolean
   /**
-   * How long the anomaly must persist to count, measured by the delays of the timers that fire. Undefined for a finding
-   * that counts as soon as it occurs, such as a stale read.
+   * The time for which the anomaly must persist before it counts as a finding. Undefined for a finding that counts
+   * immediately, such as a stale read.
    */
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
-   * Normally, consecutive invocations share one logical time, as do consecutive responses, which leaves fewer distinct
-   * states. If this is set, each gets a time of its own. A detector needs that to place another event, such as an
-   * election, between two invocations.
+   * Whether every invocation and response gets a logical time of its own. If false, consecutive invocations share a
+   * time, as do consecutive responses, which leaves fewer distinct states to search.
    */
-  readonly #ticksOnEveryClientEvent: boolean
+  readonly #needsDistinctTimes: boolean
 
   constructor(finding: FindingName, { run, world }: SearchOrigin) {
     const detector = allDetectors.find(({ name }) => name === finding)
@@ -155,12 +168,11 @@ export class FindingMonitor {
     this.#detector = detector
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
-    // These detectors look at more than the clients' history: at the cluster's state, or at who is leader when.
-    this.#ticksOnEveryClientEvent = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
+    // Give every invocation and response its own time if the detector also follows what servers do. Otherwise the
+    // detector could not tell that an election, say, happened between two invocations.
+    this.#needsDistinctTimes = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
     const state = run.detectorStates[run.constants.detectors.indexOf(detector)]
-    // Logical time is turned into timestamps for the detector. These must come after the real ones that it saw before
-    // the search began. Start at an even number, because `#nextLogicalTime` reserves odd ones for responses.
-    const logicalTime = roundUpToEven(world.nowUs / US_PER_LOGICAL_TIME) + 2
+    const logicalTime = initialLogicalTime(world.nowUs)
     this.initialStateId = this.#intern({ history: world.history, logicalTime, detectorState: state, isFound: false })
   }
 
@@ -205,7 +217,7 @@ export class FindingMonitor {
   }
 
   /** Whether the detector would report the finding if the run ended here. */
-  isFoundAtEnd(stateId: number, cluster: DetectorClusterView): boolean {
+  wouldReportIfRunEnded(stateId: number, cluster: DetectorClusterView): boolean {
     const { history, logicalTime, detectorState } = this.#states.at(stateId)
     const cause: TraceCause = { type: 'act', kind: 'end', label: 'end', nodes: [], links: [], messages: [] }
     const atUs = otherEventUs(logicalTime)
@@ -245,14 +257,14 @@ export class FindingMonitor {
   }
 
   /**
-   * The logical time of the next invocation or response. Unless `#ticksOnEveryClientEvent` is set, invocations get even
+   * The logical time of the next invocation or response. Unless `#needsDistinctTimes` is set, invocations get even
    * times and responses get odd times. Consecutive invocations thus share a time, as do consecutive responses.
    *
    * For example, if Alice and Bob both invoke an operation, the monitor reaches the same state whoever goes first. This
    * is safe because their operations overlap either way.
    */
   #nextLogicalTime(previousTime: number, isInvocation: boolean): number {
-    if (this.#ticksOnEveryClientEvent) return previousTime + 1
+    if (this.#needsDistinctTimes) return previousTime + 1
     return (previousTime % 2 === 0) === isInvocation ? previousTime : previousTime + 1
   }
 
@@ -267,10 +279,10 @@ export class FindingMonitor {
    */
   #internKeyPart(value: unknown): number {
     const isObject = typeof value === 'object' && value !== null
-    const known = isObject ? this.#keyPartIds.get(value) : undefined
+    const known = isObject ? this.#keyPartIdByObject.get(value) : undefined
     if (known !== undefined) return known
     const id = this.#keyParts.intern(this.#textOf(value), () => value)
-    if (isObject) this.#keyPartIds.set(value, id)
+    if (isObject) this.#keyPartIdByObject.set(value, id)
     return id
   }
 
@@ -339,8 +351,8 @@ const dummyPartitionTransition = (kind: 'cut' | 'heal'): LocalTransition => ({
   changesAuthority: false,
 })
 /**
- * These tell `FindingMonitor` that a partition starts or ends. `advance` takes a `LocalTransition`, but a partition is
- * not a transition of any node.
+ * Placeholder transitions for telling `FindingMonitor.advance` that a network partition has started or ended. That
+ * method accepts only a node's `LocalTransition`, so each placeholder has the partition as its `cause`, and no effects.
  */
 export const DUMMY_PARTITION_TRANSITIONS = {
   cut: dummyPartitionTransition('cut'),

@@ -20,6 +20,9 @@ interface StateEncoding {
   readonly initialMonitorStateId: number
 }
 
+/** A timer with no range of delays to choose from, so that it can only fire at `dueUs`. */
+const timerDueExactlyAt = (dueUs: number) => ({ setUs: dueUs, minUs: 0, maxUs: 0 })
+
 /**
  * Builds the model checker's first state from a simulated run that is paused where the search begins. The result is a
  * vector of integers that holds each node's state, the time left on each timer, and the messages in flight.
@@ -47,10 +50,10 @@ export const initialStateVectorOf = (
       }),
     )
     for (const name of timers) {
-      // A sync has no recorded range, so it is given a delay of 0 from the time at which it ends. Any other timer
-      // without a range is due now.
-      const dueUs = syncs.find(({ timer }) => timer === name)?.doneUs ?? world.nowUs
-      const { setUs, ...delays } = timerRanges.get(`${id} ${name}`) ?? { setUs: dueUs, minUs: 0, maxUs: 0 }
+      // If this timer represents a pending fsync, make it fire exactly when the fsync ends. For a protocol's own timer,
+      // use the range of delays that the protocol asked for.
+      const syncEndUs = syncs.find(({ timer }) => timer === name)?.doneUs
+      const { setUs, ...delays } = timerRanges.get(`${id} ${name}`) ?? timerDueExactlyAt(syncEndUs ?? world.nowUs)
       const { minUs, maxUs } = toSimulationTimeRange(delays, node.clock.ratePpm)
       const outlastsRun = setUs + minUs > run.constants.lab.untilUs
       const leftUs = (delayUs: number): number => Math.max(0, setUs + delayUs - world.nowUs)

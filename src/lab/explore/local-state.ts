@@ -37,11 +37,16 @@ export interface NodeLocalState {
   readonly sealCount: number
 }
 
-/** A timer that a node has left running: its position in the `NodeLocalState.timers` from before the transition. */
-type RunningTimerIndex = number
+/**
+ * Refers to a timer that kept running, without being reset or cancelled, while its node handled an input. The number is
+ * an index into the node's previous `NodeLocalState.timers`.
+ */
+type UnchangedTimerIndex = number
 
 /**
- * A timer that is pending after a transition. If the node has just set it, this is its range of delays, corrected for
- * clock drift. Otherwise it is an index, by which the search looks up the time that the timer has left.
+ * Tells the model checker when a timer is due, after the timer's node has handled an input.
+ * - A timer that the node has just set is a `TimerRange`: its shortest and longest possible delay, in simulation time.
+ * - A timer that was already running is an index into the node's previous `NodeLocalState.timers`. The model checker
+ *   uses the index to carry over the timer's remaining time.
  */
-export type PendingTimer = TimerRange | RunningTimerIndex
+export type PendingTimer = TimerRange | UnchangedTimerIndex

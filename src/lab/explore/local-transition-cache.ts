@@ -29,7 +29,10 @@ export interface LocalTransition {
   readonly id: number
   /** The interned id of the node's `NodeLocalState` after it has handled the input. */
   readonly nextLocalStateId: number
-  /** When each pending timer is due. Their names are in the next local state's `timers`, in the same order. */
+  /**
+   * When each of the node's timers is due, in the order of the next `NodeLocalState.timers`. The times are kept out of
+   * `NodeLocalState` so that one cached transition applies however much time is left on the timers.
+   */
   readonly timers: readonly PendingTimer[]
   /** The interned ids of the messages that the node sends to other nodes. */
   readonly sends: readonly number[]
@@ -37,7 +40,7 @@ export interface LocalTransition {
   readonly cause: TraceCause
   readonly effects: readonly TraceEffect[]
   readonly completions: readonly { readonly op: RequestId; readonly result: OperationCompletion }[]
-  /** Whether the node changed its mind about being a leader or lock holder, or began a new term as one. */
+  /** Whether the node became or stopped being a leader or lock holder, or began a new term as one. */
   readonly changesAuthority: boolean
 }
 
@@ -59,14 +62,13 @@ export class LocalTransitionCache {
   #transitionCount = 0
   readonly #views: (NodeView | undefined)[][]
   /**
-   * The cached transitions for which no time has passed since the search began, by node, local state id and input id.
-   * This case is common, because the clock of a node that ignores it stands still. So it gets its own table, which is
-   * faster than one with string keys.
+   * The cached transitions that happen at the search's start time, indexed as `[node][localStateId].get(inputId)`.
+   * These lookups are the most common, so they avoid the slower string keys of `#transitionsAtLaterTimes`.
    */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
   /**
-   * The cached transitions of nodes that read their clock, once a timer has moved the time on. Such a node may react
-   * differently at different times, so the key includes the time.
+   * The cached transitions that happen after the search's start time, keyed by node, local state id, input id and time.
+   * The time is part of the key because a node that reads its clock may react differently at different times.
    */
   readonly #transitionsAtLaterTimes: Map<string, LocalTransition> = new Map()
   readonly #nodeIndexes: ReadonlyMap<string, number>

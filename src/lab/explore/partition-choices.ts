@@ -17,7 +17,10 @@ export interface PartitionChoice {
  * search only isolates single servers.
  */
 const MAX_SERVERS_FOR_ALL_PARTITIONS = 5
-/** When the search only isolates single servers, it tries the first this many. A rough limit on the work. */
+/**
+ * The maximum number of partitions to try in a large cluster, where each partition cuts one server off from the rest.
+ * The value is a rough limit on the work.
+ */
 const MAX_ISOLATED_SERVERS = 16
 
 const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[])[] => {

@@ -24,11 +24,14 @@ interface MessageRegistry {
  * does on one input, for `LocalTransitionCache`.
  */
 export class RecordingOutbox implements Outbox<Json, string> {
-  /** The messages to other nodes, as interned by `LocalTransitionCache`. */
+  /** The ids of the messages that the node has sent to other nodes. `MessageRegistry.internMessage` assigns the ids. */
   readonly sentMessageIds: number[] = []
   readonly effects: TraceEffect[] = []
   readonly completions: { readonly op: RequestId; readonly result: OperationCompletion }[] = []
-  /** The node's pending timers, by name: those that it has just set, and those that it has left running. */
+  /**
+   * The node's pending timers, by name. A timer that the node has just set maps to its range of delays. A timer that
+   * was already running maps to its index in the node's previous `NodeLocalState.timers`.
+   */
   readonly timers: Map<string, PendingTimer>
   /** Events that the node handles immediately: messages to itself, and syncs that take no time. */
   readonly immediateEvents: WithoutNow<NodeEvent<Json, string, Json>>[] = []

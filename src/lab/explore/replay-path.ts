@@ -21,25 +21,26 @@ type MessageCommand = Extract<Command, { readonly verb: 'message' }>['do']
 type DeliveryTiming = 'natural' | 'at once'
 
 /**
- * Turns a path that the model checker found into simulator commands, which hold and release messages to force the
- * path's order. The path branches off the run of `baseInputs` at the time `atUs`, so the result begins with that run's
- * commands. A client's n-th `request` transition becomes that client's n-th command in `requests`. `deliveryTiming`
- * says whether a message whose turn has come waits out its latency or arrives at once.
+ * Converts a path that the model checker found into simulator commands that force the same order of events. The result
+ * starts with the commands of `baseInputs`, and follows `path` from `branchAtUs` on.
  *
- * Returns null if the simulator cannot follow the path, as when a randomly sampled timer fires out of order. Another
+ * `requests` must be the client requests that the model checker was given, because `path` records only which client
+ * makes its next request.
+ *
+ * Returns null if the simulator cannot follow the path, for example because a random timeout fires too early. Another
  * seed may then work.
  */
 export const commandsForPath = (
   lab: Lab,
   baseInputs: RunInputs,
-  atUs: number,
+  branchAtUs: number,
   path: readonly SearchTransition[],
   requests: readonly RequestCommand[],
   deliveryTiming: DeliveryTiming,
 ): readonly ScheduledCommand[] | null => {
   const run = createRun(lab, baseInputs, { findings: [], tracksGoalsAndLinearizability: false })
-  while (advanceRunByOneEvent(run, atUs) !== undefined);
-  idleRunUntil(run, atUs)
+  while (advanceRunByOneEvent(run, branchAtUs) !== undefined);
+  idleRunUntil(run, branchAtUs)
   const replayer = new PathReplayer(run, requests, deliveryTiming)
   return path.every(transition => replayer.replay(transition)) && replayer.releaseAll()
     ? [...(baseInputs.commands ?? []), ...replayer.commands]
@@ -106,14 +107,15 @@ class PathReplayer {
   }
 
   /**
-   * If a response or a restart has just happened, moves the clock on by 1 µs. The checkers go by timestamps, and could
-   * not otherwise tell that the next request came later. If an event is due by then, the clock stays, because it cannot
-   * skip that event.
+   * Advances the clock by 1 µs if a response or a server's restart has just happened, so that the next request gets a
+   * later timestamp. Otherwise the checkers would treat the request as concurrent with the response, and
+   * `refused-at-live-node` would not count the server as up for the whole request.
    */
   #waitBeforeRequest(): void {
     const { world } = this.#run
     const isTied =
       this.#lastRestartUs === world.nowUs || world.history.some(({ returnedUs }) => returnedUs === world.nowUs)
+    // Leave the clock alone if an event is due within that microsecond, because the clock cannot skip an event.
     if (isTied && (nextEventUs(world) ?? Number.POSITIVE_INFINITY) > world.nowUs + 1)
       idleRunUntil(this.#run, world.nowUs + 1)
   }

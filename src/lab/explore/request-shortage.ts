@@ -25,9 +25,10 @@ const describeShortage = (verb: 'read' | 'write', needed: number, { length }: re
 }
 
 /**
- * Says why the finding cannot occur, such as "nobody reads", if the clients make too few reads or writes for it. It
- * counts the requests of the run that the search starts from, those of the lab's script, and the `requests` that the
- * search adds. Returns null if there seem to be enough, which does not prove that the finding can occur.
+ * Checks whether the clients make too few reads or writes for `finding` to occur at all, so that the caller can skip
+ * the model checker. For example, a stale read needs at least one write and one read.
+ *
+ * Returns an explanation for the user, such as "nobody reads", or null if there may be enough requests.
  */
 export const describeRequestShortage = ({ lab, inputs, finding, requests }: ExploreOptions): string | null => {
   const needs = MIN_REQUESTS[finding]

@@ -11,11 +11,13 @@ const isRequest = ({ do: command }: ScheduledCommand): boolean => command.verb =
 const hasExplicitTiming = ({ when }: ScheduledCommand): boolean => when.type !== 'soon'
 
 /**
- * The client requests for the model checker to interleave: those in `commands`, with key presses expanded. If
- * `commands` is empty, they come from the lab's keyboard keys, leaving out any key that does more than make requests.
+ * Returns the client requests whose possible orders the model checker should explore.
  *
- * Returns null if a command has a timing (`@…`) or is not a request. The commands then describe one particular run, and
- * leave nothing to search.
+ * The requests are taken from `commands`, where a key press stands for the commands that the lab binds to the key. If
+ * `commands` is empty, the requests are taken from every key that is bound only to requests.
+ *
+ * Returns null if a command has a timing (`@…`) or is not a request, because `commands` then describes one particular
+ * run.
  */
 export const requestsToInterleave = (
   lab: Lab,

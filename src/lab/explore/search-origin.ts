@@ -14,9 +14,9 @@ export interface SearchOrigin {
   readonly spec: SimSpec
   readonly world: World
   /**
-   * When each timer was last set, and its range of delays before the correction for clock drift. The keys combine node
-   * and timer name, as in `n1 election`. The ranges are recorded here because the simulator keeps only the delay that
-   * it sampled.
+   * When each timer was last set, and the range of delays that its protocol asked for. Keyed by node and timer name, as
+   * in `n1 election`. The model checker needs the whole range to work out which timers could fire first, but the
+   * simulator keeps only the one delay that it sampled.
    */
   readonly timerRanges: ReadonlyMap<string, TimerRange & { readonly setUs: number }>
 }
@@ -48,7 +48,8 @@ export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): S
   }
   while (advanceRunByOneEvent(run, atUs) !== undefined);
   idleRunUntil(run, atUs)
-  // The wrappers have done their job. Put back the run's own `constants`, which hold the protocols without them.
+  // Restore the original `constants`, so that the returned run uses the lab's own protocols instead of the copies that
+  // `observeTimers` made to record timers.
   return { run: { ...run, constants }, spec, world, timerRanges }
 }
 

@@ -23,13 +23,13 @@ type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly fi
  * A time by which the cluster has recovered from `commands`. The detectors wait `settlingUs` for that, and twice as
  * much leaves a margin. Commands without a fixed time are ignored.
  */
-const settledUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
+const recoveredByUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs
 
 /**
- * Appends a read that comes after earlier requests have timed out and the cluster has recovered. The read borrows its
- * `clients` and `key` from the given command. It lengthens the run, because a write counts as lost only once it has
- * been missing for a while.
+ * Makes a run last longer by appending a read long after its last command. This works because `shrinkIfReproduced`
+ * derives a run's end time from the last command. The read's result does not matter, so any request can supply
+ * `clients` and `key`.
  */
 export const withLateRead = (
   lab: Lab,
@@ -39,25 +39,28 @@ export const withLateRead = (
   ...commands,
   {
     do: { verb: 'request', kind: 'read', clients, key },
-    when: { type: 'at', atUs: settledUs(lab, commands) + lab.deadlineUs },
+    when: { type: 'at', atUs: recoveredByUs(lab, commands) + lab.deadlineUs },
   },
 ]
 
 /**
- * Shrinks a candidate run with `shrinkCommandsWithProgress`, or returns null if it does not reproduce the finding. It
- * also chooses the run's end: `lab.untilUs`, or later if the finding needs the cluster to settle first. The generator
- * yields now and then, so that the caller can pause.
+ * Simulates `inputs` and, if the run shows `finding`, returns the inputs without the commands that the finding does not
+ * need. Returns null if the run does not show the finding. The generator yields regularly, so that the caller can
+ * pause.
  */
 export function* shrinkIfReproduced(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,
 ): Generator<void, RunInputs | null, void> {
-  const run = { ...inputs, untilUs: Math.max(lab.untilUs, settledUs(lab, inputs.commands)) }
+  // Extend the run until the cluster has had time to recover from the last command, because findings such as a lost
+  // write are only reported after that time.
+  const run = { ...inputs, untilUs: Math.max(lab.untilUs, recoveredByUs(lab, inputs.commands)) }
   if (!reproducesFinding(lab, run, finding)) return null
   const work = shrinkCommandsWithProgress(lab, run, finding)
   for (let next = work.next(); ; next = work.next()) {
     if (next.done) {
+      // Go back to the lab's usual end time if the finding still shows by then.
       const short = { ...run, commands: next.value, untilUs: lab.untilUs }
       return reproducesFinding(lab, short, finding) ? short : { ...run, commands: next.value }
     }
@@ -76,7 +79,7 @@ function* searchSeeds(
     const run = { ...inputs, seed: firstSeed + attempt, commands }
     yield
     // Stop this run once the cluster has recovered. Little happens afterwards, and full runs of some labs are slow.
-    if (!reproducesFinding(lab, { ...run, untilUs: settledUs(lab, commands) }, finding)) continue
+    if (!reproducesFinding(lab, { ...run, untilUs: recoveredByUs(lab, commands) }, finding)) continue
     const found = yield* shrinkIfReproduced(lab, run, finding)
     if (found !== null) return found
   }

@@ -98,7 +98,9 @@ describe('a search finds by itself', () => {
     expect(commandsOf(server(false), search(server(false), 'write(alice x)', { finding }), finding)).toMatch(
       /^write\(alice x 1\)@10 hold\(n1>alice#1\)@20$/,
     )
-    expect(search(server(true), 'write(alice x)', { finding })).toMatchObject({ found: null, complete: true })
+    const result = search(server(true), 'write(alice x)', { finding })
+    expect(result.found).toBeNull()
+    expect(result.complete).toBe(true)
   })
 
   test('the write that an asynchronous failover loses', () => {
@@ -142,7 +144,9 @@ describe('a search finds by itself', () => {
     const [slow, right] = [leases(-500_000), leases(0)]
     const asks = 'add(alice x 1) add(bob x 1)'
     expect(commandsOf(slow, search(slow, asks, { finding, deliversBeforeTimers: true }), finding)).toContain('add(bob')
-    expect(search(right, asks, { finding, deliversBeforeTimers: true })).toMatchObject({ found: null, complete: true })
+    const result = search(right, asks, { finding, deliversBeforeTimers: true })
+    expect(result.found).toBeNull()
+    expect(result.complete).toBe(true)
   })
 })
 

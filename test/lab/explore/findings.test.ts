@@ -71,7 +71,8 @@ describe('a search does not suspect what the cluster repairs by itself', () => {
     ['a copy that anti-entropy brings up to date', quorum(200), WRITE, 'diverged', ['drop']],
   ])('%s', (_, lab, asks, finding, faults) => {
     const result = search(lab, asks, finding, faults)
-    expect(result).toMatchObject({ found: null, complete: true, incompleteReason: null })
+    expect(result.found).toBeNull()
+    expect(result).toMatchObject({ complete: true, incompleteReason: null })
     expect(result.depth).toBeGreaterThan(2)
   })
 })
@@ -103,7 +104,8 @@ test('a search knows the writes that were confirmed before it began', () => {
 
 test('the heartbeats of plain Raft lead to no new states, so a search of it can end by itself', () => {
   const result = search(raft(), WRITE, 'acked-write-lost', ['drop'], { limits: { depth: 100, states: 100_000 } })
-  expect(result).toMatchObject({ found: null, complete: true })
+  expect(result.found).toBeNull()
+  expect(result.complete).toBe(true)
   expect(result.depth).toBeLessThan(100)
 })
 

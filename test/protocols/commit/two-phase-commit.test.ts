@@ -104,7 +104,8 @@ describe('two-phase commit', () => {
         limits: { depth: 100, states: 500_000 },
       }),
     )
-    expect(result).toMatchObject({ found: null, complete: true })
+    expect(result.found).toBeNull()
+    expect(result.complete).toBe(true)
     expect(result.states).toBeGreaterThan(500)
   })
 })

@@ -1,8 +1,12 @@
 import * as z from 'zod'
 import { OPERATION_KINDS } from '../../../kernel/operation.ts'
 
-/** The reads that have no value to show: one that found nothing (`empty`), and one without an `ok` (`reading`). */
-const READS_WITHOUT_VALUE = ['empty', 'reading'] as const
+/**
+ * The keys of the panel's `labels` for reads that have no value to show:
+ * - `empty`: the read succeeded, but found nothing.
+ * - `reading`: the read is still pending, was refused or timed out.
+ */
+const VALUELESS_READ_LABEL_KEYS = ['empty', 'reading'] as const
 
 /** The anomalies that the panel marks beside a request. `causal` is a violation of causal consistency. */
 const MARKED_FINDINGS = [
@@ -15,18 +19,20 @@ const MARKED_FINDINGS = [
 ] as const
 
 /**
- * A panel that draws each client's requests as bars, and marks anomalies beside them. `labels` lets a lab put both in
- * its own words: `{write: 'books {value}', 'stale-read': 'old news'}`.
+ * The schema of a panel that draws each client's requests as bars, and marks anomalies beside the bars.
+ *
+ * A lab can replace the texts of the bars and of the marks through `labels`, as in
+ * `{write: 'books {value}', 'stale-read': 'old news'}`.
  */
 export const requestsPanelSchema = z.strictObject({
   kind: z.literal('requests').describe("Each client's requests as bars, with the checkers' findings next to them."),
   title: z.string().min(1).optional().describe('The heading (default "requests").'),
   clients: z.string().optional().describe('The clients that get a row, such as `alice,bob` (default all).'),
   labels: z
-    .partialRecord(z.enum([...OPERATION_KINDS, ...READS_WITHOUT_VALUE, ...MARKED_FINDINGS]), z.string())
+    .partialRecord(z.enum([...OPERATION_KINDS, ...VALUELESS_READ_LABEL_KEYS, ...MARKED_FINDINGS]), z.string())
     .optional()
     .describe(
-      'Texts with `{key}` and `{value}`, by kind of request or by finding. `empty` is a read that found nothing, and `reading` one that is pending, was refused or got no answer. An empty text hides a finding. Causal consistency is slow to check, so it is checked only if `causal` has a text.',
+      'Custom texts, keyed by kind of request or by finding. A text may contain `{key}` and `{value}`. Use `empty` for a read that found nothing, and `reading` for a read that has not succeeded. An empty text hides a finding. The panel runs the slow check of causal consistency only if `causal` has a text to show.',
     ),
   scale: z
     .enum(['order', 'time'])

@@ -19,17 +19,14 @@ const frame = z.strictObject({
 })
 
 /**
- * A panel that shows a table of live labels: text templates that are re-evaluated as the run plays. `corner` is the
- * text of the top left cell.
- *
- * A frame is a captioned box that draws attention to some columns. Its caption (`label`) may have a condition, and only
- * the first frame whose condition holds, or that has none, is drawn.
+ * The schema of a panel that shows a table. The cells are live labels: text templates that are re-evaluated as the run
+ * plays.
  */
 export const tablePanelSchema = z.strictObject({
   kind: z.literal('table').describe('Rows and columns of live labels.'),
   title: text.describe('The heading.'),
   aside: liveLabelSchema.describe('A live label at the right end of the heading.').optional(),
-  corner: text.describe('What the columns are, such as `heard by`.').optional(),
+  corner: text.describe('The text of the top left cell, which introduces the column headings: `heard by`.').optional(),
   columns: z.array(liveLabelSchema).min(1).describe('The column headings, as live labels.'),
   rows: z.array(row).min(1).describe('The rows.'),
   cellWidth: z
@@ -40,7 +37,9 @@ export const tablePanelSchema = z.strictObject({
     .optional(),
   frames: z
     .array(frame)
-    .describe('Boxes around the deciding columns. The first whose label applies is drawn.')
+    .describe(
+      'Captioned boxes that highlight columns. Only one box is drawn: the first whose `label` has no `when` condition, or has a condition that holds.',
+    )
     .optional(),
   notes: z.array(liveLabelSchema).describe('Captions below the table: one live label per line.').optional(),
 })
