@@ -231,7 +231,7 @@ export class FindingMonitor {
     { cause, effects, completions }: LocalTransition,
     cluster: DetectorClusterView,
   ): number {
-    const { history: past, logicalTime: previousTime, detectorState } = this.#states.at(stateId)
+    const { history: past, logicalTime: previousTime, detectorState, isFound: wasFound } = this.#states.at(stateId)
     const isInvocation = cause.type === 'invoke'
     const advancesTime = isInvocation || completions.length > 0
     const logicalTime = advancesTime
@@ -252,7 +252,8 @@ export class FindingMonitor {
       settlingUs: Number.POSITIVE_INFINITY,
     }
     const state = this.#detector.observe(detectorState, event, context)
-    const isFound = state !== detectorState && this.#detector.report(state, context).some(({ final }) => final)
+    const isFound =
+      state === detectorState ? wasFound : this.#detector.report(state, context).some(({ final }) => final)
     return this.#intern({ history, logicalTime, detectorState: state, isFound })
   }
 

@@ -60,20 +60,31 @@ test('two-phase commit with three resource managers has 288 states', () => {
   expect(statesOfTwoPhase(3)).toBe(288)
 })
 
-test('two clients that read and write back do so in 6 orders, 4 of which lose an update', () => {
-  const ask = (client: string, kind: 'read' | 'write', input: number | null) => ({
-    client: nodeId(client),
-    request: { kind, key: 'x', input },
-  })
-  const requests = [
-    ask('alice', 'read', null),
-    ask('alice', 'write', 1),
-    ask('bob', 'read', null),
-    ask('bob', 'write', 2),
-  ]
+const ask = (client: string, kind: 'read' | 'write', input: number | null, key = 'x') => ({
+  client: nodeId(client),
+  request: { kind, key, input },
+})
+
+const twoReadModifyWrites = [
+  ask('alice', 'read', null),
+  ask('alice', 'write', 1),
+  ask('bob', 'read', null),
+  ask('bob', 'write', 2),
+]
+
+const countLostUpdates = (requests: StateSpaceOptions['requests']) => {
   const bounds = { finding: 'lost-update', requests, faults: [], maxFaults: 0, deliversBeforeTimers: true } as const
-  const runs = new StateSpace(createSearchOrigin(quietLab, {}, 0), bounds)
-  expect(countInterleavings(runs, 1000)).toEqual({ total: 6, withFinding: 4 })
+  return countInterleavings(new StateSpace(createSearchOrigin(quietLab, {}, 0), bounds), 10_000)
+}
+
+test('two clients that read and write back do so in 6 orders, 4 of which lose an update', () => {
+  expect(countLostUpdates(twoReadModifyWrites)).toEqual({ total: 6, withFinding: 4 })
+})
+
+test('a lost update still counts when an unrelated request follows it', () => {
+  // Of the 10 orders, 3 have Alice write x before Bob reads it, and 1 has Bob write x before Alice reads it.
+  const requests = [...twoReadModifyWrites, ask('alice', 'write', 3, 'y')]
+  expect(countLostUpdates(requests)).toEqual({ total: 10, withFinding: 6 })
 })
 
 test('orders are not counted where timers go off without end', () => {
