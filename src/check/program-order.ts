@@ -13,18 +13,22 @@ export interface IndeterminateOperation {
   /** The index of the operation's client in `ProgramOrder.programs`. */
   readonly client: number
   /**
-   * How much of its client's program must come before this operation. A program is a list of overlap groups, each a
-   * single operation or several that overlap in time. This is the number of groups that had finished at the invocation.
+   * The position of `op` in program order: `op` comes after the first `precedingGroupCount` entries of
+   * `ProgramOrder.programs[clientIndex]`.
    */
   readonly precedingOverlapGroups: number
 }
 
 /**
- * A history arranged by client. It keeps every operation, even those that tell a checker nothing, such as a rejected
- * write or a read without a response.
+ * The order in which each client issued its operations. Nothing is filtered out, not even rejected writes, because each
+ * checker decides for itself which operations matter.
  */
 export interface ProgramOrder {
-  /** For each client, its operations that succeeded or failed, in order. Those that overlap in time share a group. */
+  /**
+   * For each client, its operations that succeeded or failed, in order. A client may invoke an operation before the
+   * previous one returns, so each entry is a group of overlapping operations, usually just one. Each group finishes
+   * before the next group starts.
+   */
   readonly programs: readonly (readonly OverlapGroup[])[]
   /** The operations whose outcome is unknown. */
   readonly indeterminate: readonly IndeterminateOperation[]

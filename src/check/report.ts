@@ -27,10 +27,7 @@ export interface CheckReport {
   readonly times: ParsedHistory['timeUnit']
   /** The kind of object that the history is about, such as a register. */
   readonly model: ObjectModelName
-  /**
-   * The question that the report answers, such as "is the history linearizable?": the value of `--consistency`. The
-   * name is a key of the JSON output.
-   */
+  /** The consistency model that the user asked about with `--consistency`, such as `linearizable`. */
   readonly question: RequestedConsistency
   /** The number of operations in the history, including those that the check ignores, such as failed ones. */
   readonly operations: number

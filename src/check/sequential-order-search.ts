@@ -1,7 +1,7 @@
 import type { Operation } from '../kernel/operation.ts'
 import { MAX_SEARCH_BYTES } from './linearizable.ts'
 import type { ObjectModel, ObjectState, ObjectTransition } from './model.ts'
-import type { ProgramOrder } from './program-order.ts'
+import type { IndeterminateOperation, ProgramOrder } from './program-order.ts'
 
 /**
  * A state of the search for a sequential order, which builds the order by appending (placing) one operation at a time.
@@ -17,14 +17,18 @@ interface SearchState {
    * is one operation, or several if the client invoked some without waiting for earlier responses.
    */
   readonly overlapGroupIndexes: readonly number[]
-  /** For each client, which operations of its current group are in the sequential order: bit i stands for the i-th. */
+  /**
+   * For each client, a bit mask of the operations in its current `OverlapGroup` that are already in the sequential
+   * order. An `OverlapGroup` has several operations if the client invoked some without waiting for earlier responses.
+   */
   readonly placedMasks: readonly number[]
   readonly objectStates: ReadonlyMap<string, ObjectState>
   /** A bit mask of the operations without a response that have been placed in the sequential order. */
   readonly placedIndeterminateMask: bigint
 }
 
-type Placeable = { readonly op: Operation; readonly transition: ObjectTransition; readonly key: string }
+/** An operation that the search can place in the order, with its effect on the object that `key` names. */
+type PlaceableOperation = { readonly op: Operation; readonly transition: ObjectTransition; readonly key: string }
 
 const DEFAULT_STATES_PER_YIELD = 100
 /** A rough estimate of the memory that a visited search state takes: a fixed part, and a part for each client. */
@@ -33,6 +37,7 @@ const BYTES_PER_CLIENT = 16
 
 /** Searches for an order of all operations that respects each client's program order and makes every response legal. */
 export class SequentialOrderSearch {
+  /** The work done so far. A step takes one search state from the stack and generates all its successors. */
   steps = 0
   #bytes = 0
   /**
@@ -42,9 +47,15 @@ export class SequentialOrderSearch {
   #generatedSinceYield = 0
   readonly #model: ObjectModel
   readonly #initial: ObjectState
-  readonly #programs: readonly (readonly (readonly Placeable[])[])[]
-  readonly #indeterminate: readonly (Placeable & { readonly client: number; readonly precedingOverlapGroups: number })[]
+  /** `#programs[client][i]` lists the operations in the client's i-th `OverlapGroup`. */
+  readonly #programs: readonly (readonly (readonly PlaceableOperation[])[])[]
+  /** The writes without a response, which the search may place or leave out. */
+  readonly #indeterminate: readonly (PlaceableOperation & IndeterminateOperation)[]
   readonly #stack: SearchState[] = []
+  /**
+   * The search states reached so far. Each value lists the `placedIndeterminateMask`s that have been seen, and its key
+   * encodes the other fields of the `SearchState`.
+   */
   readonly #visited = new Map<string, bigint[]>()
 
   // With `isOneObject`, all keys share one state. `multiRegisterModel` needs that, because a transaction spans keys.
@@ -56,15 +67,13 @@ export class SequentialOrderSearch {
   ) {
     this.#model = model
     this.#initial = initial
-    const placeable = (op: Operation): readonly Placeable[] => {
+    const placeable = (op: Operation): readonly PlaceableOperation[] => {
       const transition = this.#model.transitionOf(op)
       return transition === undefined ? [] : [{ op, transition, key: isOneObject ? '' : op.key }]
     }
     this.#programs = programs.map(program => program.map(group => group.flatMap(placeable)))
-    this.#indeterminate = indeterminate.flatMap(({ op, client, precedingOverlapGroups }) =>
-      placeable(op).flatMap(entry =>
-        entry.transition.isReadOnly ? [] : [{ ...entry, client, precedingOverlapGroups }],
-      ),
+    this.#indeterminate = indeterminate.flatMap(operation =>
+      placeable(operation.op).flatMap(entry => (entry.transition.isReadOnly ? [] : [{ ...operation, ...entry }])),
     )
     const zeros = programs.map(() => 0)
     this.#push({ overlapGroupIndexes: zeros, placedMasks: zeros, objectStates: new Map(), placedIndeterminateMask: 0n })
@@ -107,9 +116,11 @@ export class SequentialOrderSearch {
    * an operation that precedes it in program order is not placed yet.
    */
   #place(current: SearchState, client: number, at: number): SearchState | undefined {
-    const group = this.#programs[client]?.[current.overlapGroupIndexes[client] as number] as readonly Placeable[]
+    const group = this.#programs[client]?.[
+      current.overlapGroupIndexes[client] as number
+    ] as readonly PlaceableOperation[]
     const mask = current.placedMasks[client] as number
-    const { op, transition, key } = group[at] as Placeable
+    const { op, transition, key } = group[at] as PlaceableOperation
     // Program order matters even within a group. If A overlaps both B and C, the three form one group. If B finished
     // before C began, B must still be placed before C.
     const mustWait = group.some(
@@ -128,10 +139,10 @@ export class SequentialOrderSearch {
   }
 
   /**
-   * Makes all moves that rule out no order, so that the search need not branch on them:
-   * - It appends a read-only operation that can come next and whose response is legal now, as that changes no state.
-   * - It moves a client on to its next group of operations, once all of the current group are placed. A group is one
-   *   operation, or several if the client invoked some without waiting for earlier responses.
+   * Advances `start` by every move that cannot be a wrong choice, so that the search need not branch on these moves.
+   * There are two kinds:
+   * - Placing a read-only operation whose response is legal now, which changes no state.
+   * - Moving a client on to its next group of overlapping operations, once its current group is fully placed.
    */
   #makeSafeMoves(start: SearchState): SearchState {
     let current = start

@@ -18,23 +18,19 @@ import { shrinkByDroppingResponses, type ViolationTest } from './shrink.ts'
 import { multiRegisterModel } from './transaction.ts'
 import type { ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
 
-export interface SequentialConsistencyOptions {
+/**
+ * Options for the sequential consistency check. `minOpsForOnePassCheck` is passed on to the quicker linearizability
+ * check, which runs first because every linearizable history is also sequentially consistent.
+ */
+export interface SequentialConsistencyOptions extends Pick<LinearizabilityOptions, 'minOpsForOnePassCheck'> {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
   /**
    * How many search steps to take before giving up. A step tries all ways to add one operation to an unfinished order.
    */
   readonly budget?: number
-  /**
-   * How many unfinished orders (search states) to generate between two yields; one step may generate many. At each
-   * yield, the caller can check its deadline.
-   */
+  /** Roughly how many search states to generate between yields. Each yield lets the caller check its deadline. */
   readonly yieldEvery?: number
-  /**
-   * Speeds up the linearizability check, which runs first. A history of a set or of transactions with at least this
-   * many operations is first checked in a single pass, because a search takes quadratic time on it (default: never).
-   */
-  readonly minOpsForOnePassCheck?: number
 }
 
 const NO_ORDER_SENTENCE = "No single order that keeps each client's own order explains all of these answers."
@@ -101,12 +97,13 @@ const withTiesInProgramOrder = (history: History): History => {
     const clientAndTime = `${op.client} ${op.invokedUs}`
     const count = instantOpCounts.get(clientAndTime) ?? 0
     if (op.returnedUs === op.invokedUs) instantOpCounts.set(clientAndTime, count + 1)
-    // The response of an operation that took no time cannot move earlier, so the client's next invocation is delayed
-    // instead. Several such operations in a row start 0, 0.25, 0.33, … µs late. The delays grow to keep them in order,
-    // and stay below 0.5 µs to keep them before the responses of the next microsecond.
+    // Spread out a client's zero-duration operations that share a timestamp, so that they stay in order. For example,
+    // three of them at 10 µs are moved to 10, 10.25 and 10.33 µs. The formula never reaches 10.5 µs, because the code
+    // below moves responses from 11 µs to that time.
     const delayUs = (0.5 * count) / (count + 1)
     const invokedUs = op.invokedUs + delayUs
-    // A response moves 0.5 µs earlier, but not before its own invocation.
+    // Move the response 0.5 µs earlier, so that it precedes an invocation with the same timestamp. For example, if a
+    // write returns at 10 µs and the client's next read starts at 10 µs, the write now returns at 9.5 µs.
     return { ...op, invokedUs, returnedUs: op.returnedUs === null ? null : Math.max(invokedUs, op.returnedUs - 0.5) }
   })
 }
@@ -124,11 +121,11 @@ const tryLinearizability = (history: History, model: ObjectModel, budget: number
 
 const DEFAULT_BUDGET = 200_000
 /**
- * A search that is still undecided after this many steps falls back on the causal check, because a history that fails
- * it cannot be sequentially consistent. With the default budget, that check is the last resort. With a larger one, the
- * search continues if the history passes.
+ * How many steps the search takes before it pauses to run the causal consistency check. The causal check is quick and
+ * may settle the verdict, because a history that fails it cannot be sequentially consistent.
  */
 const STEPS_BEFORE_CAUSAL_CHECK = DEFAULT_BUDGET
+/** The limit on search steps for all attempts at shrinking a counterexample, taken together. */
 const MAX_SHRINKING_STEPS = DEFAULT_BUDGET
 
 /**

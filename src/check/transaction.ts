@@ -9,16 +9,16 @@ export interface TransactionAccess {
   readonly key: string
   readonly value: Json
   /**
-   * The amount of an increment. Set only if the transaction failed or has no response, so that the new value is unknown
-   * and `value` is null.
+   * The amount of an increment whose result was not recorded, for example because the transaction timed out. `value` is
+   * then null, and a checker computes the new value from this amount.
    */
   readonly adds?: number
 }
 
 /**
- * The reads and writes of a `txn`, from its input and its response. An increment (`add`) becomes a read of the old
- * value and a write of the sum. If there is no response, neither number is known. An increment by 5 then becomes the
- * single write `{f: 'w', key, value: null, adds: 5}`.
+ * Lists the reads and writes of a `txn` operation. An increment (`add`) becomes a read of the old value and a write of
+ * the new value. If the result was not recorded, an increment by 5 becomes the single write
+ * `{f: 'w', key, value: null, incrementBy: 5}`.
  */
 export const transactionAccessesOf = (op: Operation): readonly TransactionAccess[] => {
   const steps = Array.isArray(op.input) ? (op.input as readonly Json[]) : []
@@ -27,6 +27,8 @@ export const transactionAccessesOf = (op: Operation): readonly TransactionAccess
     const access = step as { readonly f?: Json; readonly key?: Json; readonly value?: Json }
     const key = String(access.key)
     const result = results[at]
+    // A step's result is either a bare value or an object with a `value` field. For an increment, the object also has
+    // the old value in `from`.
     const resultFields =
       result !== null && typeof result === 'object' && !Array.isArray(result) ? result : { value: result }
     const { from = null, value = null } = resultFields as { readonly from?: Json; readonly value?: Json }

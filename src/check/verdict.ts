@@ -27,11 +27,10 @@ export interface ViolationEvidence {
   /** The key on which the operations conflict, or several separated by commas. */
   readonly key: string
   /**
-   * The ids of those operations in `ops` that conflict: no order makes all of their responses legal. The first is the
-   * one to blame, such as the stale read. For sequential consistency, the one to blame is simply the last to complete.
+   * The ids of the operations in `ops` that clash, meaning that no order makes all of their responses legal. The first
+   * id is the operation to blame, such as a stale read.
    *
-   * Empty if the checker proved the violation but did not work out which operations conflict, because its caller did
-   * not want them or interrupted it.
+   * Empty if the checker proved the violation, but was interrupted or was told not to look for these operations.
    */
   readonly clash: readonly RequestId[]
   readonly explanation: string

@@ -28,8 +28,9 @@ const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
 const STEPS_PER_YIELD = 250
 
 /**
- * How many search steps to charge for preparing one operation for a search. Both numbers are rough estimates. Sets and
- * strings cost more because their search first builds a `Lookahead`, an index of what later reads saw.
+ * Estimates the cost of setting up a search, in steps per operation, so that setup also counts towards
+ * `MAX_STEPS_FOR_ALL_ATTEMPTS`. Sets and strings cost more, because their search first indexes the results of all
+ * reads.
  */
 const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
 
@@ -196,9 +197,9 @@ function* shrink({ operations, startStates }: Segment, culprit: Operation, teste
 const MAX_EVIDENCE_OPERATIONS = 2_000
 
 /**
- * Finds a counterexample for an object's history that `checker` has found not to be linearizable: a non-linearizable
- * prefix, and the conflicting operations in it. Shrinking them has a fixed limit on search steps, so they may not be
- * minimal.
+ * Finds the evidence to show for a history that `checker` has proved non-linearizable. It cuts the history off after
+ * the first illegal response, and then looks for a small set of conflicting operations in that prefix. The set may not
+ * be minimal, because the number of search steps is limited.
  */
 export function* findViolationEvidence(
   subhistory: Subhistory,
@@ -211,17 +212,16 @@ export function* findViolationEvidence(
   const conflicting =
     findSimpleConflict(lastOfPrefix, prefix, subhistory) ??
     (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), lastOfPrefix, tester))
-  // The culprit, whose response is illegal, is normally the operation that ends the prefix. But if another responded at
-  // the same instant, the conflict may not need `lastOfPrefix` at all. One that it does need is then blamed.
+  // Blame `lastOfPrefix` only if it is one of the conflicting operations, and otherwise blame the last of them.
+  // `lastOfPrefix` can be innocent, because the prefix also includes any other response with the same timestamp.
   const culprit = conflicting.find(op => op.id === lastOfPrefix.id) ?? conflicting.at(-1) ?? lastOfPrefix
   return createViolationEvidence(subhistory, culprit, conflicting, lastOfPrefix, timeFormat)
 }
 
 /**
- * Builds a counterexample, in which the illegal response of `culprit` conflicts with the operations in `conflicting`.
- * If the culprit read a value that only one operation wrote, that write joins the conflict. The history is shown up to
- * the response of `lastShown`. That is the culprit, unless the counterexample needs an operation that responded no
- * earlier.
+ * Builds the `ViolationEvidence` for a known conflict, including an explanation for the learner. `culprit` is the
+ * operation whose response is illegal, given the operations in `conflicting`. The evidence shows the history up to the
+ * response of `lastShown`, or only the end of that history if it is very long.
  */
 export const createViolationEvidence = (
   subhistory: Subhistory,
@@ -233,6 +233,7 @@ export const createViolationEvidence = (
   const prefixIds = new Set(prefixUpTo(subhistory.operations, lastShown).map(op => op.id))
   const ops = subhistory.operations.filter(op => prefixIds.has(op.id))
   const writers = isRead(culprit) ? ops.filter(op => mayHaveReadFrom(culprit, op)) : []
+  // If only one write can have produced the value that `culprit` read, include that write in the conflict.
   const conflictIds = new Set([...conflicting, ...(writers.length === 1 ? writers : [])].map(op => op.id))
   conflictIds.delete(culprit.id)
   const others = ops.filter(op => conflictIds.has(op.id))

@@ -4,8 +4,8 @@ import type { PartialLinearization } from './partial-linearization.ts'
 interface FrontierEntry {
   readonly responseIndex: number
   readonly partial: PartialLinearization
-  /** How many operations without a response `partial` has linearized. */
-  readonly usedIndeterminateCount: number
+  /** The number of indeterminate operations, such as timed-out writes, that have taken effect in `partial`. */
+  readonly indeterminateCount: number
 }
 
 /**
@@ -23,10 +23,10 @@ export class Frontier {
   push(responseIndex: number, partial: PartialLinearization): void {
     this.#stackByResponse[responseIndex] ??= []
     const stack = this.#stackByResponse[responseIndex]
-    const usedIndeterminateCount = sum(partial.indeterminateCounts)
+    const indeterminateCount = sum(partial.indeterminateCounts)
     let at = stack.length
-    while (at > 0 && (stack[at - 1]?.usedIndeterminateCount ?? 0) < usedIndeterminateCount) at -= 1
-    stack.splice(at, 0, { responseIndex, partial, usedIndeterminateCount })
+    while (at > 0 && (stack[at - 1]?.indeterminateCount ?? 0) < indeterminateCount) at -= 1
+    stack.splice(at, 0, { responseIndex, partial, indeterminateCount })
     if (responseIndex > this.#deepestStack) this.#deepestStack = responseIndex
   }
 

@@ -33,8 +33,9 @@ export interface IndexedHistory {
    */
   readonly inProgressAt: readonly (readonly CompletedOperation[])[]
   /**
-   * `writeOnlyMaskAt[i]` marks the writes, puts and appends that are in progress just before the i-th response. It is
-   * the bitwise OR of their `bit` fields.
+   * `writeOnlyMaskAt[i]` is a bit mask of the operations in `inProgressAt[i]` that change the object and return
+   * nothing: writes, puts and appends. Once the search overwrites the value, it may skip these operations, because they
+   * could have taken effect unseen just before the overwrite.
    */
   readonly writeOnlyMaskAt: readonly bigint[]
   /** The operations that have no response, grouped by their effect on the object. */
@@ -57,13 +58,12 @@ const groupIndeterminate = (operations: readonly RankedOperation[]): readonly In
 }
 
 /**
- * Lists the responses of one object's history in order of time, with the operations in progress at each. It gives each
- * operation that has a response a bit, so that the search can store a set of operations as a bit mask. `operations`
- * must be in order of invocation.
+ * Builds the lookup tables that the linearizability search needs for one object's history: the responses in order of
+ * time, and the operations that are in progress at each response. `operations` must be in order of invocation.
  */
 export const indexHistory = (operations: readonly RankedOperation[]): IndexedHistory => {
-  const byInvocation = operations.filter(operation => operation.responseRank !== Number.POSITIVE_INFINITY)
-  const byResponse = [...byInvocation].sort((a, b) => a.responseRank - b.responseRank)
+  const completedByInvocation = operations.filter(operation => operation.responseRank !== Number.POSITIVE_INFINITY)
+  const completedByResponse = [...completedByInvocation].sort((a, b) => a.responseRank - b.responseRank)
   const completed: CompletedOperation[] = []
   const inProgressAt: CompletedOperation[][] = []
   const writeOnlyMaskAt: bigint[] = []
@@ -71,12 +71,12 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
   let bitCount = 0n
   let inProgress: CompletedOperation[] = []
   let invokedCount = 0
-  for (const operation of byResponse) {
+  for (const operation of completedByResponse) {
     const newlyInvoked: CompletedOperation[] = []
     for (
-      let invoked = byInvocation[invokedCount];
+      let invoked = completedByInvocation[invokedCount];
       invoked !== undefined && invoked.invocationRank < operation.responseRank;
-      invoked = byInvocation[invokedCount]
+      invoked = completedByInvocation[invokedCount]
     ) {
       const bit = freeBits.pop() ?? 1n << bitCount++
       newlyInvoked.push({ bit, ...invoked })
@@ -98,17 +98,16 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
 }
 
 /**
- * Whether the search may linearize one more operation of `group` before the response at `responseIndex`. A group holds
- * interchangeable operations that have no response, such as timed-out writes of one value. The search uses them in
- * order of invocation, and has used `usedCount` so far. The next one must have been invoked before that response.
+ * Whether the next operation of `group` can take effect before `history.completed[responseIndex]` returns. A group's
+ * operations are linearized in order of invocation, and the first `linearizedCount` of them are already done.
  */
-export const canLinearizeOneMore = (
+export const canLinearizeNextInGroup = (
   history: IndexedHistory,
   responseIndex: number,
   group: IndeterminateGroup,
-  usedCount: number,
+  linearizedCount: number,
 ): boolean => {
-  const nextInvocationRank = group.invocationRanks[usedCount]
+  const nextInvocationRank = group.invocationRanks[linearizedCount]
   return (
     nextInvocationRank !== undefined &&
     nextInvocationRank < (history.completed[responseIndex] as CompletedOperation).responseRank

@@ -33,13 +33,11 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
 }
 
 /**
- * A quick but incomplete linearizability check for a history of transactions over registers, on which a search is slow.
- * It tries only one order, that of invocation, with every register starting in the state `start`. A write without a
- * response takes effect only when a read needs it.
+ * A quick linearizability check for transactions over registers, on which a full search is slow. It replays the
+ * operations in order of invocation, with every register starting in the state `start`.
  *
- * If every response is legal, that order is a linearization. An illegal response normally gives `unknown`, because
- * another order may explain it. The answer is `violated` only if no operations have overlapped so far, and every
- * earlier write to the offending register has a response.
+ * Returns `holds` if every response is legal in that order. An illegal response usually gives `unknown`, because a
+ * different order might work. The answer is `violated` only if the operations so far can have run in no other order.
  */
 export const checkInInvocationOrder = (operations: History, start: ObjectState): OnePassCheckResult => {
   const registers = new Map<string, { readonly state: ObjectState; readonly writer: Operation }>()
@@ -56,12 +54,15 @@ export const checkInInvocationOrder = (operations: History, start: ObjectState):
     return undefined
   }
   const indeterminateWrites = new Map<string, Map<Operation, RegisterAccess>>()
-  const usedWriters = new Set<Operation>()
-  /** Finds the latest write without a response that is still unused, and after which `access` would be legal. */
+  const appliedWriters = new Set<Operation>()
+  /**
+   * Finds an indeterminate write, such as a timed-out one, that would make `access` legal by taking effect now. A write
+   * can take effect only once, so the operations in `appliedWriters` are skipped.
+   */
   const findEnablingWriter = (access: RegisterAccess): Operation | undefined => {
     const state = stateOf(access.key)
     return [...(indeterminateWrites.get(access.key) ?? [])].findLast(([writer, write]) => {
-      if (usedWriters.has(writer)) return false
+      if (appliedWriters.has(writer)) return false
       const stateAfterWrite = write.apply(state) ?? state
       return access.apply(stateAfterWrite) !== undefined
     })?.[0]
@@ -69,6 +70,7 @@ export const checkInInvocationOrder = (operations: History, start: ObjectState):
   const relevant = operations.filter(op => op.outcome !== 'fail' || isCasMismatch(op))
   let overlapped = false
   for (const [at, op] of relevant.entries()) {
+    // Set aside writes without a response, which may never have happened, until a later read needs their value.
     if (op.outcome === 'unknown') {
       for (const access of registerAccessesOf(op).filter(({ isWrite }) => isWrite))
         indeterminateWrites.set(access.key, (indeterminateWrites.get(access.key) ?? new Map()).set(op, access))
@@ -78,11 +80,13 @@ export const checkInInvocationOrder = (operations: History, start: ObjectState):
     overlapped ||= next !== undefined && next.invokedUs <= (op.returnedUs ?? Number.POSITIVE_INFINITY)
     for (let illegalAccess = tryApply(op); illegalAccess !== undefined; illegalAccess = tryApply(op)) {
       const lastWriter = registers.get(illegalAccess.key)?.writer
+      // Report a violation if the register cannot hold any other value. That is certain when no operations have
+      // overlapped, so their order is fixed, and every write to the register has a response.
       if (!overlapped && !indeterminateWrites.has(illegalAccess.key))
         return { answer: 'violated', culprit: op, conflictsWith: lastWriter === undefined ? [] : [lastWriter] }
       const writer = findEnablingWriter(illegalAccess)
       if (writer === undefined) return { answer: 'unknown' }
-      usedWriters.add(writer)
+      appliedWriters.add(writer)
       tryApply(writer)
     }
   }

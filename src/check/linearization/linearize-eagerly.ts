@@ -1,4 +1,4 @@
-import { type CompletedOperation, canLinearizeOneMore, type IndexedHistory } from './indexed-history.ts'
+import { type CompletedOperation, canLinearizeNextInGroup, type IndexedHistory } from './indexed-history.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
 
@@ -59,7 +59,7 @@ const linearizeReadsAndAdds = (
     }
     for (const [at, group] of history.indeterminateGroups.entries()) {
       const isUnusedAdd = group.transition.addedElement !== undefined && indeterminateCounts[at] === 0
-      if (!isUnusedAdd || !canLinearizeOneMore(history, responseIndex, group, 0)) continue
+      if (!isUnusedAdd || !canLinearizeNextInGroup(history, responseIndex, group, 0)) continue
       const add = group.operations[0]
       if (add === undefined || !lookahead.isEverRead(add)) continue
       if (!lookahead.canLinearizeAdd(responseIndex, add, linearizedMask)) continue
@@ -69,8 +69,9 @@ const linearizeReadsAndAdds = (
     }
   }
   if (state === lookahead.unobservableState) {
-    // No remaining read can observe this state, so a put must replace it before the next read. That put also erases any
-    // write or append that takes effect now. So the search may skip those in progress, as if they had happened here.
+    // Allow the search to treat the puts and appends in progress as done, without applying them. No remaining read can
+    // observe the current string, so a put must overwrite the string before the next read. The operations in progress
+    // could have taken effect just before that put, and left no trace.
     skippableMask = (skippableMask | (history.writeOnlyMaskAt[responseIndex] as bigint)) & ~linearizedMask
   }
   const isUnchanged =

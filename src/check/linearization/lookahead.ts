@@ -3,23 +3,24 @@ import type { CompletedOperation, IndexedHistory } from './indexed-history.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 
 /**
- * Uses the results of later reads to prune the linearizability search of an appendable string or a set. Without it, the
- * search would try every order of the appends and notice a mistake only at the next read. Pruning never changes the
- * verdict.
+ * Uses the results of later reads to prune the linearizability search of an appendable string or a set. Without a
+ * lookahead, the search would try every order of the appends and notice a mistake only at the next read. Pruning never
+ * changes the verdict.
  *
- * The search goes through the responses of all operations in order of time, and `responseIndex` says which one it has
- * reached. `linearizedMask` has a bit set for each operation in progress there that is already linearized.
+ * Two parameters describe how far the search has got. `responseIndex` is the index in `IndexedHistory.completed` of the
+ * next operation to return. `linearizedMask` contains the `CompletedOperation.bit` of each operation that is already
+ * linearized but has not returned yet.
  */
 export interface Lookahead {
   /**
-   * One placeholder that stands for every string that none of the remaining reads can observe. For example, if all of
-   * them return strings that start with "a", then "b" and "bc" are unobservable, whatever is appended. A put must
-   * replace such a string before the next read, so it does not matter which one the object holds.
+   * A placeholder for any value of an appendable string that no remaining read can observe. For example, if all
+   * remaining reads return strings that start with "a", then "b" and "bc" are both unobservable, whatever is appended
+   * later. Replacing both with this placeholder lets the search explore one state instead of two.
    */
   readonly unobservableState: ObjectState
   /**
-   * Returns `unobservableState` if the history has puts and no remaining read can observe `state`, and otherwise
-   * `state`. Branches of the search that differ only in such a state then become equal, and are explored only once.
+   * Returns `unobservableState` in place of a `state` that no remaining read can observe. This lets the search merge
+   * branches that differ only in a value that nobody will read.
    */
   normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
@@ -28,8 +29,8 @@ export interface Lookahead {
    */
   isDeadEnd(responseIndex: number, state: ObjectState, linearizedMask: bigint): boolean
   /**
-   * Whether `operation`, which adds an element to a set, may be linearized before the response at `responseIndex`.
-   * Every read that lacks the element must be linearized already: it has responded earlier, or is in `linearizedMask`.
+   * Whether `operation`, which adds an element to a set, can be linearized now. True if all reads that lack the element
+   * are already linearized, so that adding the element cannot make a later read illegal.
    */
   canLinearizeAdd(responseIndex: number, operation: RankedOperation, linearizedMask: bigint): boolean
   /** Whether some read returned the element that `operation` adds to a set. */
@@ -59,7 +60,10 @@ const nextReads = (history: IndexedHistory): readonly (CompletedOperation | unde
 
 interface CandidateWrite {
   readonly write: RankedOperation
-  /** The bit of `linearizedMask` that says whether the write is linearized; 0n if the write has no response. */
+  /**
+   * The write's bit in `PartialLinearization.linearizedMask`. That mask tracks only operations that have a response, so
+   * a write without a response gets 0n.
+   */
   readonly bit: bigint
 }
 
@@ -96,7 +100,7 @@ const candidateWritesByRead = (
  * or adds could turn that state into the read's result. The function returns the greatest `responseRank` among such
  * reads, or -1 if there are none.
  */
-const createObservableUntil = (history: IndexedHistory, canGrowInto: NonNullable<ObjectModel['canGrowInto']>) => {
+const createLastReadLookup = (history: IndexedHistory, canGrowInto: NonNullable<ObjectModel['canGrowInto']>) => {
   const reads = history.completed.filter(operation => operation.transition.observedState !== undefined).reverse()
   const cache = new Map<ObjectState, number>()
   return (state: ObjectState): number => {
@@ -110,10 +114,11 @@ const createObservableUntil = (history: IndexedHistory, canGrowInto: NonNullable
 }
 
 /**
- * Creates `Lookahead.unobservableState`, a string that is not a prefix of any value read. It consists of lone
- * surrogates, which do not occur in well-formed text.
+ * Creates the placeholder with which the search replaces all strings that no remaining read can observe. No read may be
+ * able to observe the placeholder either, so it must not be a prefix of any value that a read returned.
  */
 const createUnobservableState = (history: IndexedHistory): ObjectState => {
+  // Start with a lone surrogate, which is rare in real data, and lengthen the text if a read does start with it.
   let text = '\ud800'
   while (history.completed.some(operation => operation.transition.observedState?.startsWith(text))) text += '\ud800'
   return text
@@ -147,9 +152,11 @@ const indexReadsByElement = (history: IndexedHistory, operations: readonly Ranke
 export const supportsLookahead = (model: ObjectModel): boolean => model.canGrowInto !== undefined
 
 /**
- * Creates a `Lookahead`, which prunes the search by the results of later reads. That works only for sets and appendable
- * strings, whose models can tell whether adds or appends lead from one state to another (`canGrowInto`). For other
- * models it returns undefined. `history` must be final, because the pruning assumes that no more operations will come.
+ * Creates a `Lookahead`, which lets the linearizability search abandon a state that contradicts a later read. For
+ * example, no appends can turn "b" into "ab", so a later read of "ab" rules out "b" unless a put comes first.
+ *
+ * Returns undefined unless `model` is a set or an appendable string. `history` must be complete, because an operation
+ * added later could make an abandoned state valid.
  */
 export const createLookahead = (
   history: IndexedHistory,
@@ -159,9 +166,9 @@ export const createLookahead = (
   const canGrowInto = model.canGrowInto
   if (canGrowInto === undefined) return undefined
   const nextReadAfter = nextReads(history)
-  const observableUntil = createObservableUntil(history, canGrowInto)
+  const rankOfLastReadObserving = createLastReadLookup(history, canGrowInto)
   const unobservableState = createUnobservableState(history)
-  const hasBlindWrites = operations.some(operation => operation.transition.overwritesWith !== undefined)
+  const hasPuts = operations.some(operation => operation.transition.overwritesWith !== undefined)
   const writesByRead = candidateWritesByRead(history, operations, canGrowInto)
   const { readsLackingElement, elementsEverRead } = indexReadsByElement(history, operations)
   const isUnsatisfiable = (
@@ -186,9 +193,10 @@ export const createLookahead = (
   return {
     unobservableState,
     normalize(responseIndex, state) {
-      // Without puts, nothing can replace an unobservable state, so `isDeadEnd` drops it if any read remains.
-      if (!hasBlindWrites || responseIndex >= history.completed.length) return state
-      return observableUntil(state) < (history.completed[responseIndex] as CompletedOperation).responseRank
+      // Leave the state alone if the history has no puts, because merging branches would gain nothing. Only a put can
+      // overwrite an unobservable state, so the next read is bound to fail and `isDeadEnd` drops the branch anyway.
+      if (!hasPuts || responseIndex >= history.completed.length) return state
+      return rankOfLastReadObserving(state) < (history.completed[responseIndex] as CompletedOperation).responseRank
         ? unobservableState
         : state
     },

@@ -9,8 +9,8 @@ import type { IndexedHistory } from './indexed-history.ts'
 export interface PartialLinearization {
   readonly state: ObjectState
   /**
-   * The operations that are still in progress at this point of the history, but have already been linearized. In both
-   * masks, an operation is represented by the `bit` that `indexHistory` gave it.
+   * A bit mask of the operations that are already linearized but have not returned yet. Each operation is represented
+   * by its `CompletedOperation.bit`.
    */
   readonly linearizedMask: bigint
   /**
@@ -22,16 +22,17 @@ export interface PartialLinearization {
    */
   readonly skippableMask: bigint
   /**
-   * For each of `IndexedHistory.indeterminateGroups`, how many of its operations have been linearized. A count is
-   * enough, because a group's operations have the same effect and the earliest are used first.
+   * How many operations without a response, such as timed-out writes, have been linearized. Operations with the same
+   * effect are interchangeable, so there is one count per effect, in the order of `IndexedHistory.indeterminateGroups`.
    */
   readonly indeterminateCounts: readonly number[]
   /**
-   * Whether the last operation linearized is a write or an append that no read has seen yet. It is false for the
-   * operation whose response the search has reached, because that one cannot wait.
+   * True if the last operation linearized is a write or an append that no read has seen, and that the search could have
+   * postponed.
    *
-   * While this is true, the search does not overwrite the value. `write(1)` followed at once by `write(2)` ends in the
-   * same state as `write(2)` alone, and another branch tries that.
+   * The search then does not overwrite the value next, to avoid duplicate work. For example, there is no need to try
+   * `write(1)` directly followed by `write(2)`. Linearizing only `write(2)` gives the same state, and lets `write(1)`
+   * count as done through `skippableMask`.
    */
   readonly endsInUnreadWrite: boolean
 }

@@ -66,6 +66,7 @@ const union = (a: TimeBounds, b: TimeBounds): TimeBounds => ({
   latestInvocation: Math.max(a.latestInvocation, b.latestInvocation),
 })
 
+/** Whether adding the operations of `b` to those of `a` would leave the time bounds of `a` unchanged. */
 const covers = (a: TimeBounds, b: TimeBounds): boolean =>
   a.earliestResponse <= b.earliestResponse && a.latestInvocation >= b.latestInvocation
 const lengthOf = ({ earliestResponse, latestInvocation }: TimeBounds): number =>
@@ -95,23 +96,22 @@ const MAX_OPERATIONS = 10_000
  * `TimeBounds` also count as a step, because they take roughly as long.
  */
 const COMPARISONS_PER_STEP = 300
-/**
- * What the search charges to its budget for examining one write that a read may have seen. It is a rough estimate: as
- * much as for comparing two `TimeBounds` this many times.
- */
+/** Examining one candidate write for a read takes roughly as long as this many comparisons of two `TimeBounds`. */
 const COMPARISONS_PER_CANDIDATE_WRITE = 2
+/** The memory that one entry of `Read.candidateWrites` takes. */
 const BYTES_PER_CANDIDATE_WRITE = 8
 
 /**
  * Decides whether a register's history is linearizable by searching for its reads-from relation, which matches each
  * read with the write that it saw (Gibbons and Korach, "Testing Shared Memories", 1997).
  *
- * A write and its reads must be adjacent in a linearization, and a cas joins two such groups into a `CasChain`. A
- * matching fails if real time requires two chains each to come before the other.
+ * No other write may come between a write and its reads, so the search treats them as one indivisible block, called a
+ * `CasChain`. A cas from 1 to 2 joins the block that wrote 1 and the block that writes 2 into a single longer block. A
+ * matching fails if real time requires block A to precede block B, and also B to precede A.
  *
- * If a value was written several times, a read of it has several candidate writes. The search then tries each and
- * backtracks, starting with the read that has the fewest. Overlapping operations and writes without a response, which
- * slow down `WingGongSearch`, cost next to nothing here.
+ * If a value was written several times, a read of that value has several candidate writes. The search then tries each
+ * candidate and backtracks, starting with the read that has the fewest. Overlapping operations and writes without a
+ * response, which slow down `WingGongSearch`, cost next to nothing here.
  */
 export class ReadsFromSearch {
   /**
@@ -130,7 +130,7 @@ export class ReadsFromSearch {
    */
   readonly #requiredChains = new Set<CasChain>()
   readonly #undoLog: (() => void)[] = []
-  readonly #work = this.#search()
+  readonly #pausedSearch = this.#search()
 
   /**
    * Creates the search for a register that may start in any of the states in `starts`. Returns undefined if there are
@@ -214,7 +214,7 @@ export class ReadsFromSearch {
    */
   run(steps: number): 'found' | 'none' | 'unfinished' {
     for (const end = this.steps + steps; this.steps < end; ) {
-      const { done, value } = this.#work.next()
+      const { done, value } = this.#pausedSearch.next()
       if (done) return value ? 'found' : 'none'
       const extraSteps = Math.floor(this.#comparisonsNotYetInSteps / COMPARISONS_PER_STEP)
       this.#comparisonsNotYetInSteps -= extraSteps * COMPARISONS_PER_STEP
@@ -284,26 +284,25 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Whether `read` can be matched with a write without constraining the order any further, so that no other candidate
-   * needs trying. The write must be known to have taken effect. The read must also leave unchanged the earliest
-   * response and the latest invocation among that write and its reads, because only those two times order them against
-   * others.
+   * Whether `read` can be matched with some write without adding any constraint on the order of operations. If so, the
+   * search need not try the read's other candidate writes.
    */
   #hasHarmlessMatch(read: Read): boolean {
-    return (
-      read.casWrite === undefined &&
-      read.candidateWrites.some(
-        write => this.#requiredChains.has(write.casChain) && covers(write.boundsWithReads, read),
-      )
-    )
+    // Matching a cas always adds a constraint, because the cas must then be the next write.
+    if (read.casWrite !== undefined) return false
+    return read.candidateWrites.some(write => {
+      const isKnownToHaveHappened = this.#requiredChains.has(write.casChain)
+      return isKnownToHaveHappened && covers(write.boundsWithReads, read)
+    })
   }
 
   /**
-   * Whether `read` can still have seen `write`, which was possible before the latest matches. Those matches changed
-   * only `changedChains` (groups of operations that must be adjacent), so only these can cause a new conflict. If the
-   * read or the write itself belongs to one of them, its conflicts with all chains are checked again.
+   * Checks again whether `read` can have seen `write`, now that the latest matches have extended `changedChains`. To
+   * save time, it normally looks for conflicts only with `changedChains`, because the other chains were checked
+   * earlier.
    */
   #canStillMatch(read: Read, write: Write, changedChains: ReadonlySet<CasChain>): boolean {
+    // The earlier checks are out of date if the write's or the read's own chain has changed, so repeat them all.
     const hasOwnChainChanged =
       changedChains.has(write.casChain) || (read.casWrite !== undefined && changedChains.has(read.casWrite.casChain))
     return this.#canMatch(read, write, hasOwnChainChanged ? this.#requiredChains : changedChains)
@@ -318,15 +317,13 @@ export class ReadsFromSearch {
    */
   #canMatch(read: Read, write: Write, chainsToCheck: ReadonlySet<CasChain>): boolean {
     const { casChain } = write
-    // If `read` is part of a cas, that cas starts a chain of its own, which would be appended to `casChain`.
+    // If `read` is the reading half of a cas, matching it with `write` appends the cas's own chain to `casChain`.
     const appendedChain = read.casWrite?.casChain
     if (appendedChain !== undefined) {
-      if (
-        appendedChain === casChain ||
-        casChain.writes.at(-1) !== write ||
-        appendedChain.earliestResponse < casChain.latestInvocation
-      )
-        return false
+      const wouldFormCycle = appendedChain === casChain
+      const isFollowedByAnotherCas = casChain.writes.at(-1) !== write
+      const contradictsRealTime = appendedChain.earliestResponse < casChain.latestInvocation
+      if (wouldFormCycle || isFollowedByAnotherCas || contradictsRealTime) return false
     } else if (casChain.writes.length > 1) {
       const at = casChain.writes.indexOf(write)
       const isOutOfOrder = ({ boundsWithReads }: Write, nth: number) =>
@@ -337,7 +334,8 @@ export class ReadsFromSearch {
     const bounds = union(casChain, appendedChain ?? read)
     this.#comparisonsNotYetInSteps += chainsToCheck.size
     for (const other of chainsToCheck) {
-      // A chain that has left `#requiredChains` was replaced by a longer one, which `#propagate` checks next.
+      // Ignore `other` if it is no longer in `#requiredChains`, which means that `#match` has replaced it with a longer
+      // `CasChain`. No conflict is missed, because `#propagate` checks the replacement in its next round.
       if (other !== casChain && other !== appendedChain && conflicts(bounds, other) && this.#requiredChains.has(other))
         return false
     }
@@ -345,9 +343,9 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Records that `read` saw `write`, so the two must be adjacent in a linearization. The write's `CasChain` is replaced
-   * with a longer one that includes the read, and that chain is returned. If `read` is part of a cas, the longer chain
-   * also includes that cas and whatever already follows it.
+   * Records that `read` saw `write`, which means that no other write may come between the two. Replaces the write's
+   * `CasChain` with a new chain whose time bounds also cover the read, and returns the new chain. If `read` is part of
+   * a cas, the writes of the cas's own chain are appended to the new chain.
    */
   #match(read: Read, write: Write): CasChain {
     const { casChain } = write
@@ -367,9 +365,9 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Makes the search find the write that a cas saw; `read` is the reading half of that cas. The cas has no response, so
-   * the search has ignored it until now, as it might never have happened. Now another read has seen the value that it
-   * wrote.
+   * Marks `read`, the reading half of a cas without a response, as needing a match. The search ignores this cas at
+   * first, because the cas may never have happened. Once another read has seen the cas's new value, the cas must have
+   * happened, so the search must also find the write that supplied its old value.
    */
   #requireMatch(read: Read): void {
     this.#setWithUndo(read, 'isResolved', false)

@@ -15,12 +15,14 @@ const elementsOf = (list: Json): ReadonlySet<string> => new Set(Array.isArray(li
  * - The previous read has been linearized.
  * - For each element that it returned, an add has been invoked.
  *
- * There is a conflict if the read has completed before that time, or lacks an element whose add has.
+ * There is a conflict if the read returned before `earliestUs`, or if the read lacks an element whose add returned
+ * before `earliestUs`.
  */
 export const findGrowOnlySetConflict = ({ operations, initial }: Subhistory): History => {
   const adds = operations.filter(op => op.kind === 'add' && op.outcome !== 'fail')
   const firstAdd = new Map(adds.toReversed().map(op => [canonicalJson(op.input), op]))
-  // The successful adds that no read has had to contain yet. The first to complete is last, so that it can be popped.
+  // A stack of the successful adds, with the earliest response on top. The loop below pops each add once it has checked
+  // that the first read linearized after the add's response contains the added element.
   const uncheckedAdds = adds.filter(op => op.outcome === 'ok').sort((a, b) => responseUsOf(b) - responseUsOf(a))
   const reads = operations
     .filter(op => op.kind === 'read' && op.outcome === 'ok')
@@ -29,8 +31,7 @@ export const findGrowOnlySetConflict = ({ operations, initial }: Subhistory): Hi
   let currentElements: ReadonlySet<string> = new Set(initial === '' ? [] : initial.split('\n'))
   let previousRead: History = []
   let earliestUs = Number.NEGATIVE_INFINITY
-  // The operations that keep the current read from being linearized before `earliestUs`. They are a read that was
-  // invoked at that time, or an add that was invoked then and a read that returned its element.
+  // Remember which operations last raised `earliestUs`, so that they can be reported as part of a conflict.
   let delayingOps: History = []
   for (const { read } of reads) {
     const returnedElements = elementsOf(read.output)

@@ -89,14 +89,13 @@ export class SubhistoryChecker {
     return (this.#wingGongSearch?.bytes ?? 0) + (this.#readsFromSearch?.bytes ?? 0)
   }
 
-  /**
-   * The operation whose response ends the longest prefix that is known to be linearizable. The report says
-   * "linearizable up to time T", so the prefix includes either all responses at T or none.
-   */
+  /** The last operation to return in the longest prefix of the history that is known to be linearizable. */
   get endOfLinearizablePrefix(): Operation | undefined {
     const completed = this.#indexedHistory?.completed ?? []
     let next = this.#wingGongSearch?.furthestResponseIndex ?? 0
     const nextResponseUs = completed[next]?.op.returnedUs
+    // Step back over responses that share a timestamp with the first response that is not linearized yet. Otherwise the
+    // report would claim "linearizable up to time T" while a response at T is still in doubt.
     while (next > 0 && completed[next - 1]?.op.returnedUs === nextResponseUs) next -= 1
     return completed[next - 1]?.op
   }
@@ -112,9 +111,9 @@ export class SubhistoryChecker {
   }
 
   /**
-   * Continues the check. At first `WingGongSearch` runs alone, and gets up to `steps` steps. Once it has used up its
-   * head start (a few thousand steps, more for a long history), `ReadsFromSearch` gets `steps`, and `WingGongSearch`
-   * another `steps / READS_FROM_STEPS_PER_WING_GONG_STEP`.
+   * Continues the check for roughly `steps` steps. `WingGongSearch` runs alone until its steps over all calls reach
+   * `headStartFor`. After that, each call runs `ReadsFromSearch` too, because either algorithm may finish long before
+   * the other.
    *
    * Returns `found` if there is a linearization, `none` if there is not, and `unfinished` if more steps are needed.
    * Returns `intractable` if neither algorithm applies: too many operations overlap for `WingGongSearch`, and the

@@ -9,21 +9,18 @@ type Counts = readonly number[]
 const isAtMost = (a: Counts, b: Counts): boolean => a.every((count, at) => count <= (b[at] as number))
 
 /**
- * Whether `a` can be extended in every way that `b` can, given that both have the same `state` and `linearizedMask`. It
- * can if it has all of `b`'s options:
- * - It may skip every write that `b` may skip.
- * - It may overwrite the value next if `b` may (`endsInUnreadWrite` forbids that).
- * - It has used up no more operations without a response than `b`, in any group.
+ * Whether `a` makes `b` redundant, because every way to continue the search from `b` is also open to `a`. Both must
+ * have the same `state` and `linearizedMask`.
  */
-const dominates = (a: PartialLinearization, b: PartialLinearization): boolean =>
-  (b.skippableMask & ~a.skippableMask) === 0n &&
-  (!a.endsInUnreadWrite || b.endsInUnreadWrite) &&
-  isAtMost(a.indeterminateCounts, b.indeterminateCounts)
+const dominates = (a: PartialLinearization, b: PartialLinearization): boolean => {
+  const onlyBCanSkipSomeWrite = (b.skippableMask & ~a.skippableMask) !== 0n
+  const onlyBCanOverwriteNext = a.endsInUnreadWrite && !b.endsInUnreadWrite
+  return !onlyBCanSkipSomeWrite && !onlyBCanOverwriteNext && isAtMost(a.indeterminateCounts, b.indeterminateCounts)
+}
 
 /**
- * The partial linearizations that a search has already reached, so that it does not explore them again (the memoization
- * of Lowe, 2017). They are stored by `responseIndex`, which says how many of the history's responses they have passed.
- * A new one is also rejected if a stored one dominates it, which means that it can be extended in all the same ways.
+ * Remembers the partial linearizations that a search has reached, so that none is explored twice (the memoization of
+ * Lowe, 2017). A new partial linearization also counts as visited if a stored one allows all the same continuations.
  */
 export class VisitedLinearizations {
   /** The approximate memory use. */
@@ -33,16 +30,19 @@ export class VisitedLinearizations {
   readonly #stateIds = new Map<ObjectState, number>()
   readonly #byResponse: Map<bigint, PartialLinearization[]>[] = []
   /**
-   * The `indeterminateCounts` arrays whose size has been added to `bytes`. Many partial linearizations share one array,
-   * which must count only once.
+   * The arrays whose size is already included in `bytes`. Many partial linearizations share one
+   * `PartialLinearization.indeterminateCounts` array, which must be counted only once.
    */
   readonly #countedArrays = new WeakSet<Counts>()
 
-  /** Adds `partial` and returns true, unless an entry with the same `responseIndex` dominates it. */
+  /**
+   * Records that the search has reached `partial` after the first `responseIndex` responses of the history. Returns
+   * false, and records nothing, if an entry for the same point already allows every continuation that `partial` allows.
+   */
   add(responseIndex: number, partial: PartialLinearization): boolean {
     const stateId = this.#stateIds.get(partial.state) ?? this.#stateIds.size
     this.#stateIds.set(partial.state, stateId)
-    // One number holds both parts of the key: the state's id in the low 32 bits, and the mask above them.
+    // Pack `stateId` (the low 32 bits) and `linearizedMask` (the bits above) into a single map key.
     const key = (partial.linearizedMask << 32n) | BigInt(stateId)
     this.#byResponse[responseIndex] ??= new Map()
     const visited = this.#byResponse[responseIndex]

@@ -1,6 +1,6 @@
 import type { ObjectTransition } from '../model.ts'
 import { Frontier } from './frontier.ts'
-import { type CompletedOperation, canLinearizeOneMore, type IndexedHistory } from './indexed-history.ts'
+import { type CompletedOperation, canLinearizeNextInGroup, type IndexedHistory } from './indexed-history.ts'
 import { linearizeEagerly } from './linearize-eagerly.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
@@ -29,8 +29,8 @@ const hasUnlinearizedWithEffect = (
 
 /**
  * Searches for a linearization of one object's history. This is the depth-first algorithm of Wing and Gong (1993), with
- * the just-in-time rule and the memoization of Lowe (2017). It goes through the responses in order of time. At each, it
- * linearizes the operation that responds, possibly after others that are in progress.
+ * the improvements of Lowe (2017). It goes through the responses in order of time. At each response, it linearizes the
+ * operation that responds, possibly after other operations that are in progress.
  *
  * `run` stops at the first linearization. `findAll` collects the different ways to linearize a prefix of the history,
  * so that a later search can continue from them when more operations have arrived.
@@ -49,10 +49,11 @@ export class WingGongSearch {
    */
   steps = 0
   /**
-   * The index of the furthest response that the search has reached. Some order explains all responses before it.
+   * How far the search has got: the first `furthestResponseIndex` responses are known to be linearizable.
    *
-   * If the search fails without a `Lookahead`, no order explains this response too, so it is the culprit. A lookahead
-   * drops branches because of later reads, so with one the culprit may be a later response.
+   * If the search fails, this is the index of the first response that cannot be linearized. With a `Lookahead`, the
+   * index is only a lower bound, because the search abandons a branch before reaching the read that rules the branch
+   * out.
    */
   furthestResponseIndex = 0
   #inspectedOperations = 0
@@ -68,9 +69,12 @@ export class WingGongSearch {
   readonly #solutions: PartialLinearization[] = []
 
   /**
-   * Creates a search for an order in which the first `responseCount` responses are legal. It may extend any of the
-   * partial linearizations in `starts`. There may be several if `history` is only the later part of a longer history,
-   * because the earlier part can end in different states.
+   * Creates a search for a linearization of `history`.
+   *
+   * @param starts The partial linearizations to continue from. There can be several if `history` is the rest of a
+   * longer history, whose earlier part can end in different states.
+   * @param lookahead Speeds up the search by ruling out states that contradict later reads.
+   * @param responseCount How many of the earliest responses to linearize, if only a prefix of `history` is wanted.
    */
   constructor(
     history: IndexedHistory,
@@ -100,8 +104,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Runs the search to its end, and returns the linearizations that it finds. One is left out if an earlier one can be
-   * extended in all the same ways. Returns undefined if the search takes more than `steps` steps.
+   * Finds the different ways to linearize a prefix of the history, so that a later search can continue from them when
+   * more operations have arrived. Returns undefined if the search takes more than `steps` steps.
    */
   findAll(steps: number): readonly PartialLinearization[] | undefined {
     for (const end = this.steps + steps; this.steps < end; ) if (!this.#expandNext()) return this.#solutions
@@ -172,9 +176,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Whether the search must try the operation at different places in the order. A read-only operation needs no such
-   * tries, because `linearizeEagerly` places it as soon as it is legal. Nor does an add to a set if there is a
-   * lookahead, which tells from the results of later reads when the element can safely be added.
+   * Whether the search has to try an operation at several positions in the order. False for the operations that
+   * `linearizeEagerly` places without guessing: read-only operations and, if `#lookahead` is set, adds to a set.
    */
   #needsBranch({ isReadOnly, addedElement }: ObjectTransition): boolean {
     return !isReadOnly && (this.#lookahead === undefined || addedElement === undefined)
@@ -236,22 +239,23 @@ export class WingGongSearch {
     for (const [at, group] of this.#history.indeterminateGroups.entries()) {
       const { transition } = group
       if (overwritesUnreadWrite(transition, from) || !this.#needsBranch(transition)) continue
-      const usedCount = from.indeterminateCounts[at] as number
-      if (!canLinearizeOneMore(this.#history, responseIndex, group, usedCount)) continue
+      const linearizedCount = from.indeterminateCounts[at] as number
+      if (!canLinearizeNextInGroup(this.#history, responseIndex, group, linearizedCount)) continue
       const state = transition.apply(from.state)
       if (state === undefined) continue
-      // Prefer an operation with the same effect that has a response, because that one must be linearized anyway.
+      // Skip this group of indeterminate operations if an operation in `inProgress` has the same effect. The operation
+      // in `inProgress` has a response and must be linearized anyway, so using it first loses nothing.
       if (hasUnlinearizedWithEffect(inProgress, from.linearizedMask, transition.effectId)) continue
       const skippableMask =
         transition.overwritesWith === undefined
           ? from.skippableMask
           : (from.skippableMask | (this.#history.writeOnlyMaskAt[responseIndex] as bigint)) & ~from.linearizedMask
       if (state === from.state && skippableMask === from.skippableMask) continue
-      const indeterminateCounts = from.indeterminateCounts.with(at, usedCount + 1)
+      const indeterminateCounts = from.indeterminateCounts.with(at, linearizedCount + 1)
       this.#continueFrom(
         responseIndex,
         { state, linearizedMask: from.linearizedMask, skippableMask, indeterminateCounts, endsInUnreadWrite: false },
-        group.operations[usedCount] as RankedOperation,
+        group.operations[linearizedCount] as RankedOperation,
       )
     }
   }
@@ -266,8 +270,8 @@ export class WingGongSearch {
     if (endsInUnreadWrite) {
       const canOnlyBeOverwritten = overwritesWith !== undefined && !this.#canStateBeUsedNext(responseIndex, advanced)
       const isNeverRead = state === this.#lookahead?.unobservableState
-      // No operation would use the written value, so linearizing the write here explains no response. Dropping this
-      // branch loses nothing, because another branch leaves the write for later.
+      // Drop this branch if no operation can use the value just written. No linearization is lost, because the write
+      // does not have to take effect yet, and `#expand` also tries the orders that postpone it.
       if (canOnlyBeOverwritten || isNeverRead) return
     }
     if (this.#lookahead?.isDeadEnd(responseIndex, state, linearizedMask)) return
@@ -291,7 +295,7 @@ export class WingGongSearch {
     return this.#history.indeterminateGroups.some(
       (group, at) =>
         group.transition.overwritesWith === undefined &&
-        canLinearizeOneMore(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
+        canLinearizeNextInGroup(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
         group.transition.apply(state) !== undefined,
     )
   }
