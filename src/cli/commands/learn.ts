@@ -23,7 +23,8 @@ export const learnCommand = defineCommand({
   },
   options: {
     from: stringOption('Start at this lesson (id or number) or exercise (id)'),
-    // A page's permanent number is the one that stays the same when the lesson's pages are reordered.
+    // The permanent number is `Page.number`. It defaults to the page's position in the lesson's file, but an author can
+    // set it with `number:` so that it stays the same when pages are inserted or reordered.
     page: stringOption('Start at this page (id or permanent number)'),
     fresh: flagOption('Ignore your saved progress, and save nothing'),
     workshop: flagOption('Vote twice on each prediction before its run starts'),
@@ -68,9 +69,9 @@ interface LearnRequest {
 /**
  * Resolves what `netsplit learn` opens: the course to show, and the screen to start on.
  *
- * A learner who works alone and names a lesson or a route sees it within the whole `course`. In a workshop, or if the
- * name is a track or a path, the tutor shows a course with only the named material. `watchCourse` reloads that
- * course when its files change: those in the `--lessons` folder for an id, and otherwise those at the path.
+ * A lesson or a route normally opens within the full `course`. For a workshop, a track or a path, the result is a
+ * smaller course with only the requested material. The result then also has `watchCourse`, which reloads the smaller
+ * course when its source files change.
  */
 export const resolveLearnTarget = async (
   request: LearnRequest,
@@ -82,6 +83,7 @@ export const resolveLearnTarget = async (
 }> => {
   const { name, from, pageIdOrNumber, isWorkshop } = request
   const isLesson = allLessons(course.index).some(({ id }) => id === name)
+  // If `--from` names anything but the lesson itself, fall through to `startInCourse`, which validates `--from`.
   const startsElsewhere = from !== undefined && from !== name
   if (isLesson && !isWorkshop && !startsElsewhere)
     return {

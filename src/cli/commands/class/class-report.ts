@@ -26,7 +26,13 @@ type PersonWithAnswers = WorkshopParticipant & { readonly answers: readonly Part
 const roundToTenth = (minutes: number | null): number | null =>
   minutes === null ? null : Math.round(minutes * 10) / 10
 
-const tally = (answers: readonly ParticipantAnswer[]) => ({
+/** A score such as 7 right answers out of 12. */
+interface Tally {
+  readonly right: number
+  readonly of: number
+}
+
+const tally = (answers: readonly ParticipantAnswer[]): Tally => ({
   right: answers.filter(({ right }) => right).length,
   of: answers.length,
 })
@@ -47,12 +53,21 @@ const commonestMistake = (answersByPerson: readonly (readonly ParticipantAnswer[
   return wrong.sort((a, b) => b.count - a.count)[0] ?? null
 }
 
-/**
- * The group's result on a prediction or question, or null if nobody answered it. `first` tallies the first answers, and
- * `second` the votes cast after a workshop's discussion. `settled` takes each person's second vote, or else their first
- * answer.
- */
-const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[]) => {
+/** How the participants did on one question or prediction. */
+interface ClassResultForQuestion {
+  /** The text of the question. */
+  readonly question: string
+  /** The score for each person's first answer. */
+  readonly first: Tally
+  /** The score for the second votes, which a workshop takes after a discussion. */
+  readonly second: Tally
+  /** The score for each person's second vote, or for their first answer if they did not vote again. */
+  readonly settled: Tally
+  readonly favouriteMistake: ReturnType<typeof commonestMistake>
+}
+
+/** How `group` did on the question or prediction with this `id`, or null if nobody answered it. */
+const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[]): ClassResultForQuestion | null => {
   const answersByPerson = group.map(({ answers }) =>
     answers.filter(answer => answer.lesson === lesson && answer.question.id === id),
   )
@@ -165,7 +180,8 @@ export const buildClassReport = (course: Course, people: readonly WorkshopPartic
     .map(([id, misconception]) => ({
       id,
       ...misconception,
-      // The report words the two statuses as "still held" and "cleared up".
+      // Count who still holds the misconception, and who has corrected it. The keys `still` and `cleared` are part of
+      // the JSON output, so they cannot be renamed to match the statuses.
       still: countPeople(group.filter(({ statuses }) => statuses.get(id) === 'held')),
       cleared: countPeople(group.filter(({ statuses }) => statuses.get(id) === 'corrected')),
     }))

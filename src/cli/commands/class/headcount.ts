@@ -4,5 +4,8 @@ export interface Headcount {
   readonly names?: readonly string[]
 }
 
-/** A function that counts people for the class report, and with `--names` also lists them. */
+/**
+ * Turns a list of people into a `Headcount`. The class report passes this function to each of its parts, so that the
+ * parts need not know whether the user asked for names with `--names`.
+ */
 export type PeopleCounter = (people: readonly { readonly name: string }[]) => Headcount

@@ -82,13 +82,13 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
 }
 
 /**
- * Guesses whether a folder belongs to a group of students, rather than to one student who has sorted their work into
- * subfolders. The sign of a group is that the same exercise is solved under two names, as in ada/pay-once.ts and
- * bob/pay-once.ts.
+ * Guesses whether a folder holds the work of several students, or of one student who uses subfolders. It assumes
+ * several students if the same exercise is solved under two names, as in FOLDER/ada/pay-once.ts and
+ * FOLDER/bob/pay-once.ts.
  */
 const holdsSeveralStudents = ({ students, hasAnonymousSolution }: StudentsInFolder): boolean => {
-  // Only the folder's name can say whose a plain pay-once.ts is. So the folder is one student's, and a second solution,
-  // such as old/pay-once.ts, is theirs too.
+  // Assume one student if a top-level solution has no student's name in its file name, as in FOLDER/pay-once.ts. FOLDER
+  // is then taken to be the student's name, and FOLDER/old/pay-once.ts to be another copy by the same student.
   if (hasAnonymousSolution) return false
   const solved = mergeByName(students).flatMap(({ files }) => [...new Set(files.flatMap(({ exercises }) => exercises))])
   const haveTwoSolvedTheSameExercise = new Set(solved).size < solved.length

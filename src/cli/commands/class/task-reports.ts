@@ -51,7 +51,7 @@ export const classResultsForPuzzles = (
     }
   })
 
-/** Who broke one of an exercise's rules: the properties that the judge checks in every run. */
+/** Which participants broke one rule of an exercise. A rule is a property that the judge checks in every run. */
 interface ClassResultForRule {
   readonly id: string
   /** The rule's description. The name is fixed by the report's JSON. */
@@ -75,9 +75,8 @@ export interface ClassResultForExercise {
 }
 
 /**
- * How the participants did in each exercise that somebody has attempted. For each rule, it counts who ever broke it,
- * and who is still `stopped` by it. These counts may be too low, because saved progress records only one broken rule
- * for each failed attempt.
+ * Summarises each exercise that somebody in the class has attempted: who passed, and who broke each of the exercise's
+ * rules. The counts for rules may be too low, because saved progress records only one broken rule per failed attempt.
  */
 export const classResultsForExercises = (
   exercises: readonly ExerciseSummary[],

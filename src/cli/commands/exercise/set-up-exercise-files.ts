@@ -32,13 +32,11 @@ const printFileLocation = (
 }
 
 /**
- * Sets up the learner's files for `netsplit exercise ID`. `chosenFolder` is the value of `--dir`.
- * - On a terminal, it only writes the files. If the learner has newer work in another folder, it may leave even that to
- *   the tutor, which first asks which folder to use.
- * - Without a terminal, no tutor follows. So it also remembers the folder as recently used, and prints where the files
- *   are.
+ * Writes the learner's files for `netsplit exercise ID`. `chosenFolder` is the value of `--dir`. Call this function
+ * before opening the full-screen app, so that an unwritable folder ends the command with a ContentError.
  *
- * Call it before the tutor opens, so that an unwritable folder ends the command with a ContentError.
+ * Without a terminal, the app does not open. This function then also does two of the app's jobs: it records the folder
+ * as recently used, and tells the learner where the files are.
  */
 export const setUpExerciseFiles = async (
   exercise: Exercise,
@@ -52,11 +50,12 @@ export const setUpExerciseFiles = async (
     configDir,
     interactive,
   })
+  // Write nothing yet if the app must first ask the learner whether to continue newer work in another folder.
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // Without a terminal, `folder` is used without asking, even if the learner has newer work elsewhere. The tutor should
-  // still ask next time, but it does not if `folder` is the most recent one. So the other folder is listed first.
+  // If the learner has newer work in another folder, record the other folder as the most recently used. Otherwise the
+  // next interactive run would assume that the learner had chosen `folder`, and would not offer the newer work.
   const recentFolders = newerFileElsewhere === null ? [folder] : [dirname(newerFileElsewhere), folder]
   await recordRecentExerciseFolders(configDir, recentFolders.map(canonicalFolderPath))
   printFileLocation(exercise, file, newerFileElsewhere, context)

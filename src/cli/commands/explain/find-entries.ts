@@ -80,14 +80,19 @@ const hasAllStems = (text: string, stems: readonly string[]): boolean => {
   return stems.length > 0 && stems.every(stem => textStems.includes(stem))
 }
 
-/** A query whose stem is no longer than this is taken for an abbreviation, such as CA, or CAS with its stem "ca". */
-const MAX_ABBREVIATION_STEM_LENGTH = 2
+/**
+ * Word stems of up to this length are too short to match reliably, because unrelated abbreviations share them. For
+ * example, CAS and CA both have the stem "ca".
+ */
+const MAX_AMBIGUOUS_STEM_LENGTH = 2
 
 /**
  * The entries that match the query, best first. An entry matches if one of its names:
  * 1. equals the query, except for case and punctuation;
  * 2. differs from the query only in spelling or inflection (`isLooseTextMatch`); or
  * 3. contains all of the query's words.
+ *
+ * A very short query that has matches of the first kind gets only those matches.
  */
 export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] => {
   const { lettersAndDigits, stems } = normalise(query)
@@ -100,9 +105,10 @@ export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEn
   const exact = entriesWith(
     name => name === query || (lettersAndDigits !== '' && lettersAndDigitsOf(name) === lettersAndDigits),
   )
-  // Stemming takes CAS for the plural of CA, so a search for either would also find the other.
-  const isAbbreviation = stemOf(lettersAndDigits).length <= MAX_ABBREVIATION_STEM_LENGTH
-  if (isAbbreviation && exact.length > 0) return exact
+  // Return only the exact matches if the stem is very short. Otherwise a search for CAS would also find CA, because
+  // stemming removes the final "s".
+  const hasAmbiguousStem = stemOf(lettersAndDigits).length <= MAX_AMBIGUOUS_STEM_LENGTH
+  if (hasAmbiguousStem && exact.length > 0) return exact
   const loose = entriesWith(name => isLooseTextMatch(query, name))
   return [...new Set([...exact, ...loose, ...entriesWith(name => hasAllStems(name, stems))])]
 }

@@ -17,7 +17,10 @@ export const allPagesOf = (course: Course): readonly PageWithLesson[] =>
     return lesson.pages.map(page => ({ lesson, page }))
   })
 
-/** The entry's `page` has the form LESSON#PAGE. Undefined if it has none, or that page is not among `pages`. */
+/**
+ * Returns the page that a glossary entry refers to in its optional `page` field, which has the form LESSON#PAGE.
+ * Returns undefined if the field is not set, or if the page is not among `pages`.
+ */
 export const findPageNamedByGlossaryEntry = (
   { page: name }: GlossaryEntry,
   pages: readonly PageWithLesson[],

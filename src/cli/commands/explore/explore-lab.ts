@@ -94,7 +94,10 @@ interface TooFewRequestsReport {
   readonly found: null
   /** What is missing, such as "nobody reads". It is worded to follow "No run shows stale-read, because". */
   readonly reason: string
-  /** How many interleavings there are, and how many show the finding. They are counted only with `--count`. */
+  /**
+   * The number of interleavings, if the user asked for it with `--count`. The requests that the clients do make can
+   * still interleave, even though no interleaving can show the finding.
+   */
   readonly interleavingCounts: InterleavingCountResult | undefined
 }
 
@@ -164,10 +167,11 @@ const searchInterleavings = (
 }
 
 /**
- * Looks for a run that shows the finding, for `netsplit explore`. The caller can stop it at a time limit.
+ * Looks for a run that shows the finding, for `netsplit explore`. The caller can stop the computation at a time limit.
  *
- * Normally it searches all interleavings of the clients' requests. But a run code fixes one run, and so does a `--do`
- * command that has a time or is not a request. That leaves nothing to interleave, so the run is shrunk instead.
+ * Normally it searches all interleavings of the clients' requests. The user can instead describe one particular run,
+ * for example with a run code or with `--do` commands that include times or faults. The function then shrinks that run
+ * to the steps that cause the finding.
  *
  * Throws UsageError for invalid options at once, before the computation starts.
  */
