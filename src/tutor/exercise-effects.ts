@@ -33,12 +33,15 @@ export interface ExerciseEffectContext {
 
 const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence: text && sanitizeLine(text) })
 
-/** A solution file states the task in its header comment. This notice warns if that comment is out of date. */
+/**
+ * Returns a warning if the exercise's task has changed since the task was copied into the header comment of the
+ * learner's `file`. Otherwise returns null.
+ */
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedInstructions(exercise, text)) return null
-  // `!` resets the file to the current starter, which loses nothing if the learner has not edited the file. `r` only
-  // shows the current task, which an exercise with an unedited file does anyway when it opens.
+  // If the learner has not edited the file, suggest resetting the file (`!`, pressed again to confirm). Otherwise
+  // suggest only reading the new task (`r`), because a reset would replace the learner's work.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }

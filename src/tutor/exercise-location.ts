@@ -50,11 +50,11 @@ const shortPath = (path: string): string => {
 }
 
 /**
- * Decides in which folder an exercise opens, without writing anything. The default is `netsplit-exercises` in the
- * current folder. An interactive user who is already inside a folder of that name gets that folder instead.
+ * Decides in which folder an exercise opens, without writing anything. A `chosen` folder always wins. The default is
+ * `netsplit-exercises` in the current folder or, for an interactive user, an enclosing folder of that name.
  *
- * Unless a folder is `chosen`, it also looks for a more recently edited solution in the learner's other exercise
- * folders. The caller can then ask whether to continue that one.
+ * The result also says whether another folder has a more recently edited solution, and whether to ask the learner which
+ * of the two folders to use.
  */
 export const resolveExerciseLocation = (
   exercise: Exercise,
@@ -72,10 +72,11 @@ export const resolveExerciseLocation = (
     ...(enclosingFolder === null ? [] : [enclosingFolder]),
   ])
   if (newerFileElsewhere === null) return { folder, newerFileElsewhere, needsChoice: false }
-  // If the learner last opened an exercise in `folder`, and this exercise has a file there, that counts as a choice.
+  // Do not ask which folder to use if `folder` is the most recently used folder and already has this exercise's file.
+  // The learner has evidently decided to work there.
   const [lastOpenedFolder] = recentFolders
-  const hasChosenHere =
+  const isAlreadyWorkingHere =
     lastOpenedFolder === canonicalFolderPath(folder) && existsSync(learnerSolutionPath(exercise, folder))
-  const needsChoice = interactive && !hasChosenHere && findEditedSolution(exercise, folder) === null
+  const needsChoice = interactive && !isAlreadyWorkingHere && findEditedSolution(exercise, folder) === null
   return { folder, newerFileElsewhere: shortPath(newerFileElsewhere), needsChoice }
 }

@@ -63,13 +63,15 @@ export async function* findRunWithFinding(
     const occurrence = runs.findings[job.finding]
     if (occurrence !== undefined) {
       const run = { ...inputs, seed: occurrence.seed }
-      // The learner's own run stays as it is. A made-up run is cut down to the commands that the finding needs.
+      // If the search generated its own client requests, drop the commands that the finding does not need. If the
+      // learner sent the requests, keep all of the learner's commands.
       const commands = job.usesSyntheticRequests
         ? await shrinkCommands(lab, run, job.finding, sweepAbort.signal)
         : (inputs.commands ?? [])
       const openEnded = { seed: run.seed, settings: inputs.settings ?? {}, commands }
       const { findings, nowUs } = runLab(lab, { ...run, commands }, { findings: [job.finding] })
-      // Some findings are reported only when a run ends. A run on the screen normally has no end, so give it one.
+      // Set `untilUs` if the finding is reported only when the run ends. Otherwise the finding would never appear,
+      // because a run on the screen normally has no end.
       const isReportedAtEnd = findings[0]?.atUs === nowUs
       yield found(isReportedAtEnd ? { ...openEnded, untilUs: nowUs } : openEnded)
       return

@@ -8,8 +8,9 @@ import { createBatchRunner, type SweepWorkerJob } from '../lab/sweep/job.ts'
 import { type LabSweepRequest, type LabSweepResults, mergeLabSweepResults } from '../lab/sweep/lab-runs.ts'
 
 /**
- * The part of a sweep that a worker runs at once: `count` consecutive repetitions, from index `first`. A repetition is
- * either a full run of a lab or one random trial of the staleness model.
+ * The work that one message assigns to a worker thread: `count` consecutive repetitions of the job, starting at index
+ * `first`. A repetition is one run of a lab in `sweepLabInParallel`, or one random sample in
+ * `estimateStalenessInParallel`.
  */
 interface Batch {
   readonly first: number

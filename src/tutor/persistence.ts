@@ -8,8 +8,10 @@ import type { AppPorts } from '../tui/app/run-app.tsx'
 type Persistence = Pick<AppPorts, 'record' | 'saveSettings'>
 
 /**
- * Saves progress to the `ProgressStore`, and the user's settings to `directory`. While the disk keeps failing in the
- * same way, nothing is saved, and the learner is told only the first time.
+ * Saves progress to the `ProgressStore`, and the user's settings to `directory`.
+ *
+ * If saving progress fails, the events stay in memory and the next save retries them. Consecutive disk failures with
+ * the same error message are reported to the learner only once.
  */
 export const diskPersistence = (openStore: () => Promise<ProgressStore>, directory: string): Persistence => {
   let lastFailure: string | null = null
@@ -31,7 +33,8 @@ export const diskPersistence = (openStore: () => Promise<ProgressStore>, directo
       // hung. So the disk is tested first with `sync`, which has a timeout. If that fails, the settings are not saved.
       const diskStatus = await (await openStore()).sync()
       const problem = diskStatus.saved ? await saveUserSettings(directory, settings) : noticeOfNewFailure(diskStatus)
-      // The app catches this error, and shows its message as a notice.
+      // Throw so that the app shows `problem` as a notice. A repeated disk failure leaves `problem` null, because the
+      // learner has already been told.
       if (problem !== null) throw new Error(problem)
     },
   }

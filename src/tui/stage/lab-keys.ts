@@ -83,10 +83,7 @@ const cycleKnobAndRestart = (run: StageRun, name: string): RunAfterKeyPress => {
  * The learner may not expect playback to start by itself, and may press space next in order to start it. Space would
  * normally pause the run, so it is treated as "play" for the first 1.5 s (`SPACE_KEEPS_PLAYING_MS`).
  */
-export const playAfterLabKey = (run: StageRun): StageRun => {
-  const spaceKeepsPlaying = true
-  return playStageRun(run, spaceKeepsPlaying)
-}
+export const playAfterLabKey = (run: StageRun): StageRun => ({ ...playStageRun(run), wasJustStartedByLabKey: true })
 
 /**
  * Handles a letter key that the lab defines, by changing the letter's knob or running the letter's commands. A knob

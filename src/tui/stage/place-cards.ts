@@ -31,16 +31,19 @@ export interface MapPlacement {
 export const CLIENT_BOX_SIZE: BoxSize = { width: 9, height: 2 }
 
 /**
- * A card's width, in columns. A card is as wide as the gaps to its neighbours allow, from `min` to `max`. Beyond
- * `default`, and again beyond `roomy`, it must leave a wider gap.
+ * Card widths, in columns. The layout uses the largest width from `min` to `max` that fits. `compact` and `roomy` are
+ * the thresholds above which `minGapBetweenCards` demands a larger gap.
  */
-const CARD_WIDTH = { min: 10, default: 12, roomy: 14, max: 20 }
+const CARD_WIDTH = { min: 10, compact: 12, roomy: 14, max: 20 }
 
 /**
- * The columns needed between adjacent cards of this width. The smallest gap fits a partition's line. A card may be
- * wider than the default only if that still leaves room for message labels. The numbers are rough choices.
+ * The fewest blank columns between two neighbouring cards that are each `width` columns wide.
+ *
+ * Three columns are enough to draw a partition's line. Wider cards must leave larger gaps, so that the cards do not
+ * grow into the space that message labels need. The gaps of 8 and 14 are rough choices.
  */
-const gapFor = (width: number): number => (width > CARD_WIDTH.roomy ? 14 : width > CARD_WIDTH.default ? 8 : 3)
+const minGapBetweenCards = (width: number): number =>
+  width > CARD_WIDTH.roomy ? 14 : width > CARD_WIDTH.compact ? 8 : 3
 
 /** The columns that a card wider than `CARD_WIDTH.roomy` must leave between itself and a client. A rough choice. */
 const WIDE_CARD_CLIENT_GAP = 7
@@ -140,11 +143,13 @@ const descending = (max: number, min: number): readonly number[] =>
   Array.from({ length: max - min + 1 }, (_, step) => max - step)
 
 /**
- * Lays out the map with the largest cards that fit. It maximises their width first, and then their height, up to
- * `lines` lines of text. If the frames around groups of nodes (zones) fit with the smallest cards, they must still fit.
+ * Lays out the map with the largest cards that fit. The cards are first made as wide as possible, and then as tall as
+ * possible, up to `lines` lines of text.
  */
 const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlacement => {
   const withOneLineCards = (width: number): MapPlacement => arrange(view, size, { width, height: ONE_LINE_CARD_ROWS })
+  // Reject any card size that makes a zone's frame overlap another frame or a node outside the zone. Skip this check if
+  // there is an overlap even with the smallest cards.
   const needsFrames = areFramesUnobstructed(withOneLineCards(CARD_WIDTH.min))
   const keepsFrames = (placement: MapPlacement): boolean => !needsFrames || areFramesUnobstructed(placement)
   const widest = Math.max(CARD_WIDTH.roomy, Math.min(CARD_WIDTH.max, Math.floor(size.width / 4)))
@@ -155,7 +160,7 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
       const crowdsClients =
         columns > CARD_WIDTH.roomy &&
         [...placement.clients.values()].some(box => !areApart([box, ...cards], WIDE_CARD_CLIENT_GAP, 0))
-      return areApart(cards, gapFor(columns), 0) && !crowdsClients && keepsFrames(placement)
+      return areApart(cards, minGapBetweenCards(columns), 0) && !crowdsClients && keepsFrames(placement)
     }) ?? CARD_WIDTH.min
   // With all cards in one row, a client's link to a distant card has to pass above or below the nearer ones. As a
   // heuristic, two rows are kept free for such links only if there are several clients.
@@ -244,19 +249,23 @@ const MIN_MAP_ROWS = ONE_LINE_CARD_ROWS + 1
 const estimateMapRows = (view: MapView): number => {
   const { cards, clients } = view
   const rowsOfCards = countRowsOfCards(view)
-  // More than three cards in a row leave no room for links between them, so links need an extra row to go round.
+  // Leave an extra screen row between the rows of cards if more than three cards stand side by side. As a rule of
+  // thumb, links then have no room between the cards, and must go round them.
   const hasCrowdedRow = cards.some(card => cards.filter(({ spot }) => spot.y === card.spot.y).length > 3)
   const gapRows = (rowsOfCards - 1) * (hasCrowdedRow ? 2 : 1)
-  // A client that is level with no card needs rows of its own. With more than two rows of cards, the map is assumed to
-  // be tall enough for such clients already.
+  // Add height for each vertical position that has clients but no cards.
   const clientOnlyLevels = new Set(
     clients.map(({ spot }) => spot.y).filter(y => cards.every(({ spot }) => spot.y !== y)),
   )
+  // Assume that three or more rows of cards make the map tall enough to hold these clients without extra height.
   const clientRows = rowsOfCards > 2 ? 0 : CLIENT_BOX_SIZE.height * clientOnlyLevels.size
   return Math.max(MIN_MAP_ROWS, ONE_LINE_CARD_ROWS * rowsOfCards + gapRows + clientRows + countMarginRows(view))
 }
 
-/** The most rows that `minMapRows` adds to its first estimate. It is a rough choice. */
+/**
+ * How many rows `minMapRows` may add to the map's estimated height to make room for zones' frames and clients' links.
+ * If the map needs more rows than this, the estimated height is used unchanged. The number is a rough choice.
+ */
 const MAX_EXTRA_ROWS = 4
 
 const minRowsCache = createKeyedCache<number>()

@@ -14,22 +14,22 @@ interface PlaybackTimers {
   /** How much longer the simulation waits, so that the learner can read the newest story line. */
   readonly readingLeftMs: number
   /**
-   * Playback time spent showing messages since the newest story line. Past `REPETITIVE_AFTER_MS`, the messages
-   * evidently bring nothing new, so playback no longer slows down for them. Under a fixed pace, all playback time
-   * counts, and a story line does not reset it, because a workload can add lines forever and would never auto-pause.
+   * Playback time spent showing messages since the story last gained a line. Once this exceeds `REPETITIVE_AFTER_MS`,
+   * the run is assumed to be repeating itself.
    */
   readonly sinceStoryLineMs: number
 }
 
-/** A run that is playing: the fields of the `Run` itself, plus those that control its speed. */
+/** A run that is playing: the fields of `Run`, merged with playback's timers and flags. */
 export type ActivePlayback<Run> = Run &
   PlaybackTimers & {
     readonly playing: true
     /**
-     * Whether space leaves the run playing instead of pausing it. This is true for a moment after one of the lab's own
-     * keys has started playback. A learner who presses such a key and then space means "play", not "pause".
+     * True for the first 1.5 s after a key that the lab defines, such as a key that crashes a node, has started
+     * playback automatically. Space does not pause during this time, because the learner is probably pressing space to
+     * start the run.
      */
-    readonly spaceKeepsPlaying: boolean
+    readonly wasJustStartedByLabKey: boolean
   }
 
 export type PausedPlayback<Run> = Run & {
@@ -60,8 +60,8 @@ export interface PlaybackTickOptions {
 /** What playback needs from a kind of run: a live simulation, or the replay of an exercise. */
 export interface PlaybackDriver<Run> {
   /**
-   * Copies only the run's own fields. The argument may be a whole `Playback`, whose timers and flags must not survive a
-   * start or a pause.
+   * Returns a copy of `run` that has only the fields of `Run`. Callers often pass a `Playback<Run>`, which has extra
+   * fields such as `playing` and `autoPaused`. Removing the extra fields keeps stale values out of the next state.
    */
   withoutPlaybackState(run: Run): Run
   /** How many lines the story has. Playback pauses for reading when this grows. */
@@ -73,31 +73,24 @@ export interface PlaybackDriver<Run> {
   latenciesUs(run: Run): readonly number[]
   /** Advances the run by one tick. `isAtVisibleEvent` says that the run reached a new event that is shown. */
   advance(run: Run, options: PlaybackTickOptions): { readonly run: Run; readonly isAtVisibleEvent: boolean }
-  /** Whether there is nothing more to see. */
+  /** Whether playback should pause by itself, because there is nothing more to see. */
   isDone(run: ActivePlayback<Run>): boolean
   /** Steps to the next or previous event that shows on the screen. The caller then pauses playback. */
   stepEvent(run: Run, direction: 1 | -1): Run
   /**
-   * Steps to the next or previous story line. If there is no such line, it can return `run` itself, and playback stays
-   * as it is. For any other result, the caller pauses playback.
+   * Steps to the next or previous story line. The caller then pauses playback, unless the driver returns the same `run`
+   * object to signal that nothing has changed.
    */
   stepStoryLine(run: Run, direction: 1 | -1): Run
 }
 
 const ZERO_TIMERS: PlaybackTimers = { quietMs: 0, watchedMs: 0, readingLeftMs: 0, sinceStoryLineMs: 0 }
 
-/**
- * Sets a run playing, and resets any speed-up. Pass `spaceKeepsPlaying` if a key other than space starts the run. The
- * learner may then press space straight afterwards to mean "play", so for a moment space does not pause.
- */
-export const startPlayback = <Run>(
-  driver: PlaybackDriver<Run>,
-  run: Run,
-  spaceKeepsPlaying = false,
-): ActivePlayback<Run> => ({
+/** Starts or resumes playback of `run` at the initial speed. */
+export const startPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): ActivePlayback<Run> => ({
   ...driver.withoutPlaybackState(run),
   ...ZERO_TIMERS,
-  spaceKeepsPlaying,
+  wasJustStartedByLabKey: false,
   playing: true,
 })
 
@@ -108,8 +101,11 @@ export const pausePlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): Pause
 })
 
 /**
- * Applies a playback key, or returns null for any other key. Space plays or pauses. Left and right move by one visible
- * event, and up and down by one story line. Moving pauses playback.
+ * Applies a key's `action` to playback, or returns null if the action has nothing to do with playback.
+ *
+ * - `toggle-playback` (the space bar) plays or pauses.
+ * - `left` and `right` step by one visible event, and pause.
+ * - `up` and `down` step by one story line, and pause.
  */
 export const applyPlaybackAction = <Run>(
   driver: PlaybackDriver<Run>,
@@ -117,9 +113,10 @@ export const applyPlaybackAction = <Run>(
   action: KeyAction | undefined,
 ): Playback<Run> | null => {
   if (action === 'toggle-playback') {
-    // If another key has only just started the run, the learner still means "play" by space.
-    const meansPlay = !playback.playing || playback.spaceKeepsPlaying
-    return meansPlay ? startPlayback<Run>(driver, playback) : pausePlayback<Run>(driver, playback)
+    // Keep playing if one of the lab's keys has just started the run automatically. The learner probably has not
+    // noticed, and is pressing space to start the run.
+    const shouldPlay = !playback.playing || playback.wasJustStartedByLabKey
+    return shouldPlay ? startPlayback<Run>(driver, playback) : pausePlayback<Run>(driver, playback)
   }
   if (action === 'left' || action === 'right')
     return pausePlayback(driver, driver.stepEvent(playback, action === 'left' ? -1 : 1))
@@ -136,12 +133,16 @@ const MESSAGE_TRAVEL_S = 0.7
  */
 const QUIET_US_PER_S = 400_000
 /**
- * After this much playback without a new story line, the messages in flight no longer slow playback below real time.
- * The limit is long enough to follow one request from a client through the servers and back.
+ * How long playback may show messages without a new story line before the run counts as repetitive. Messages normally
+ * play in slow motion, but a repetitive run plays at least as fast as real time. The limit is long enough to follow one
+ * request from a client through the servers and back.
  */
 const REPETITIVE_AFTER_MS = 3000
 const REAL_TIME_US_PER_S = 1_000_000
-/** A floor on the latency from which the pace is computed, so that a nearly instant message cannot halt playback. */
+/**
+ * The smallest latency that playback slows down for. Playback stretches the fastest message's flight to
+ * `MESSAGE_TRAVEL_S`, so without this minimum, a latency near zero would bring simulated time almost to a standstill.
+ */
 const MIN_PACED_LATENCY_US = 200
 
 /**
@@ -181,7 +182,10 @@ const advanceAtPace = <Run>(
 
 /** How long playback waits, at its initial speed, for the learner to read a new story line. */
 const READING_MS = 900
-/** For this long after one of the lab's keys has started a run, space is taken to mean "play" and does not pause. */
+/**
+ * How long space is prevented from pausing after one of the lab's keys has started playback automatically. A learner
+ * who does not expect the automatic start presses space to play, and would otherwise pause the run by accident.
+ */
 const SPACE_KEEPS_PLAYING_MS = 1500
 /** After playing for this long without a key press, a run starts to double its speed every `SPEED_DOUBLING_MS`. */
 const SPEEDUP_AFTER_MS = 6000
@@ -192,16 +196,15 @@ const SPEED_DOUBLING_MS = 1000
  */
 const MAX_SPEED_DOUBLINGS = 10
 /**
- * The most times that playback doubles its speed while background traffic, such as heartbeats, is shown. A high speed
- * is meant to get to the end of a run. Heartbeats never end, so it would only make them too fast to follow.
+ * The most times that playback doubles its speed while background traffic, such as heartbeats, is shown. The limit is
+ * low so that the learner can still follow the messages.
  */
 const MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC = 4
 
 /**
- * Advances a playing run by `elapsedMs` of real time, and leaves it playing even if nothing is left to show.
+ * Advances a playing run by `elapsedMs` of real time, and keeps playing even if nothing is left to show.
  *
- * Unless the driver sets a fixed pace, playback waits `READING_MS` after each new story line, and hurries while there
- * is nothing to see. On top of that, everything gets faster the longer the run plays, including the waits for reading.
+ * The longer a run has been playing, the further each call advances the run, so that even a long run soon ends.
  */
 export const tickPlaybackWithoutAutoPause = <Run>(
   driver: PlaybackDriver<Run>,
@@ -209,17 +212,19 @@ export const tickPlaybackWithoutAutoPause = <Run>(
   elapsedMs: number,
 ): ActivePlayback<Run> => {
   const watchedMs = run.watchedMs + elapsedMs
-  // Space means "play" only for a moment after another key has started the run. After that it pauses as usual.
-  const spaceKeepsPlaying = run.spaceKeepsPlaying && watchedMs <= SPACE_KEEPS_PLAYING_MS
+  const wasJustStartedByLabKey = run.wasJustStartedByLabKey && watchedMs <= SPACE_KEEPS_PLAYING_MS
   const maxDoublings = driver.showsBackgroundTraffic(run)
     ? MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC
     : MAX_SPEED_DOUBLINGS
   const speedup = 2 ** Math.min(maxDoublings, Math.max(0, (watchedMs - SPEEDUP_AFTER_MS) / SPEED_DOUBLING_MS))
   if (run.readingLeftMs > 0)
-    return { ...run, watchedMs, spaceKeepsPlaying, readingLeftMs: run.readingLeftMs - elapsedMs * speedup }
-  const next = { ...advanceAtPace(driver, run, elapsedMs, speedup), watchedMs, spaceKeepsPlaying }
-  const hasNewStoryLine = driver.storyLineCount(next) > driver.storyLineCount(run) && driver.fixedPaceUsPerS(run) === 0
-  return hasNewStoryLine ? { ...next, readingLeftMs: READING_MS, sinceStoryLineMs: 0 } : { ...next, readingLeftMs: 0 }
+    return { ...run, watchedMs, wasJustStartedByLabKey, readingLeftMs: run.readingLeftMs - elapsedMs * speedup }
+  const next = { ...advanceAtPace(driver, run, elapsedMs, speedup), watchedMs, wasJustStartedByLabKey }
+  const hasNewStoryLine = driver.storyLineCount(next) > driver.storyLineCount(run)
+  // Give the learner time to read a new story line, unless the pace is fixed. Labs with a fixed pace can add lines
+  // forever, so resetting `sinceStoryLineMs` for each line would keep playback from ever pausing by itself.
+  const waitsForReading = hasNewStoryLine && driver.fixedPaceUsPerS(run) === 0
+  return waitsForReading ? { ...next, readingLeftMs: READING_MS, sinceStoryLineMs: 0 } : { ...next, readingLeftMs: 0 }
 }
 
 /** Whether playback is at top speed, and has shown messages for `REPETITIVE_AFTER_MS` without a new story line. */
@@ -233,7 +238,8 @@ export const tickPlayback = <Run>(
   elapsedMs: number,
 ): Playback<Run> => {
   if (!playback.playing) return playback
-  const isTickSpentReading = playback.readingLeftMs > 0
+  // Put off the automatic pause while playback is waiting for the learner to read the newest story line.
+  const isLearnerReading = playback.readingLeftMs > 0
   const next = tickPlaybackWithoutAutoPause<Run>(driver, playback, elapsedMs)
-  return !isTickSpentReading && driver.isDone(next) ? { ...pausePlayback<Run>(driver, next), autoPaused: true } : next
+  return !isLearnerReading && driver.isDone(next) ? { ...pausePlayback<Run>(driver, next), autoPaused: true } : next
 }

@@ -16,13 +16,12 @@ interface Series {
   readonly counts: readonly number[]
 }
 
-/** Events counted in time buckets (intervals). All series share one scale. */
+/** The data of a chart that shows how many events happened in each interval of time. All series share one scale. */
 export interface RateChartView {
   readonly intervalUs: number
   /**
-   * How many intervals lie between the start of the run and the end of the series. For example, it is 10 if the last
-   * count of each series is for the run's tenth interval. During a long idle period it stops growing, so that the last
-   * event stays in view.
+   * The exclusive end of the charted intervals, as an index from the start of the run. For example, 10 means that the
+   * last count in each series belongs to interval 9.
    */
   readonly endInterval: number
   /** The lab's whole duration, in units of `intervalUs`. */
@@ -30,21 +29,27 @@ export interface RateChartView {
   readonly series: readonly Series[]
 }
 
-/** For each of a chart's `rates`, counts the events in each of the latest `MAX_CHART_INTERVALS` time buckets. */
+/**
+ * Builds the data of a rate chart. Each entry of `rates` becomes a series, with an event count for each of the latest
+ * `MAX_CHART_INTERVALS` intervals.
+ */
 export const rateChartViewOf = (session: LabSession, { rates, intervalUs }: LabRateChart): RateChartView => {
-  const latest = Math.max(0, ...rates.map(rate => session.rateChartCounts.get(rate)?.at(-1)?.interval ?? 0))
+  const currentInterval = Math.floor(session.nowUs / intervalUs)
+  const lastEventInterval = Math.max(0, ...rates.map(rate => session.rateChartCounts.get(rate)?.at(-1)?.interval ?? 0))
   // In a long idle period, stop scrolling once the last event has reached the middle of the chart, so that the event
   // stays in view.
-  const endInterval = Math.min(Math.floor(session.nowUs / intervalUs), latest + MAX_CHART_INTERVALS / 2) + 1
+  const lastShownInterval = Math.min(currentInterval, lastEventInterval + MAX_CHART_INTERVALS / 2)
+  const endInterval = lastShownInterval + 1
   const first = Math.max(0, endInterval - MAX_CHART_INTERVALS)
   const series = rates.map((rate): Series => {
+    // Count only the nodes that the measure names, such as `alice` in `messages of alice`. The default is all nodes.
     const nodes = rate.measure.of
       ? resolveNodeSetLeniently(rate.measure.of, session)
       : [...session.servers, ...session.clients]
     const counts = new Array<number>(endInterval - first).fill(0)
-    for (const tally of session.rateChartCounts.get(rate) ?? [])
-      if (tally.interval >= first)
-        counts[tally.interval - first] = nodes.reduce((sum, node) => sum + (tally.counts.get(node) ?? 0), 0)
+    for (const { interval, counts: countByNode } of session.rateChartCounts.get(rate) ?? [])
+      if (interval >= first)
+        counts[interval - first] = nodes.reduce((sum, node) => sum + (countByNode.get(node) ?? 0), 0)
     const isBad = ['fail', 'unserved', 'lost'].includes(rate.measure.name)
     return { label: rate.label, isBad, total: session.measure(rate.measure) ?? 0, counts }
   })

@@ -34,29 +34,21 @@ export const requestedSections = (showList: readonly ShowEntry[]): readonly Stag
 ]
 
 /**
- * Picks the one or two most important sections of a page that shows `lanes`, `tradeoff` or `bars`. Returns undefined
- * for any other page.
- */
-const mainSections = (showList: readonly ShowEntry[]): readonly StageSection[] | undefined => {
-  const story = showList.includes('story') ? (['story'] as const) : []
-  if (showList.includes('lanes')) return ['lanes', ...story]
-  const chart = (['tradeoff', 'bars'] as const).find(name => showList.includes(name))
-  if (chart === undefined) return undefined
-  if (showList.includes('map')) return ['map', chart]
-  // `logs` asks for the story sorted by each machine's own clock, which takes the chart's place.
-  return showList.includes('logs') ? ['story'] : [chart, ...story]
-}
-
-/**
- * The sections that get their rows first. Any other section appears only if there is room.
- *
- * With `panel=NAME` in the list, all the requested sections are mandatory. Otherwise at most two are: `map bars story`
- * makes the story optional. The limit preserves the look of lessons written for netsplit's first release, which drew at
- * most two sections and had no `panel=NAME`. New pages without a panel follow the same rule.
+ * The sections that take priority when the stage is too small for everything in a page's `show:` list. The other
+ * sections appear only if there is room. For example, `map bars story` gives priority to the map and the bars.
  */
 export const mandatorySections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
   const requested = requestedSections(showList)
-  return requested.includes('panel') ? requested : (mainSections(showList) ?? requested)
+  if (requested.includes('panel')) return requested
+  // Pick at most two sections, so that lessons written for netsplit's first release keep their look. That release drew
+  // at most two sections, and had no `panel=NAME`.
+  const story = showList.includes('story') ? (['story'] as const) : []
+  if (showList.includes('lanes')) return ['lanes', ...story]
+  const chart = (['tradeoff', 'bars'] as const).find(name => showList.includes(name))
+  if (chart === undefined) return requested
+  if (showList.includes('map')) return ['map', chart]
+  // Prefer the machines' log files (`logs`) to the chart. The log files are drawn in the `story` section.
+  return showList.includes('logs') ? ['story'] : [chart, ...story]
 }
 
 /** Whether the lab's panel of this name is a still picture, which does not depend on the run. */

@@ -60,9 +60,8 @@ const MAX_MAP_ROWS = 21
 const TWO_LINE_CARD_ROWS = 4
 
 /**
- * The height that a map above a diagram or chart may take, so that its cards can show two lines of text. Each row of
- * nodes, even one with only clients, counts as one card high, and there is one screen row to spare. The result never
- * exceeds the map's usual height.
+ * A rough estimate of the screen rows that the map needs to show two lines of text on each card, capped at
+ * `DEFAULT_MAP_ROWS`. For simplicity, clients count as being as tall as cards.
  */
 const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
   const nodeRowCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
@@ -137,35 +136,34 @@ const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection
  */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
   const { showList, run, layout, fillsSpareRows = layout.isTall } = context
-  // Beside a fixed picture, the map and the story would show a run left over from an earlier page.
+  // Add nothing if the page shows only static diagrams. Otherwise the map and the story would show a run that is left
+  // over from an earlier page.
   if (!hasLiveContent(showList, run.session.lab)) return []
-  // The map has no spoken form, so a screen reader needs the story, unless `lanes` already lists the events.
+  // Add the story for a screen reader, because the map cannot be read aloud. Skip the story if the page has a
+  // space-time diagram (`lanes`), whose description already lists the events.
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
   return asksForDiagramOrChart(context) ? ['map', 'story'] : ['story']
 }
 
 /**
- * A section's turn when the stage's rows are shared out, lowest number first. It does not affect the section's position
- * on the screen.
- *
- * Diagrams and charts are served first, then the map, then the story. But the map moves to the front if the stage is
- * beside the text, because charts shrink more gracefully than its cards. It never overtakes a lab's own diagram
- * (`panel=NAME`), which is the subject of its page.
+ * A section's priority when the stage's height is divided among the sections. Lower numbers get their rows first. The
+ * usual order is diagrams and charts, then the map, then the story.
  */
 const allocationOrderOf = (context: StageContext, section: StageSection): number => {
   if (section === 'story') return 2
   if (section !== 'map') return 0
+  // In the side-by-side layout, give the map its rows before the charts, because charts shrink more gracefully than
+  // cards. A lab's own diagram (`panel=NAME`) still comes first, because that diagram is the subject of its page.
   const isMapServedFirst = context.layout.isSideBySide && !asksFor(context, 'panel')
   return isMapServedFirst ? -1 : 1
 }
 
 /**
- * Creates the stage's panels, from top to bottom. Each entry of `showList` asks for a section, a large screen or a
- * screen reader may add more, and each section has one or more panels.
+ * Creates the stage's panels, from top to bottom. The result covers the sections that the page's `showList` asks for,
+ * plus any that are added for a tall screen or a screen reader.
  *
- * They may not all fit, so each says whether it can be left out (`isOptional`), and when it gets its share of the rows
- * (`allocationOrder`).
+ * The panels may not all fit. `isOptional` and `allocationOrder` tell the layout which panels to favour.
  */
 export const createStagePanels = (context: StageContext, screenReader: boolean): readonly PanelWithSection[] => {
   const mandatory = mandatorySections(context.showList)

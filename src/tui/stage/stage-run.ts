@@ -61,22 +61,19 @@ const withoutPlaybackState = ({
   setupEndUs,
 })
 
-/**
- * Starts or resumes playback. Pass `spaceKeepsPlaying` if a lab's key starts it: a learner who presses space straight
- * afterwards means "play", so for a moment space does not pause.
- */
-export const playStageRun = (run: StageRunData, spaceKeepsPlaying = false): ActivePlayback<StageRunData> =>
-  startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
+/** Starts or resumes playback of the run at the initial speed. */
+export const playStageRun = (run: StageRunData): ActivePlayback<StageRunData> => startPlayback(labPlaybackDriver, run)
 
 /**
- * Pauses the run until the learner plays it again. A key that the lab defines, such as one that sends a request, does
- * not resume it.
+ * Pauses the run as if the learner had pressed space. The run stays paused until playback is explicitly started again.
  */
 export const pauseStageRun = (run: StageRunData): PausedPlayback<StageRunData> => pausePlayback(labPlaybackDriver, run)
 
 /**
- * Pauses a playing run, and leaves a paused one as it is. That matters if the run paused by itself for lack of anything
- * to show: it still resumes when the learner presses one of the lab's keys, which it would not after `pauseStageRun`.
+ * Pauses a playing run, and returns a paused run unchanged.
+ *
+ * Unlike `pauseStageRun`, this preserves the `autoPaused` flag. The flag marks a run that has run out of things to
+ * show, and that should resume as soon as the learner presses one of the lab's keys.
  */
 export const pauseStageRunIfPlaying = (run: StageRun): PausedPlayback<StageRunData> =>
   run.playing ? pauseStageRun(run) : run
@@ -162,7 +159,7 @@ const hasWorkload = ({ lab, clients }: LabSession): boolean =>
  */
 const workloadPaceUsPerS = (session: LabSession): number => (hasWorkload(session) ? session.lab.paceMsPerS * 1000 : 0)
 
-const latenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonly number[] =>
+const visibleMessageLatenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonly number[] =>
   session.messagesInFlight.flatMap(({ message, arrivesUs }) =>
     arrivesUs === null || arrivesUs <= session.nowUs || (!showsBackgroundTraffic && isBackgroundTraffic(message.info))
       ? []
@@ -173,10 +170,11 @@ const latenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonl
 const AUTO_PAUSE_MS = 2500
 
 /**
- * Replaces `AUTO_PAUSE_MS` while a scheduled command is waiting for its time or its condition.
+ * How long playback continues with nothing to see before pausing by itself, if a scheduled command has yet to run.
  *
- * Playback fast-forwards while there is nothing to see, so these few seconds cover about a minute of simulated time. A
- * command that still waits by then probably has a condition that only the learner can bring about.
+ * The wait is longer than usual to give the command a chance. Playback fast-forwards while there is nothing to see, so
+ * 5 s of playback cover about a minute of simulated time. A command that has not run by then is probably waiting for
+ * the learner to do something.
  */
 const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
 
@@ -184,7 +182,7 @@ const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
  * Whether nothing worth watching will happen until the learner acts. Simulated time should then stop, or cache entries
  * and the like would expire while the learner reads.
  */
-const shouldAutoPause = ({ session, quietMs }: ActivePlayback<StageRunData>): boolean => {
+const isWaitingForLearner = ({ session, quietMs }: ActivePlayback<StageRunData>): boolean => {
   const waiting = session.commandLog.filter(({ state }) => state === 'waiting')
   const timed = waiting.filter(({ command }) => command.when.type === 'at')
   const hasTimedKeyPress = timed.some(({ command }) => command.do.verb === 'key')
@@ -271,8 +269,8 @@ const sessionAtPreviousVisibleEvent = ({ session, showsBackgroundTraffic }: Stag
 }
 
 /**
- * Moves to the next (1) or previous (-1) event that the learner can see, and pauses. If there is no next one in sight,
- * the run only pauses.
+ * Moves the run to the next (1) or previous (-1) visible event, and pauses. A step forwards searches at most
+ * `MAX_EVENTS_PER_ARROW_PRESS` events. If all of these events are hidden, the run pauses without moving.
  */
 export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageRun => {
   const session = direction === 1 ? sessionAtNextVisibleEvent(run) : sessionAtPreviousVisibleEvent(run)
@@ -282,10 +280,12 @@ export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageR
 /** The index in `story` of the latest line that has already happened, or -1. */
 export const currentStoryLineIndex = ({ story, session }: Pick<StageRun, 'story' | 'session'>): number =>
   story.findLastIndex(({ index: eventIndex, atUs }) => {
-    // A knob change happens between two events, and its line is filed under the later one. Its time must be strictly in
-    // the past, or this test would also accept a line about the next event itself, which may be due right now.
-    const isPastKnobChange = eventIndex === session.eventCount && atUs < session.nowUs
-    return eventIndex < session.eventCount || isPastKnobChange
+    if (eventIndex < session.eventCount) return true
+    // Decide by time if the line has the index of the next event, because the line may describe a command that has
+    // already run. A command that produces no event of its own gets the next event's index for its story line.
+    const hasNextEventIndex = eventIndex === session.eventCount
+    // Use `<` rather than `<=`, because the next event may be due at `nowUs` and has not happened yet.
+    return hasNextEventIndex && atUs < session.nowUs
   })
 
 /** Moves the run to the next or previous story line, skipping other lines about the current event. */
@@ -305,10 +305,9 @@ export const labPlaybackDriver: PlaybackDriver<StageRunData> = {
   storyLineCount: ({ story }) => story.length,
   showsBackgroundTraffic: ({ showsBackgroundTraffic }) => showsBackgroundTraffic,
   fixedPaceUsPerS: ({ session }) => workloadPaceUsPerS(session),
-  latenciesUs,
+  latenciesUs: visibleMessageLatenciesUs,
   advance,
-  // Playback pauses by itself when this holds, even if the simulation could go on.
-  isDone: run => run.session.ended || shouldAutoPause(run) || hasPlaybackBecomeRepetitive(run),
+  isDone: run => run.session.ended || isWaitingForLearner(run) || hasPlaybackBecomeRepetitive(run),
   stepEvent: stepToVisibleEvent,
   stepStoryLine,
 }

@@ -105,13 +105,13 @@ export const storyRows = (
 }
 
 /**
- * The story up to the current line. It has no running clock or moving marker, so that only new lines change the text.
- * After a rewind, it ends with `back at` and the current line.
- *
- * If no line has happened yet, all lines are read out as a preview. A page that asks the learner to predict a run
- * relies on this: its story, titled `what will happen`, lists the commands that the run will carry out.
+ * Describes the story up to the current line for a screen reader. The running clock and the marker for the current line
+ * are left out, so that the text does not change with every frame. After a rewind, the text ends with `back at` and the
+ * current line.
  */
 export const describeStoryForScreenReader = ({ title, lines, current }: StoryView, { glyph }: Theme): Line[] => {
+  // Read out all the lines if there is no current line yet. A prediction page needs this, because before the run
+  // starts, the page fills `lines` with a preview of the scheduled commands.
   const isPreview = current < 0
   const sentences = (isPreview ? lines : lines.slice(0, current + 1)).map(storyLine => {
     const findingMark = storyLine.kind === 'finding' ? `${glyph.note} ` : ''

@@ -21,13 +21,13 @@ export interface TabDestination {
 }
 
 /**
- * Where `tab` leads next, or null if there is nothing else to see. Each press goes to the next of these stops, which
- * are given with their labels in the footer:
+ * Returns what the next press of `tab` will show, or null if there is nothing else to see. Repeated presses cycle
+ * through:
  *
- * - "page" or "picture": all the panels that the page asks for in `showList`.
- * - "map" or "story": the map and the story. This stop exists only if a diagram or chart takes their room on the page.
- * - "timeline": the story with a sequence diagram.
- * - "words": the prose. This stop exists only if the screen is too small to show the prose beside the stage.
+ * 1. The panels that the page asks for in `showList`.
+ * 2. The map and the story, if the page shows a diagram or chart instead.
+ * 3. The timeline, which is the story with a sequence diagram.
+ * 4. The prose, if the screen is too small to show the prose beside the stage.
  */
 export const tabKeyDestination = (
   stageMode: StageMode,
@@ -40,6 +40,8 @@ export const tabKeyDestination = (
   const showsRun = hasLiveContent(showList, lab)
   if (showList.length === 0 || (isSideBySide && !showsRun)) return null
   if (!isSideBySide && focus === 'prose') return { stageMode: 'default', focus: 'stage', label: 'picture' }
+  // End the cycle by returning to the prose. Side by side, the prose is already visible and the learner sees the page's
+  // own panels come back, so the label is "page".
   if (stageMode === 'timeline' || !showsRun)
     return { stageMode: 'default', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const [asksForMap, asksForStory] = [showList.includes('map'), showList.includes('story')]
@@ -61,7 +63,8 @@ export const tabHints = (
   isSideBySide: boolean,
 ): readonly KeyHint[] => {
   if (destination === null) return []
-  // If `tab` would only add the sequence diagram, a crowded footer may drop this hint first.
+  // Let a crowded footer drop this hint first if the prose and the page's panels are both visible already, and `tab`
+  // leads only to the optional timeline view.
   const isExtra = isSideBySide && stageMode === 'default' && destination.stageMode === 'timeline'
   return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
 }
@@ -69,8 +72,9 @@ export const tabHints = (
 /** The `show:` entries that the stage draws in this mode. `showList` has the entries that the page asks for. */
 export const entriesShownInStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
   if (stageMode === 'default') return showList
-  // The story adds the timeline's sequence diagram by itself, when it is alone on the stage.
+  // Ask for only the story, because `createStagePanels` adds a sequence diagram whenever the story is the only
+  // requested section. The story and the diagram together are the timeline.
   if (stageMode === 'timeline') return ['story']
-  // `cards=NAME` chooses the text on the map's cards, and still applies.
+  // In `map` mode, keep the page's `cards=NAME` entries, which choose the text on the map's cards.
   return ['map', 'story', ...showList.filter(entry => entry.startsWith('cards='))]
 }

@@ -19,11 +19,8 @@ const US_LAYOUT_KEYS = new Map([
 // cspell:enable
 
 /**
- * Maps the symbols that AZERTY's digit keys type without shift to their digits. The digit is only suggested in a hint,
- * and never substituted. On other layouts these symbols are typos, and a typo must not answer a question.
- *
- * 6 is `-` in France and `§` in Belgium. 2, 7, 9 and 0 are missing because their keys type accented letters,
- * which `US_LAYOUT_KEYS` does replace with the digit.
+ * Maps the symbols that an AZERTY keyboard's digit keys type without shift to their digits. The digit 6 appears twice,
+ * because its key types `-` in France and `§` in Belgium.
  */
 const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 
@@ -40,6 +37,8 @@ export const resolveIntendedKey = (id: string, isBound: (id: string) => boolean)
   const typed = /[\uff01-\uff5e]/.test(id) ? id.normalize('NFKC') : id
   const lower = US_LAYOUT_KEYS.get(typed.toLowerCase()) ?? typed.toLowerCase()
   const digit = DIGIT_BY_AZERTY_SYMBOL.get(lower)
+  // Suggest the digit instead of substituting it. On other keyboard layouts the symbol is probably a typo, and a typo
+  // must not answer a question.
   if (digit !== undefined) return { hint: `If you meant ${digit}, hold shift or use the number pad.` }
   const isAscii = /^\p{ASCII}*$/u.test(lower)
   if (!isAscii) return { hint: 'That key does nothing here. Try a Latin keyboard layout.' }

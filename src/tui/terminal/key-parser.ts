@@ -6,7 +6,10 @@ const ESC = '\x1b'
 const PASTE_END = '\x1b[201~'
 /** Pasted text beyond this many UTF-16 code units is dropped. */
 const MAX_PASTE_LENGTH = 65_536
-/** A control sequence longer than this is not a key, but the rest of it is still consumed. */
+/**
+ * The longest control sequence that can be a key. The parser reads a longer sequence to its end and then discards the
+ * whole sequence, so that none of its characters are mistaken for typing.
+ */
 const MAX_SEQUENCE_LENGTH = 64
 /** In the legacy mouse protocol, `CSI M` is followed by this many characters. */
 const MOUSE_REPORT_LENGTH = 3

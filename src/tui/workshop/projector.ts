@@ -31,8 +31,8 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
   if (goal === undefined) return task.kind === 'goal' ? 'The goal is reached. Next: enter turns the page.' : null
   // On a participant's own screen, `#` shows "DONE" in large letters, and a second press shows "HELP".
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
-  // The next key is named only while the run is paused. Finding it takes several simulation runs, which is too slow for
-  // every frame of a playing run.
+  // Wait until the run is paused before advising the instructor which key to press to reach the goal.
+  // `describeGoalAdvice` simulates several runs, which is too slow to repeat on every frame of playback.
   if (run.playing) return 'Space stops the run and shows the next key.'
   const advice = describeGoalAdvice(goal, run.session, currentPageOf(state).offeredKeys, INSTRUCTOR_WORDING)
   return `Next: ${advice ?? 'Press t for a tip.'}`

@@ -43,15 +43,16 @@ export const pasteUnlockCode = (
 }
 
 /**
- * Handles the key `V` on a prediction. If the user has answered, it fills their screen with the answer in large
- * letters, for the room to see. If not, it turns on voting, which is otherwise off outside a workshop.
+ * Handles the `V` key on a prediction page. If the user has chosen an answer, the answer fills the screen in large
+ * letters for the room to see. Otherwise `V` turns on voting, which is off by default outside a workshop.
  */
 const onVoteBannerKey = (state: LessonState): LessonScreenTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
   if (task.chosenIndex === null) return { state: withTaskChanges(state, task, { isVoting: true }) }
   const banner = { digit: task.order.indexOf(task.chosenIndex) + 1, optionText: chosenOptionOf(task)?.say ?? '' }
-  // A digit right after the first vote is normally ignored as a double tap. With `V` in between it is deliberate.
+  // Switch off the guard that ignores a digit key pressed twice in quick succession. The user has pressed `V` since
+  // voting, so the next digit is a deliberate new vote.
   return { state, workshop: { banner, doubleTapGuardStartMs: null } }
 }
 

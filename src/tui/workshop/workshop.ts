@@ -21,7 +21,10 @@ export interface WorkshopFooter {
   readonly keys: readonly KeyHint[]
 }
 
-/** What the app keeps track of when a lesson is taught in a room. Outside a workshop, `role` is `alone`. */
+/**
+ * The state of the features for teaching in a room: banners, locked pages and voting. The app always has this state.
+ * Outside a workshop, `role` is `alone`.
+ */
 export interface WorkshopState {
   readonly role: WorkshopRole
   /**
@@ -37,12 +40,10 @@ export interface WorkshopState {
   /** The digits that the user has typed so far on a locked page. */
   readonly typedUnlockDigits: string
   /**
-   * When the user cast their first vote on a prediction. Participants vote by pressing an option's digit, once before
-   * and once after a discussion. A digit within `DOUBLE_TAP_MS` of this time is ignored, so that an accidental double
-   * tap does not use up the second vote.
+   * When the guard against accidental double votes was switched on, or null if the guard is off.
    *
-   * Null before the first vote. Pressing `V` to show the vote also clears it, because the next digit is then
-   * deliberate.
+   * Participants vote on a prediction twice, before and after a discussion, by pressing a digit. The first vote
+   * switches the guard on, and for the next `DOUBLE_TAP_MS` a digit does not count as the second vote.
    */
   readonly doubleTapGuardStartMs: number | null
 }

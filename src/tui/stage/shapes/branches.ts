@@ -17,8 +17,8 @@ const BRANCH_ROWS = 4
  */
 const FOLD_THRESHOLDS = [8, 4]
 /**
- * The fewest of the oldest ancestors that are worth replacing by a count such as `7 earlier`. That text is itself about
- * as wide as two or three tree nodes.
+ * A tree that is too wide has its oldest ancestors replaced by a label such as `7 earlier`, but only if at least this
+ * many can be replaced. Replacing fewer would save little, because the label is as wide as two or three tree nodes.
  */
 const MIN_FOLDED_ANCESTORS = 4
 
@@ -169,8 +169,8 @@ const describeBranch = ({ elements, caption, parent }: BranchRow): readonly Line
   ].map(text => [textSpanOfLabel({ text })])
 
 /**
- * Draws a tree with long branches, such as a blockchain, from left to right. Nodes that do not fit are replaced by a
- * count such as `9 more`.
+ * A panel that draws a tree with long branches, such as a blockchain, from left to right. If the tree is too wide or
+ * too tall, labels such as `9 more` or `2 more branches` stand in for the parts that are left out.
  */
 export const branchesPanel = ({ branches }: BranchesShape): Panel => ({
   // Always keep room for a second branch, so that nothing moves when the tree first forks.

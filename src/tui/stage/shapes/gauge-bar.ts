@@ -48,14 +48,15 @@ export const gaugePartStartColumns = (gauge: Gauge, width: number): readonly (nu
   })
 
 /** Draws a gauge's bar, `width` columns wide. The order of `names`, the legend's entries, decides the fill patterns. */
-export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, theme: Theme): Line => {
+export const drawGaugeBar = (gauge: Gauge, names: readonly string[], width: number, theme: Theme): Line => {
   const { glyph, unicode } = theme
   const fillableCells = fillableWidth(gauge, width)
   const unroundedWidths = unroundedPartWidths(gauge, width)
   const counts = cellCounts(unroundedWidths)
   const filled = gauge.parts.flatMap(({ name, tint = 'plain' }, index): TextSpan[] => {
     const fill = gaugeFillOf(name === undefined ? 0 : names.indexOf(name), unicode)
-    // Only the last part may use a partial block character, because the rest of that cell stays blank.
+    // Draw a part that is narrower than one cell as a sliver, such as `▎`. Do this only for the last part, because the
+    // rest of the cell stays blank and would leave a hole in the middle of the bar.
     const isLast = index === counts.findLastIndex(count => count > 0)
     const usesPartialBlock = unicode && isLast && fill === glyph.block && unroundedWidths[index]! < 1
     const cells = usesPartialBlock ? barText(unroundedWidths[index]!, 1, 1, theme) : fill.repeat(counts[index]!)

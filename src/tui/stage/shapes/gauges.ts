@@ -12,7 +12,7 @@ import {
 } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'
-import { gaugeBar, gaugeFillOf, gaugeLimitColumn, gaugePartStartColumns } from './gauge-bar.ts'
+import { drawGaugeBar, gaugeFillOf, gaugeLimitColumn, gaugePartStartColumns } from './gauge-bar.ts'
 import { textSpanOfLabel } from './label.ts'
 
 const MAX_PANEL_COLUMNS = 84
@@ -159,7 +159,7 @@ const selectGauges = (gauges: readonly Gauge[], layout: Layout, rows: number): r
 
 const barLines = (gauge: Gauge, names: readonly string[], layout: Layout, theme: Theme): readonly Line[] => {
   const [label, value] = [textSpanOfLabel(gauge.label), textSpanOfLabel(gauge.value)]
-  const bar = gaugeBar(gauge, names, layout.barWidth, theme)
+  const bar = drawGaugeBar(gauge, names, layout.barWidth, theme)
   return layout.isStacked
     ? [alignLeftAndRight([label], [blanks(1), value], layout.width, theme), bar]
     : [[...fitToWidth([label], layout.barLeft, theme), ...bar, blanks(1), value]]
@@ -202,10 +202,10 @@ const describeGauge = ({ label, value, parts, limit, note }: Gauge): string => {
 export const gaugesPanel = ({ gauges }: GaugesShape): Panel => ({
   heightRange: width => {
     const layout = layoutOf(gauges, width)
-    // The legend is equally tall with and without Unicode.
+    // Assume Unicode, because no theme is available here. The choice does not affect the legend's height.
     const unicode = true
     const legendRows = legendLines(legendOf(gauges), layout.width, unicode).length
-    // One row says how many gauges are left out, as in `and 3 more`.
+    // Reserve a row for the text `and 3 more`, which appears when some gauges do not fit.
     const overflowRows = gauges.length > MAX_REQUIRED_GAUGES ? 1 : 0
     return {
       min: rowCount(gauges.slice(0, MAX_REQUIRED_GAUGES), layout) + legendRows + overflowRows,

@@ -144,26 +144,24 @@ const visibleRange = (shape: GridShape, widths: readonly number[], room: number)
   return [first, last]
 }
 
-/** Adds a row's `note`: beside the row at column `right` if there is room, or else below it at column `left`. */
+/** Adds a row's `note`: beside the row at `xBeside` if there is room, or else below the row at `xBelow`. */
 const withNote = (
   row: PlacedRow,
   note: TintedText | undefined,
-  left: number,
-  right: number,
-  width: number,
+  { xBeside, xBelow, width }: { readonly xBeside: number; readonly xBelow: number; readonly width: number },
 ): PlacedRow => {
   if (note === undefined || note.text === '') return row
-  const beside = width - right >= Math.min(MIN_NOTE_WIDTH, widthOf([note]))
+  const beside = width - xBeside >= Math.min(MIN_NOTE_WIDTH, widthOf([note]))
   const block = beside
-    ? placeText(note, right, width - right)
-    : { ...placeText(note, left, width - left), topOffset: row.height }
+    ? placeText(note, xBeside, width - xBeside)
+    : { ...placeText(note, xBelow, width - xBelow), topOffset: row.height }
   return rowOf([...row.texts, block])
 }
 
 const ARROW_WIDTH = 2
 
 /** Adds two labelled arrows below a row: a request down to the next row, and the reply back up. */
-const withExchange = (row: PlacedRow, exchange: GridRow['exchange'], width: number): PlacedRow => {
+const withRequestAndReplyArrows = (row: PlacedRow, exchange: GridRow['exchange'], width: number): PlacedRow => {
   if (exchange === undefined) return row
   const { down, up } = exchange
   const middle = Math.min(widthOf([down]) + ARROW_WIDTH + WIDE_GAP, width >> 1)
@@ -192,15 +190,17 @@ interface GridWidths {
 /** Measures a grid for a panel that is `panelWidth` wide, of which the grid's text may use `room`. */
 const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWidths => {
   const count = shape.columns.length
-  // Each column has at least one space before it, and so have the rows' notes.
+  // Reserve one space before each column.
   const minSpaces = count
   const reservedForNotes = shape.noteWidth ? shape.noteWidth + 1 : 0
   const [wantedHeadWidth = 0, ...wantedWidths] = columnWidths(shape, room - minSpaces - reservedForNotes)
   const omittedAtLeft = shape.sequence?.earlier ?? 0
   const scrolls = omittedAtLeft > 0 || wantedHeadWidth + sum(wantedWidths) + minSpaces > room
-  // A scrolling grid counts its hidden columns above the row headers. The headers may take at most half of the room.
+  // Widen the row headers of a scrolling grid to fit the label above them, such as `3 earlier`, which says how many
+  // columns have scrolled out of view. Allow for the largest possible number, but use at most half of `room`.
+  const longestScrollLabel = `${omittedAtLeft + count} earlier`
   const headWidth = scrolls
-    ? Math.min(Math.max(wantedHeadWidth, `${omittedAtLeft + count} earlier`.length), Math.floor(room / 2))
+    ? Math.min(Math.max(wantedHeadWidth, longestScrollLabel.length), Math.floor(room / 2))
     : wantedHeadWidth
   // No column may be too wide to fit beside the row headers.
   const widths = wantedWidths.map(width => Math.min(width, room - headWidth - 1))
@@ -213,13 +213,13 @@ const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWi
 export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
   const reservesRowFrames = shape.rows.some(({ frame }) => frame !== undefined)
   // A box around rows or columns, or a divider, may need a vertical line to the right of the last column.
-  const room = width - (shape.frame || shape.divider || reservesRowFrames ? 1 : 0)
-  const { headWidth, widths, gap } = measureGrid(shape, width, room)
-  const [first, last] = visibleRange(shape, widths, room - headWidth)
-  let right = headWidth
+  const widthForText = width - (shape.frame || shape.divider || reservesRowFrames ? 1 : 0)
+  const { headWidth, widths, gap } = measureGrid(shape, width, widthForText)
+  const [first, last] = visibleRange(shape, widths, widthForText - headWidth)
+  let rightEdge = headWidth
   const columns = widths.slice(first, last + 1).map((columnWidth, index) => {
-    right += gap + columnWidth
-    return { index: first + index, x: right - columnWidth, width: columnWidth }
+    rightEdge += gap + columnWidth
+    return { index: first + index, x: rightEdge - columnWidth, width: columnWidth }
   })
   const place = (rowHead: GridCell, cells: Cells): PlacedRow =>
     rowOf([
@@ -230,18 +230,15 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
   const hiddenColumnsAtLeft = (shape.sequence?.earlier ?? 0) + first
   const corner = hiddenColumnsAtLeft > 0 ? `${hiddenColumnsAtLeft} earlier` : (shape.corner ?? '')
   const hasHeader = corner !== '' || shape.frame !== undefined || shape.columns.some(({ text }) => text !== '')
+  const noteArea = { xBeside: rightEdge + gap + 1, xBelow: headWidth + gap, width }
   return {
     columns,
     gap,
     header: hasHeader ? place({ text: corner, tint: 'dim' }, shape.columns) : rowOf([]),
-    rows: shape.rows.map(row => ({
-      ...withExchange(
-        withNote(place(row.head, row.cells), row.note, headWidth + gap, right + gap + 1, width),
-        row.exchange,
-        width,
-      ),
-      isFramed: row.frame === 'drawn',
-    })),
+    rows: shape.rows.map(row => {
+      const rowWithNote = withNote(place(row.head, row.cells), row.note, noteArea)
+      return { ...withRequestAndReplyArrows(rowWithNote, row.exchange, width), isFramed: row.frame === 'drawn' }
+    }),
     reservesRowFrames,
     hiddenColumnsAtRight: shape.columns.length - first - columns.length + (shape.sequence?.later ?? 0),
   }

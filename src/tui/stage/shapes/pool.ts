@@ -105,9 +105,9 @@ export const poolPanel = (shape: PoolShape): Panel => ({
   heightRange: () => {
     const nonWorkerRows = FIXED_ROWS + (shape.bulkhead ? 1 : 0)
     return {
-      // The extra row counts the workers that are left out, as in `and 6 more`.
+      // Add one row for the text `and 6 more`, which appears when some workers do not fit.
       min: nonWorkerRows + Math.min(shape.workers.length, MIN_SHOWN_WORKERS + 1),
-      // The extra row is a blank line above the queue.
+      // Add one blank row between the workers and the queue.
       max: nonWorkerRows + shape.workers.length + 1,
     }
   },

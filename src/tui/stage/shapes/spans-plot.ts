@@ -60,17 +60,17 @@ const fitsText = ({ left, right, lines }: PlacedSpanBar): boolean => maxTextWidt
 const MIN_BLANKS_BEFORE_NOTE = 3
 
 /**
- * A bar's text followed by its `note`, for a bar that is still growing. The note sits inside the bar, at the growing
- * end. Undefined if the note goes beside the bar instead, as it does for any finished or thin bar.
+ * Joins a bar's text and its `note` into one string, padded so that the note sits at the right end of the bar. Returns
+ * undefined if the note has to be drawn outside the bar instead.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: PlacedSpanBar): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
   const blanks = right - left - 2 - stringWidth(text + note)
   const isUnfinishedBlock = bar.isOpen && !bar.isThin
   const fitsOnOneLine = text !== '' && note !== '' && second === undefined && blanks >= MIN_BLANKS_BEFORE_NOTE
-  // Text inside a bar takes the bar's colour, so a note whose own colour matters stays outside.
-  const canLoseColour = bar.note?.tint === 'dim'
-  return isUnfinishedBlock && fitsOnOneLine && canLoseColour ? text + ' '.repeat(blanks) + note : undefined
+  // Keep a coloured note outside the bar, because text inside a bar is drawn in the bar's colour.
+  const isNoteUncoloured = bar.note?.tint === 'dim'
+  return isUnfinishedBlock && fitsOnOneLine && isNoteUncoloured ? text + ' '.repeat(blanks) + note : undefined
 }
 
 const drawBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Theme): void => {
@@ -98,11 +98,8 @@ const drawBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Th
 }
 
 /**
- * Draws one line of a chart's bars, with its symbols for single moments (`subrow.marks`) and its labels. It may use
- * `height` screen lines from `top`.
- *
- * A label outside a bar is left out if it finds no free space. The bars' notes choose their places first, and then the
- * texts that are too long for their bars. Within each group, the most recent bar chooses first.
+ * Draws a group of bars that stand side by side in a Gantt chart, together with their labels and the symbols in
+ * `subrow.marks`. The drawing starts at screen row `top`, and is at most `height` screen rows tall.
  */
 export const drawBarSubrow = (
   plot: PlotCanvas,
@@ -145,6 +142,8 @@ export const drawBarSubrow = (
   for (const { mark, x } of marks) plot.put(x, markY, theme.glyph[mark.sign], mark.tint)
   const annotateBar = (label: TintedText | undefined, { bar, left, right }: PlacedSpanBar): boolean =>
     annotate(label, left, right + (bar.isOpen ? 1 : 0), top)
+  // Place the labels in order of priority, because a label that finds no free space is left out. Each bar's `note`
+  // comes first, and then any text that is too long for its bar. Newer bars go before older bars.
   for (const placed of subrow.placedBars.toReversed())
     if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && yBelowBars === top)
       annotate(placed.bar.note, subrow.placedBars[0]?.left ?? 0, placed.right, top)

@@ -12,8 +12,8 @@ export interface PlacedSpanBar {
 }
 
 /**
- * Maps bars (time intervals) and moments to the columns of a plot. A bar that is out of view has no entry in
- * `placedBars`. For a moment that is out of view, `columnOf` returns undefined.
+ * The horizontal layout of a Gantt chart (`SpansShape`): the screen columns of each visible bar, and of any moment in
+ * time. `columnOf` returns undefined for a moment that is out of view.
  */
 export interface SpansScale {
   readonly placedBars: ReadonlyMap<SpanBar, PlacedSpanBar>
@@ -29,15 +29,19 @@ export interface SpansScale {
  * If the axis has a break (it jumps from `toUs` to `endAfterBreakUs`), the part before it gets this share of the width.
  */
 const SHARE_BEFORE_BREAK = 0.65
-/** Rounding the columns per microsecond down narrows the plot. It must keep at least this share of its width. */
+/**
+ * The smallest share of its width that a plot may keep when `columnsPerUs` shrinks the scale to give bars of equal
+ * duration equal widths. If the plot would get narrower than this, the scale is left as it is.
+ */
 const MIN_SHARE_AFTER_ROUNDING = 0.7
 
-/**
- * How many columns one microsecond takes. If several bars have the same duration (`unitUs`), the result is rounded down
- * so that this duration is a whole number of columns. Those bars then look equally long.
- */
+/** The scale of a time axis that is `columns` wide, in columns per microsecond. */
 const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, columns: number): number => {
-  const exact = (columns * (endAfterBreakUs === undefined ? 1 : SHARE_BEFORE_BREAK)) / Math.max(1, toUs - fromUs)
+  // If the axis skips ahead from `toUs` to `endAfterBreakUs`, leave part of the width for that jump.
+  const linearColumns = columns * (endAfterBreakUs === undefined ? 1 : SHARE_BEFORE_BREAK)
+  const exact = linearColumns / Math.max(1, toUs - fromUs)
+  // Shrink the scale so that `unitUs`, a duration that several bars share, takes a whole number of columns. Otherwise
+  // rounding could draw one of these bars 3 columns wide and the next 4.
   const even = unitUs === undefined ? exact : Math.floor(exact * unitUs) / unitUs
   return even >= MIN_SHARE_AFTER_ROUNDING * exact ? even : exact
 }
@@ -84,8 +88,10 @@ const splitInTwoLines = (text: string): readonly string[] =>
     .reduce((best, lines) => (maxTextWidth(lines) < maxTextWidth(best) ? lines : best), [text, ''])
 
 /**
- * A bar's end time, shifted by a fraction of a microsecond to break ties when sorting. A finished bar ends just before
- * anything that starts at its end time. A bar that is still open, or has no duration, ends just after.
+ * A bar's end time, shifted slightly so that the end never ties with a start when times are sorted. A finished bar
+ * sorts before anything that starts at its end time. A bar that is still open, or has no duration, sorts after.
+ *
+ * The size of the shift is arbitrary, as long as it is less than half a microsecond.
  */
 export const tieBrokenEndUs = ({ fromUs, toUs, isOpen }: SpanBar): number =>
   toUs + (toUs > fromUs && !isOpen ? -0.25 : 0.25)

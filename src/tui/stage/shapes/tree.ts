@@ -66,14 +66,11 @@ const placeNodes = (nodes: readonly TreeNode[], width: number): readonly PlacedN
 
 const shareColumns = (a: PlacedNode, b: PlacedNode): boolean => a.left < b.right && b.left < a.right
 
-/**
- * Whether `b` is in the way of `a`. On the same level, it is if the two share columns. On a level between `a` and one
- * of its parents, it is if it shares columns with that parent, because the line to `a` drops straight down from there.
- */
-const collides = (a: PlacedNode, b: PlacedNode): boolean =>
-  a.level === b.level
-    ? a !== b && shareColumns(a, b)
-    : b.level < a.level && a.parents.some(parent => parent.level < b.level && shareColumns(parent, b))
+/** Whether `other` overlaps `node`, or blocks the line that runs straight down to `node` from one of its parents. */
+const isObstructedBy = (node: PlacedNode, other: PlacedNode): boolean =>
+  node.level === other.level
+    ? node !== other && shareColumns(node, other)
+    : other.level < node.level && node.parents.some(parent => parent.level < other.level && shareColumns(parent, other))
 
 /**
  * The row numbers of one level of the tree. The lines from the parents spread sideways in `branchRow`. `endRow` is
@@ -83,7 +80,7 @@ type Level = { readonly branchRow: number; readonly labelRow: number; readonly e
 
 /** The screen rows at which each level of the tree is drawn. Empty if the nodes do not fit side by side. */
 const levelsOf = (placed: readonly PlacedNode[]): readonly Level[] => {
-  if (placed.some(a => a.right - a.left < MIN_NODE_WIDTH || placed.some(b => collides(a, b)))) return []
+  if (placed.some(a => a.right - a.left < MIN_NODE_WIDTH || placed.some(b => isObstructedBy(a, b)))) return []
   const levels: Level[] = []
   for (;;) {
     const peers = placed.filter(({ level }) => level === levels.length)
