@@ -32,19 +32,20 @@ const taskLines = (exercise: Exercise): readonly string[] => [
 ]
 
 /** The exercises of a project share one solution file (`exercise.file`), whose header cannot hold all their tasks. */
-const hasSeparateTaskFile = (exercise: Exercise): boolean => exercise.file !== undefined
+const hasInstructionsFile = (exercise: Exercise): boolean => exercise.file !== undefined
 
 /**
- * The name and text of a Markdown file with the exercise's instructions: its task and rules. Null if they go in the
- * solution's header comment. The text starts with a blank line, because a notice is written above it.
+ * Returns the name and text of the Markdown file that holds the instructions for one exercise of a project. Returns
+ * null for a standalone exercise, whose instructions go in a comment at the top of the learner's solution file.
  */
-export const instructionsFileOf = (exercise: Exercise): TextFile | null =>
-  hasSeparateTaskFile(exercise)
-    ? { file: `${exercise.id}.md`, text: `\n# ${exercise.title}\n\n${taskLines(exercise).join('\n')}\n` }
-    : null
+export const instructionsFileOf = (exercise: Exercise): TextFile | null => {
+  if (!hasInstructionsFile(exercise)) return null
+  // Start with a blank line, to separate the title from the notice that `updateGeneratedFile` puts at the top.
+  return { file: `${exercise.id}.md`, text: `\n# ${exercise.title}\n\n${taskLines(exercise).join('\n')}\n` }
+}
 
 const commentLines = (exercise: Exercise): readonly string[] =>
-  hasSeparateTaskFile(exercise)
+  hasInstructionsFile(exercise)
     ? [
         `The task is in ${exercise.id}.md. Each stage that you open puts its task beside this file.`,
         lastSentenceOf(exercise),
@@ -62,22 +63,23 @@ const normalizeText = (text: string): string => (text.toLowerCase().match(/[\p{L
 
 const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 6)
 
-const taskDigest = (task: string): string => digestOf(normalizeText(task))
+const headerHashOf = (header: string): string => digestOf(normalizeText(header))
 
-/** A hash of the task and a hash of the code, joined by a dot, such as `ad6544.b3ca13`. */
-const versionOf = (task: string, code: string): string => `${taskDigest(task)}.${digestOf(code.trimStart())}`
+/** A hash of the header comment and a hash of the code, joined by a dot, such as `ad6544.b3ca13`. */
+const hashesOf = (header: string, code: string): string => `${headerHashOf(header)}.${digestOf(code.trimStart())}`
 
 /** Splits a file into its header comment, without the title line, and the code. */
-const splitTaskAndCode = (text: string): readonly [task: string, code: string] => {
-  const [head = '', task = ''] = /^\/\/.*\n((?:\/\/.*\n)*)/.exec(text) ?? []
-  return [task, text.slice(head.length)]
+const splitHeaderAndCode = (text: string): readonly [header: string, code: string] => {
+  const [titleAndHeader = '', header = ''] = /^\/\/.*\n((?:\/\/.*\n)*)/.exec(text) ?? []
+  return [header, text.slice(titleAndHeader.length)]
 }
 
 /**
- * The hashes of the task and the code that the learner's file had when netsplit wrote it, such as `ad6544.b3ca13`. They
- * are in the first line of `text`. Early releases did not write them, so the fallback is a table by exercise id.
+ * Returns the hashes of the solution file as netsplit first wrote it, in the form `<header comment hash>.<code hash>`.
+ * The hashes are read from the first line of `text`. Files from early releases lack them, so the fallback is a
+ * hard-coded table of those releases' exercises.
  */
-const starterVersionOf = ({ id }: Exercise, text: string): string | undefined =>
+const originalHashesOf = ({ id }: Exercise, text: string): string | undefined =>
   VERSION_MARK.exec(text)?.[1] ?? LEGACY_STARTER_VERSIONS.get(id)
 
 /**
@@ -86,33 +88,36 @@ const starterVersionOf = ({ id }: Exercise, text: string): string | undefined =>
  */
 export const withTaskComment = (exercise: Exercise, code: string): string => {
   const lines = commentLines(exercise)
-  const title = `${exercise.title} (version ${versionOf(lines.join('\n'), code)})`
+  const title = `${exercise.title} (version ${hashesOf(lines.join('\n'), code)})`
   return `${[title, '', ...lines].map(wrapAsComment).join('\n')}\n\n${code}`
 }
 
 /**
- * Whether the learner's file still has the header comment and code that this or an earlier release wrote. It compares
- * their hashes with the original ones, which the file's first line records. Rewrapping the header is not an edit.
+ * Whether the learner's solution file is still as netsplit wrote it. Compares the current hashes of the header comment
+ * and the code with the original hashes. Rewrapping the header comment does not count as an edit.
  */
 export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
-  versionOf(...splitTaskAndCode(text)) === starterVersionOf(exercise, text)
+  hashesOf(...splitHeaderAndCode(text)) === originalHashesOf(exercise, text)
 
 /**
- * Whether the instructions in the header comment of the learner's file have since been changed in the exercise. False
- * if the learner has deleted that comment or is known to have edited it, because a difference may then be their own.
+ * Whether the comment at the top of the learner's solution file holds an older version of the exercise's instructions.
+ * This happens when the exercise is updated after the learner has started it.
  */
 export const hasOutdatedInstructions = (exercise: Exercise, solutionText: string): boolean => {
-  // Instructions in a file of their own are rewritten whenever the exercise is opened.
-  if (hasSeparateTaskFile(exercise)) return false
-  const [header] = splitTaskAndCode(solutionText)
+  // A separate instructions file is never outdated, because netsplit rewrites that file each time the exercise opens.
+  if (hasInstructionsFile(exercise)) return false
+  const [header] = splitHeaderAndCode(solutionText)
   const headerWords = normalizeText(header)
-  const isWrittenByNetsplit = headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))
-  if (!isWrittenByNetsplit) return false
+  // Give up if the learner has deleted or replaced the header. Every generated header ends with the same sentence.
+  const isGeneratedHeader = headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))
+  if (!isGeneratedHeader) return false
   const currentLines = taskLines(exercise)
-  const [originalHeaderHash] = starterVersionOf(exercise, solutionText)?.split('.') ?? []
-  // Early releases put no hash in the file, and netsplit remembers theirs only for its built-in exercises. Without a
-  // hash the learner's edits cannot be detected, so the header counts as outdated if it lacks a current line.
+  // The hashes have the form `<header hash>.<code hash>`.
+  const [originalHeaderHash] = originalHashesOf(exercise, solutionText)?.split('.') ?? []
+  // If the original hash is unknown, check only that the header contains every line of the current instructions. An
+  // exact comparison would mistake lines that the learner has added for outdated instructions.
   if (originalHeaderHash === undefined) return currentLines.some(line => !headerWords.includes(normalizeText(line)))
-  const isUnedited = taskDigest(header) === originalHeaderHash
+  // Report only an unedited header. In an edited header, any difference could be the learner's own change.
+  const isUnedited = headerHashOf(header) === originalHeaderHash
   return isUnedited && headerWords !== normalizeText(currentLines.join('\n'))
 }

@@ -5,7 +5,10 @@ import fs from 'node:fs'
 import { homedir } from 'node:os'
 import path from 'node:path'
 
-/** How many missing parents of the cache directory are created, such as `~/.cache`. The number is a rough choice. */
+/**
+ * The recursion limit for `makeDirectory`, which replaces Node's recursive `mkdir` because that can loop forever. If
+ * the cache directory lacks more parent directories than this, nothing is cached.
+ */
 const MAX_PARENTS_TO_CREATE = 3
 
 /**
@@ -35,7 +38,10 @@ const isWritableOnlyByUser = (stats: fs.Stats): boolean =>
  */
 const withVerificationCopy = (data: Buffer): Buffer => Buffer.concat([data, data])
 
-/** The data in a cache file, which holds it twice. Undefined if the two copies differ. */
+/**
+ * Returns the data in a cache file, or undefined if the file is corrupt. The file holds two copies of the data, which
+ * must match. Comparing the copies takes 0.05 ms, whereas loading node:crypto for a checksum would take 3 ms.
+ */
 const verifiedData = (file: Buffer): Buffer | undefined => {
   const half = file.length / 2
   if (half === 0 || !Number.isInteger(half)) return undefined
@@ -88,12 +94,12 @@ const makeDirectory = (directory: string, maxParentsToCreate: number): void => {
 }
 
 /**
- * Atomically caches the result of `make`, and keeps only the newest `maxFiles` files with the same extension. `make` is
- * not called if caching is off, or if another user could write to the directory. Never throws.
+ * Atomically writes a cache file, and then deletes all but the newest `maxFiles` files with the same extension. Never
+ * throws.
  *
- * The file holds the data twice, so that `readCache` can detect corruption without the delay of loading node:crypto.
+ * `computeData` is a callback so that its work is skipped if caching is off or the cache directory is unusable.
  */
-export const writeCache = (name: string, make: () => Buffer, maxFiles: number): void => {
+export const writeCache = (name: string, computeData: () => Buffer, maxFiles: number): void => {
   const directory = cacheDirectory()
   if (!directory) return
   const file = path.join(directory, name)
@@ -101,7 +107,7 @@ export const writeCache = (name: string, make: () => Buffer, maxFiles: number): 
   try {
     makeDirectory(directory, MAX_PARENTS_TO_CREATE)
     if (!isWritableOnlyByUser(fs.lstatSync(directory))) return
-    fs.writeFileSync(temporary, withVerificationCopy(make()), { mode: 0o600, flag: 'wx' })
+    fs.writeFileSync(temporary, withVerificationCopy(computeData()), { mode: 0o600, flag: 'wx' })
     fs.renameSync(temporary, file)
     evictOldest(directory, path.extname(name), maxFiles)
   } catch {

@@ -28,11 +28,10 @@ export const decodeText = (bytes: Buffer): DecodedText => {
 }
 
 /**
- * Finds a line of JSON in UTF-8, such as `{"id":"a"}`. netsplit appends such lines to its progress journal, even if
- * PowerShell has saved that file as UTF-16.
+ * Matches a UTF-8 line of JSON, such as `{"id":"a"}`, in raw bytes that were read as Latin-1. Used to find the lines
+ * that netsplit has appended to its progress journal after PowerShell saved the journal as UTF-16.
  *
- * JSON in UTF-16 cannot match, because each of its ASCII characters has a NUL byte. A match also stops at the bytes FE
- * and FF, which never occur in UTF-8, but begin a UTF-16 byte order mark.
+ * The pattern excludes the bytes 00, FE and FF, because they indicate UTF-16 and never occur in UTF-8 JSON.
  */
 const JSON_LINE_IN_UTF8 = /(\{"\w+":[^\0\n\xfe\xff]*\n?)/
 /** The position between a line ending and a byte order mark, where one of several concatenated files begins. */
@@ -65,10 +64,12 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   const leftoverBytes = bytes.length % 2
   const units = Buffer.from(bytes.subarray(0, bytes.length - leftoverBytes))
   const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
-  // UTF-16 has two bytes per unit, so a leftover byte means that the data was cut short. The exception is a one-byte
-  // newline, which is the start of UTF-8 text that was appended to the file.
+  // Treat an odd number of bytes as truncated UTF-16, unless the extra byte is a newline. netsplit appends a newline
+  // and then JSON to its progress journal, both in UTF-8. `splitByEncoding` splits at the start of the JSON, and so
+  // leaves the newline at the end of the UTF-16 part.
   const isComplete = leftoverBytes === 0 || bytes.at(-1) === NEWLINE_BYTE
-  // Reject UTF-16 that has lines of UTF-8 in it. Those lines would decode without error, but as nonsense.
+  // Reject this part if it still contains UTF-8 prose, as when two logs in different encodings were concatenated.
+  // Decoding the prose as UTF-16 would silently produce nonsense.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))
   return {
     text: index === parts.length - 1 || /[\r\n]$/.test(text) ? text : `${text}\n`,

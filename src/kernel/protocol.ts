@@ -45,9 +45,11 @@ export interface TimerRange {
 }
 
 /**
- * The means by which a protocol's event handler (`Protocol.on`) acts on the world. Effects take place in the order in
- * which they are requested, except that an fsync starts at the end of the event. Every argument is copied or frozen, so
- * it never aliases the node's state.
+ * Everything that a protocol's event handler (`Protocol.on`) can ask the simulator to do: send messages, set timers,
+ * sync the disk, add notes to the trace and use cryptography.
+ *
+ * Effects take place in the order in which they are requested, except that an fsync starts at the end of the event.
+ * Every argument is copied or frozen, so it never aliases the node's state.
  */
 export interface Outbox<Message, Timer extends string> {
   send(to: NodeId, message: Message): void
@@ -61,8 +63,8 @@ export interface Outbox<Message, Timer extends string> {
   /**
    * Adds a note to the trace. `text` says what happened. The anomaly detectors understand the following texts:
    *
-   * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`. `AppliedNoteData` has the
-   *   details.
+   * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`. `over` is the id of the write
+   *   whose value the replica held before.
    * - `rolled back` with `{key, op}`: this replica undid the write `op` to `key`.
    * - `suspect` and `trust` with `{node}`: this node's failure detector now believes that `node` is down, or up.
    * - `decided` with `{about, value}`: this node decided `value` in a consensus protocol. `about` names the question
@@ -188,12 +190,13 @@ type AppliedNoteData = WithFields<'key' | 'op'> & {
   /** The id of the write whose value the replica held before; null for the initial value. */
   readonly over?: Json | undefined
   /** True if the replica still holds the old value too, as after an append. */
-  readonly keeps?: Json | undefined
+  readonly keeps?: boolean | undefined
   /** The lease holder that sent the write to this replica. If two holders write at once, that is a split brain. */
   readonly by?: Json | undefined
   /**
-   * The write's position in the replica's log, if it has one. Applying a write again at the same index only replays the
-   * log after a restart. At another index, it is a duplicate.
+   * Identifies the log entry that holds the write, if the replica has a log. Any JSON value will do, because indexes
+   * are only compared for equality. A write that is applied twice is reported as a duplicate unless both notes have the
+   * same index, as when a restarted replica replays its log.
    */
   readonly index?: Json | undefined
 }

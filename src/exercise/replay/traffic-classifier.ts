@@ -4,27 +4,37 @@ import type { FaultGroupTag, RunLogEntry } from './run-log-entry.ts'
 
 const repeatKeyOf = ({ kind, from, to, type }: ExercisePacket): string => `${from} ${to} ${kind} ${type}`
 
-/** Returns the tag in `groups` that has the same `verbPhrase` as `tag`, after adding `tag` if there is none. */
-const getOrAddGroup = (groups: Map<string, FaultGroupTag>, tag: FaultGroupTag): FaultGroupTag => {
-  const group = groups.get(tag.verbPhrase) ?? tag
-  groups.set(tag.verbPhrase, group)
-  return group
+/**
+ * Returns one shared tag object per phrase, such as "are delayed", and stores `tag` if its phrase is new. The object
+ * must be shared because the run's summary compares tags by reference, to count similar faults in one sentence.
+ */
+const internTag = (tagsByPhrase: Map<string, FaultGroupTag>, tag: FaultGroupTag): FaultGroupTag => {
+  const sharedTag = tagsByPhrase.get(tag.verbPhrase) ?? tag
+  tagsByPhrase.set(tag.verbPhrase, sharedTag)
+  return sharedTag
 }
 
 /**
- * Decides how a run's summary treats each message. It recognises background traffic, such as gossip and polling, which
- * the summary hides. It also groups similar faults, which the summary tells in one sentence, such as "12 messages are
- * delayed". The log entries of such a group share a `FaultGroupTag`.
+ * Follows the messages of a run, and classifies their log entries so that the run's summary can stay short:
+ * - Background traffic, such as repeated gossip, is marked to be hidden.
+ * - Similar faults get the same `FaultGroupTag`, and the summary merges all entries with the same tag into one
+ *   sentence, such as "12 messages are delayed".
  */
 export class TrafficClassifier {
   readonly #delayedPackets = new Set<ExercisePacket>()
   readonly #machines: Exercise['machines']
-  /** The latest body for each combination of sender, receiver, kind and type, to detect repeats. */
+  /** The body of the last message of each sort, such as "gossip from n1 to n2". Used to detect repeats. */
   readonly #latestBodies = new Map<string, string>()
-  /** The groups that new losses at a cut link or a crashed machine join, by `verbPhrase`. */
-  readonly #unreachableReceiverGroups = new Map<string, FaultGroupTag>()
-  /** The groups that new random losses, delays and duplicates join, by `verbPhrase`. */
-  readonly #randomFaultGroups = new Map<string, FaultGroupTag>()
+  /**
+   * The current tags for messages that cannot reach their receiver, keyed by a phrase such as "are lost at the cut".
+   * The summary counts all losses with the same tag in one sentence.
+   */
+  readonly #unreachableReceiverTags = new Map<string, FaultGroupTag>()
+  /**
+   * The current tags for random losses, delays and duplicates, keyed by a phrase such as "are delayed". The summary
+   * counts all faults with the same tag in one sentence.
+   */
+  readonly #randomFaultTags = new Map<string, FaultGroupTag>()
 
   constructor({ machines }: Exercise) {
     this.#machines = machines
@@ -56,45 +66,46 @@ export class TrafficClassifier {
   }
 
   /**
-   * Called when a call times out. Returns `background` to hide the timeout from the run's summary, or `main` to show
-   * it. It is hidden if the call is between the solution's machines, and stems from something like a gossip timer
-   * rather than from a client's request or a fault.
+   * Records that a call has timed out, and returns whether the run's summary should show the timeout (`main`) or hide
+   * it (`background`).
    */
   recordTimeout(call: ExercisePacket): RunLogEntry['importance'] {
+    // Hide timeouts of routine calls between the solution's machines, such as periodic gossip.
     if (this.isBetweenSolutionMachines(call) && this.#isSelfInitiated(call)) return 'background'
-    // `recordSend` may hide a message that repeats the previous body. Forget this body, so that a retry is shown.
+    // Forget the call's body. Otherwise, `recordSend` could hide a retry of the call as a mere repeat.
     this.#latestBodies.delete(repeatKeyOf(call))
     return 'main'
   }
 
   /**
-   * The tag for a message that is lost at a cut link or a crashed machine. `verbPhrase` is what happens, such as "are
-   * lost at the cut". Losses with the same phrase get the same tag, so that the summary counts them in one sentence.
-   * The count starts afresh whenever a link or a machine goes down or comes back.
+   * Returns the tag to put on the log entry of a message that is lost at a cut link or a crashed machine. Entries with
+   * the same `verbPhrase` share a tag until the next `onReachabilityChange`. The summary merges them into one sentence,
+   * such as "12 messages are lost at the cut".
    */
-  unreachableReceiverGroup(verbPhrase: string): FaultGroupTag {
-    return getOrAddGroup(this.#unreachableReceiverGroups, { verbPhrase, cause: 'unreachable-receiver' })
+  unreachableReceiverTag(verbPhrase: string): FaultGroupTag {
+    return internTag(this.#unreachableReceiverTags, { verbPhrase, cause: 'unreachable-receiver' })
   }
 
   /**
-   * The tag for a packet that a random fault has struck. `verbPhrase` is what happens, such as "are delayed". Faults
-   * with the same phrase get the same tag, so that the summary counts them in one sentence. The count starts afresh at
-   * each request, crash or other event of the scenario.
+   * Returns the tag to put on the log entry of a packet that is randomly lost, delayed or duplicated. Entries with the
+   * same `verbPhrase` share a tag until the next `resetRandomFaultTags`. The summary merges them into one sentence,
+   * such as "12 messages are delayed".
    *
-   * Only packets between the solution's machines get a tag. A fault of any other packet has its own sentence.
+   * Returns undefined, so that the entry keeps its own sentence, unless both sender and receiver run the solution.
    */
-  randomFaultGroup(packet: ExercisePacket, verbPhrase: string): FaultGroupTag | undefined {
+  randomFaultTag(packet: ExercisePacket, verbPhrase: string): FaultGroupTag | undefined {
     return this.isBetweenSolutionMachines(packet)
-      ? getOrAddGroup(this.#randomFaultGroups, { verbPhrase, cause: 'random' })
+      ? internTag(this.#randomFaultTags, { verbPhrase, cause: 'random' })
       : undefined
   }
 
   /**
-   * Starts a new count of the messages that are lost at a cut link or a crashed machine. Call it with the `machine`
-   * that has crashed, paused or come back, or without one when links are cut or healed.
+   * Call this when `machine` crashes, pauses or comes back, or without an argument when links are cut or healed. The
+   * run's summary then reports the traffic before and after the change separately.
    */
   onReachabilityChange(machine?: string): void {
-    this.#unreachableReceiverGroups.clear()
+    // Count later losses in a new sentence, such as "12 messages are lost at the cut".
+    this.#unreachableReceiverTags.clear()
     if (machine === undefined) return
     // Forget the bodies that `machine` last sent, so that its next messages are not hidden as repeats.
     for (const repeatKey of this.#latestBodies.keys())
@@ -102,11 +113,11 @@ export class TrafficClassifier {
   }
 
   /**
-   * Starts new counts for sentences such as "12 messages are delayed". It is called at each request, crash or other
-   * event of the scenario, so that no count mixes messages from before and after that event.
+   * Makes later random faults get new tags, so that the summary counts them separately from earlier faults. For
+   * example, a reset at a crash gives "5 messages are delayed", "n1 crashes", "7 messages are delayed".
    */
-  startNewRandomFaultGroups(): void {
-    this.#randomFaultGroups.clear()
+  resetRandomFaultTags(): void {
+    this.#randomFaultTags.clear()
   }
 
   /**

@@ -8,8 +8,8 @@ import type { MachineProcess } from '../run/machine/machine-process.ts'
 const MAX_STEPS_PER_CALLBACK = 10_000
 
 /**
- * A cheap stand-in for a value, always in two parts: an array's length and last item, or any other value and undefined.
- * Comparing the parts with `===` misses other changes inside an object, but is fast enough to do after every statement.
+ * A digest of a value that is cheap enough to compare after every statement: `[length, lastItem]` for an array, and
+ * `[value, undefined]` for anything else. A `push` changes the fingerprint, but `object.field = 1` goes unnoticed.
  */
 type Fingerprint = readonly [unknown, unknown]
 
@@ -26,8 +26,8 @@ export class VariableChangeTracker {
   readonly #changes = new Map<string, { readonly fingerprint: Fingerprint; readonly line: number | null }>()
   #isReading = false
 
-  /** Null if the line is unknown. `variable` is undefined if the exercise's invariant check has not named one. */
-  lineOfLastChange(machine: string, variable: string | undefined): number | null {
+  /** Returns the line of the solution that last changed `variable` on `machine`, or null if no line is known. */
+  lineOfLastChange(machine: string, variable: string): number | null {
     return this.#changes.get(`${machine} ${variable}`)?.line ?? null
   }
 

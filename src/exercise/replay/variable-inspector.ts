@@ -28,8 +28,8 @@ export const MACHINE_INSPECT_PROBLEMS = {
 type InspectResult = { readonly variables: InspectedVariables } | { readonly problem: string }
 
 /**
- * Calls the `machine.inspect` callbacks of one run, to read the solution's variables for display. An exception in these
- * calls does not fail the solution, and their steps do not count towards the solution's step limit.
+ * Reads the solution's variables for display during one run, by calling its `machine.inspect` callbacks. A callback
+ * that throws or runs too long does not fail the solution. The learner is told about the `problem` instead.
  */
 export class VariableInspector {
   #problem: string | null = null
@@ -38,27 +38,22 @@ export class VariableInspector {
   #isReading = false
   #hasStopped = false
 
-  /**
-   * A problem with a `machine.inspect` callback, worded for the learner. Of several problems, the first is kept. Only
-   * too much work or a side effect replaces it, because those end all inspection in the run.
-   */
+  /** A message that tells the learner what is wrong with their `machine.inspect` callback, or null if nothing is. */
   get problem(): string | null {
     return this.#problem ?? (this.#snapshots.hasTruncated ? MACHINE_INSPECT_PROBLEMS.resultTooLarge : null)
   }
 
   /**
-   * Takes a snapshot of the machine's variables through its `machine.inspect` callback. If nothing has changed since
-   * the snapshot `before`, that same object is returned. Returns null if the callback is missing, already running or
-   * fails.
+   * Takes a snapshot of the machine's variables through its `machine.inspect` callback. Returns the previous snapshot,
+   * `before`, if nothing has changed, and null if the variables cannot be read.
    *
-   * A failure is normally kept in `problem`. With `isMidEvent` it is excused, because the machine is in the middle of a
-   * handler and its variables may be half updated. A side effect or too many steps are never excused, and every later
-   * read in the run returns null.
+   * `isMidEvent` means that the machine is still handling an event.
    */
   read(machineProcess: MachineProcess, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
     if (machineProcess.inspectCallback === null || this.#isReading || this.#hasStopped) return null
     const result = this.#takeSnapshot(machineProcess, before)
     const variables = 'variables' in result ? result.variables : null
+    // Do not report a failure in the middle of an event, because the variables may be only half updated.
     if ('problem' in result && !isMidEvent) this.#problem ??= result.problem
     if (this.#steps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN)
       return this.#stop(MACHINE_INSPECT_PROBLEMS.resultTooLarge)
@@ -71,6 +66,7 @@ export class VariableInspector {
       : this.#stop(MACHINE_INSPECT_PROBLEMS.hasSideEffect)
   }
 
+  /** Turns off inspection for the rest of the run. Overwrites any earlier problem, so that the learner sees why. */
   #stop(problem: string): null {
     this.#hasStopped = true
     this.#problem = problem

@@ -104,10 +104,8 @@ export class ExerciseCluster {
   }
 
   /**
-   * Runs the simulation past the scenario's last request or fault. If every request has finished, it goes on for
-   * `settleMs` more. Otherwise it waits up to the exercise's `patienceMs` for the unfinished ones.
-   *
-   * The scenario's time limit, counted from now, cuts all of this short except the final `settleMs`.
+   * Runs the simulation until the scenario's requests and faults are over, and then for `settleMs` more, so that the
+   * system can recover.
    */
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this
@@ -115,6 +113,8 @@ export class ExerciseCluster {
     const limitUs = simulation.world.nowUs + msToUs(this.scenario.limitMs ?? exercise.limitMs)
     const patienceUs = (exercise.patienceMs ?? Infinity) * 1000
     while (realm.monitor.codeError === null && !this.invariantMonitor?.breach) {
+      // If a request is unfinished, give up `patienceMs` after the scenario's end. Never wait for requests or faults
+      // beyond the overall time limit, `limitUs`.
       const endUs = this.requests.isIdle
         ? Math.min(limitUs, simulation.scenarioEndUs) + msToUs(settleMs)
         : Math.min(limitUs, simulation.scenarioEndUs + patienceUs)

@@ -4,5 +4,8 @@
  */
 export type DiskContents = Record<string, string>
 
-/** The key under which `DiskContents` stores the learner's `key`. */
+/**
+ * Converts the learner's disk key to a property name of `DiskContents`. The prefix prevents a key such as "constructor"
+ * or "__proto__" from clashing with a property that every object inherits.
+ */
 export const prefixedDiskKey = (key: string): string => `:${key}`

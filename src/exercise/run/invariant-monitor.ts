@@ -35,7 +35,10 @@ const STARTUP_GRACE_MS = 1000
 export class InvariantMonitor {
   breach: InvariantBreach | null = null
   #watcher: Watcher | null = null
-  // The machine most recently passed to the `Watcher`. The watcher's reports are attributed to this machine.
+  /**
+   * The id of the machine that the exercise's invariant checks are currently examining. Any note or violation that the
+   * checks report is attributed to this machine.
+   */
   #observedMachine = ''
   readonly #variableChanges = new VariableChangeTracker()
   readonly #createWatcher: InvariantWatcherFactory
@@ -59,8 +62,9 @@ export class InvariantMonitor {
   }
 
   /**
-   * Starts tracking which lines change the machine's variables, so that a breach can cite a line. Does nothing except
-   * in the rerun that `SolutionRunner.inspect` makes for the replay screen, the only place that shows the line.
+   * Tracks which lines of the solution change the machine's variables during the next event, so that an invariant
+   * violation can cite the line at fault. Only the replay screen shows that line, so tracking is off except in the
+   * rerun that records variables for the screen.
    */
   beforeEvent(machineProcess: MachineProcess): void {
     const isInspectRerun = Boolean(this.#recorder?.inspector)
@@ -93,14 +97,10 @@ export class InvariantMonitor {
   #watcherOf(machine: string): Watcher {
     const { realm, solution, exercise } = this.#compiled
     this.#observedMachine = machine
+    const lineOfLastChange = (variable: string | undefined): number | null =>
+      variable === undefined ? null : this.#variableChanges.lineOfLastChange(this.#observedMachine, variable)
     this.#watcher ??= this.#createWatcher({
-      note: (type, data = {}, field) =>
-        this.#notes.add(
-          this.#observedMachine,
-          type,
-          data,
-          this.#variableChanges.lineOfLastChange(this.#observedMachine, field),
-        ),
+      note: (type, data = {}, field) => this.#notes.add(this.#observedMachine, type, data, lineOfLastChange(field)),
       complain: message => realm.monitor.halt({ file: solution.file, line: null }, sanitizeAndTruncate(message, 400)),
       breach: (rule, text, { field, item: offendingListPosition } = {}) => {
         if (!Object.hasOwn(exercise.rules, rule))
@@ -112,7 +112,7 @@ export class InvariantMonitor {
           rule,
           text,
           offendingListPosition,
-          line: this.#variableChanges.lineOfLastChange(this.#observedMachine, field),
+          line: lineOfLastChange(field),
           atMs: this.#simulation.nowMs,
         }
       },

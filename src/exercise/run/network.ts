@@ -57,7 +57,8 @@ export class ExerciseNetwork {
 
   /** Called when a packet reaches its machine. `line` is the solution's source line that handles it, if known. */
   onArrival(packet: ExercisePacket, line: number | null): void {
-    // Whatever the receiver does next stems from the same client request, say, as the packet.
+    // Attribute the receiver's next actions to the packet's root cause, which is usually a client's request. Every
+    // message can then be traced back to the request that led to it.
     this.#simulation.originId = packet.originId
     this.#recorder?.recordReceive(packet, line)
     this.#injector.afterAction(packet.to, 'receive', packet.type)

@@ -5,8 +5,9 @@ import type { ExerciseRecorder } from './recorder.ts'
 import type { ExerciseSimulation } from './simulation.ts'
 
 /**
- * The notes of a run: records such as "an account was charged", which the exercise's code makes with `world.note`. The
- * exercise's rules read the notes, the story mentions them, and a fault can be set to strike after a note.
+ * Collects the notes of a run: facts such as "an account was charged", which the exercise's code records with
+ * `world.note`. The exercise's rules read the notes, and the story mentions them. A note can also trigger faults, such
+ * as "crash the leader once it is elected".
  */
 export class NoteLog {
   readonly all: Note[] = []
@@ -31,9 +32,11 @@ export class NoteLog {
   add(by: string, type: string, data: unknown, line: number | null = null): void {
     this.all.push({ by, type, data, atMs: this.#simulation.nowMs })
     this.#recorder?.recordNote(by, type, data, line)
-    // A fault with `after: 'note'` crashes or pauses the machine that has made the note.
+    // Crash or pause the machine `by`, if the scenario has a fault such as "crash the bank right after it notes a
+    // charge".
     this.#injector.afterAction(by, 'note', type)
-    // A fault with `when` may be of any kind, and may strike other machines.
+    // Advance the scenario's scripted sequence of faults, such as "crash the first leader, then cut off the second", if
+    // its next fault is waiting for this type of note.
     this.#faultScheduler.onNote(by, type)
   }
 }

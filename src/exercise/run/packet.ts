@@ -5,7 +5,11 @@ type PacketFields = Pick<
   'kind' | 'from' | 'to' | 'type' | 'json' | 'atMs' | 'originId' | 'line' | 'call'
 >
 
-/** A message between the machines of an exercise. Its body travels as text, so that machines share nothing. */
+/**
+ * A message between the machines of an exercise. Its body travels as JSON text, so that machines share no objects.
+ *
+ * The fields marked `declare` are set by `Object.assign` in the constructor, which TypeScript cannot see.
+ */
 export class ExercisePacket implements Message {
   /** A call, a one-way send, or one of the two replies to a call: an answer or a refusal. */
   declare readonly kind: Message['kind']
@@ -22,7 +26,7 @@ export class ExercisePacket implements Message {
   declare readonly originId: string
   /** The line of the solution that sent the message. Null unless the run is recorded. */
   declare readonly line: number | null
-  /** For a reply, the request packet of the call that it answers. */
+  /** The packet that this packet replies to, or null if this packet is not a reply. */
   declare readonly call: ExercisePacket | null
   // When the packet's first copy arrived, or null if no copy has arrived.
   receivedMs: number | null = null

@@ -25,10 +25,11 @@ interface Cause {
   /** The solution's line that handles the packet, or that made the call. */
   readonly line: number | null
   /**
-   * Whether the next change of a variable must name the packet, as in "n1 gets n2's gossip: term = 2". Packets between
-   * the solution's machines need this once, because the summary usually hides their sending.
+   * True if the sentence for the next variable change should also say that `packet` arrived, as in "n1 gets n2's
+   * gossip: term = 2". The summary usually hides messages between the solution's machines, so the change would
+   * otherwise have no visible cause.
    */
-  needsMention: boolean
+  shouldMentionArrival: boolean
 }
 
 /**
@@ -183,12 +184,12 @@ export class ExerciseRecorder {
       arrowKind: isLost ? undefined : 'arrives',
     })
     if (isLost && isCut)
-      this.#logLoss(packet, ' at the cut', this.#traffic.unreachableReceiverGroup('are lost at the cut'))
-    else if (isLost) this.#logLoss(packet, '', this.#traffic.randomFaultGroup(packet, 'are lost'))
+      this.#logLoss(packet, ' at the cut', this.#traffic.unreachableReceiverTag('are lost at the cut'))
+    else if (isLost) this.#logLoss(packet, '', this.#traffic.randomFaultTag(packet, 'are lost'))
     else if (extraDelayMs > 0) {
       this.#traffic.recordDelay(packet)
       const packetName = this.#narrator.describePacket(packet)
-      const faultGroup = this.#traffic.randomFaultGroup(packet, 'are delayed')
+      const faultGroup = this.#traffic.randomFaultTag(packet, 'are delayed')
       this.#log(`${packetName} is delayed by ${formatRoughDurationMs(extraDelayMs)}`, {
         kind: 'fault',
         repeatKey: `late ${packetName}`,
@@ -204,10 +205,10 @@ export class ExerciseRecorder {
    * duplicate or was delayed, because `recordSend` already covers a normal arrival.
    */
   recordReceive(packet: ExercisePacket, line: number | null): void {
-    this.#cause = { packet, line, needsMention: this.#traffic.isBetweenSolutionMachines(packet) }
+    this.#cause = { packet, line, shouldMentionArrival: this.#traffic.isBetweenSolutionMachines(packet) }
     const about = { line, machine: packet.to }
     if (packet.receivedMs !== null) {
-      const faultGroup = this.#traffic.randomFaultGroup(packet, 'arrive a second time')
+      const faultGroup = this.#traffic.randomFaultTag(packet, 'arrive a second time')
       this.#log(`${this.#narrator.describePacket(packet)} arrives a second time`, {
         ...about,
         kind: 'fault',
@@ -221,12 +222,12 @@ export class ExerciseRecorder {
 
   recordUndelivered(packet: ExercisePacket): void {
     const reason = `, because ${this.#narrator.nameOf(packet.to)} is down`
-    this.#logLoss(packet, reason, this.#traffic.unreachableReceiverGroup(`are lost${reason}`))
+    this.#logLoss(packet, reason, this.#traffic.unreachableReceiverTag(`are lost${reason}`))
   }
 
   recordTimeout(call: ExercisePacket): void {
     const { from, to, line } = call
-    this.#cause = { packet: call, line, needsMention: false }
+    this.#cause = { packet: call, line, shouldMentionArrival: false }
     const importance = this.#traffic.recordTimeout(call)
     this.#log(`${this.#narrator.nameOf(from)} times out on ${this.#narrator.nameOf(to)}`, { line, importance })
   }
@@ -296,23 +297,25 @@ export class ExerciseRecorder {
     const { variables: before, hasLostVariables } = this.#clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
     const isFirst = Object.keys(before).length === 0
     const reading = this.inspector.read(machineProcess, before, isMidEvent)
-    // A failed reading clears the recorded variables, if there are any. In mid-event they are kept, because the failure
-    // may be due to half-updated variables.
-    if (reading === null && (isMidEvent || isFirst)) return
+    // Keep the recorded variables if the `machine.inspect` callback fails while the machine is still handling an event.
+    // The callback may have thrown only because the variables were half updated.
+    if (reading === null && isMidEvent) return
+    if (reading === null && isFirst) return
     const after = reading ?? {}
-    // The first reading after a crash is recorded even if it is unchanged, because the values are no longer stale.
+    // Skip unchanged variables, unless `hasStaleVariables` is still set from a crash. That flag must be cleared even if
+    // the machine has restarted with the same values as before.
     if (after === before && !hasLostVariables) return
     this.#setState(id, { variables: after, hasLostVariables: false })
     const names = Object.keys(after).filter(name => !Object.is(after[name], before[name]))
     const name = this.#narrator.nameOf(id)
     const cause = this.#cause
-    const arrival = cause?.needsMention && `${name} gets ${this.#describeIncoming(cause.packet)}`
+    const arrival = cause?.shouldMentionArrival && `${name} gets ${this.#describeIncoming(cause.packet)}`
     const prefix = hasLostVariables ? `${name} starts with` : `${arrival || name}:`
     const text = (): string => {
       const change = describeVariableChanges(before, after)
       return change && `${prefix} ${change}`
     }
-    if (cause !== null) cause.needsMention = false
+    if (cause !== null) cause.shouldMentionArrival = false
     const isQuiet = names.length === 0 || (isFirst && cause === null)
     this.#log(isQuiet ? null : text, {
       kind: 'change',
@@ -373,7 +376,7 @@ export class ExerciseRecorder {
   }
 
   #logScenarioEntry(text: string | null, rest: Partial<RunLogEntry>): void {
-    this.#traffic.startNewRandomFaultGroups()
+    this.#traffic.resetRandomFaultTags()
     this.#log(text, { ...rest, importance: 'scenario', packet: null })
   }
 

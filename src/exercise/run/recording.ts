@@ -43,13 +43,14 @@ export interface ReplayStep {
   /** The line of the solution that sent, handled, wrote or threw in this step. */
   readonly line: number | null
   /**
-   * The machine that the replay's state panel treats as active at this step. It is the acting machine if that runs the
-   * solution, or else an end of the packet that does (the sender first). Null if none of them does.
+   * The machine that the replay shows as active at this step, always one that runs the solution. For example, if only
+   * shop runs the solution, shop is active both in "shop calls bank" and in "bank answers shop". Null if the step
+   * involves none of the solution's machines.
    */
   readonly machine: string | null
   /** The packet that the replay's sequence diagram draws as an arrow for this step, if any. */
   readonly arrow: RecordedPacketFlight | null
-  /** The body of the packet that the step is about, or that caused the step. It does not depend on `arrow`. */
+  /** The body of the packet that this step describes or was caused by. Null if there is no packet to show. */
   readonly messageBody: RecordedPacketBody | null
 }
 
@@ -69,8 +70,8 @@ export interface RecordedMachineState {
   /** What the solution's `machine.inspect` callback returned. */
   readonly variables: InspectedVariables
   /**
-   * Whether `variables` are stale values from before a crash. True from the crash until they are read again, after the
-   * restart.
+   * True if the machine has crashed since `variables` were recorded, so that they show its memory from before the
+   * crash. False again once the restarted machine's variables have been recorded.
    */
   readonly hasLostVariables: boolean
   readonly disk: readonly DiskEntry[]
@@ -99,21 +100,23 @@ export interface RecordedClusterState {
   readonly machineStates: Readonly<Record<string, RecordedMachineState>>
 }
 
-/** A run as plain data. The screen plays it forwards and backwards without running any of the learner's code. */
+/**
+ * A run as plain data. The screen plays it forwards and backwards without running any of the learner's code.
+ *
+ * If the solution exposes variables through `machine.inspect`, the judge records the scenario twice: first without
+ * reading the variables, so that reading cannot affect the verdict, and then with the variables, for display.
+ */
 export interface ExerciseRecording {
   readonly steps: readonly ReplayStep[]
   /** The packets that the map draws as moving messages. */
   readonly messages: readonly RecordedPacketFlight[]
   readonly clusterStates: readonly RecordedClusterState[]
   /**
-   * A hash of everything that the machines did, used to check that a rerun went the same way. It leaves out changes of
-   * the solution's variables, because the first run does not record them.
+   * A hash of everything that the machines did, apart from changing variables. Two recordings of a scenario have the
+   * same fingerprint if both runs went the same way.
    */
   readonly fingerprint: string
-  /**
-   * Whether the solution has registered a `machine.inspect` callback. If so, the judge records the variables in a
-   * separate rerun, so that reading them for display cannot affect the verdict.
-   */
+  /** Whether the solution has registered a `machine.inspect` callback, and so has variables to record. */
   readonly usesInspect: boolean
   /** What is wrong with the `machine.inspect` callback, if anything. */
   readonly inspectProblem: string | null

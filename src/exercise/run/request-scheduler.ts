@@ -7,8 +7,8 @@ import type { ExerciseSimulation } from './simulation.ts'
 /** Hands a scenario's requests to the clients, and keeps track of the unfinished ones. */
 export class RequestScheduler {
   /**
-   * The requests that have been handed to a client. `atMs` is when a request started, after any queueing. Its `endMs`
-   * and `result` are filled in when it finishes.
+   * A copy of each request that a client has started. In the copy, `atMs` is the actual start time, measured from the
+   * beginning of the run. `endMs` and `result` are filled in when the request finishes.
    */
   readonly started: (Run['requests'][number] & ScenarioRequest)[] = []
   /** The requests that are due and not yet finished, oldest first. */
@@ -29,8 +29,8 @@ export class RequestScheduler {
   }
 
   /**
-   * Schedules each request for `atMs` from now. A request is dropped if its client is down by then. If the client is
-   * `oneAtATime`, the request queues behind that client's earlier requests.
+   * Schedules each request to start after a delay of `request.atMs`. A request is dropped if its client is down by
+   * then. If the client is `oneAtATime`, the request queues behind that client's earlier requests.
    */
   schedule(requests: readonly ScenarioRequest[]): void {
     const simulation = this.#simulation

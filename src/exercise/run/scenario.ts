@@ -11,9 +11,11 @@ export type ScenarioRequest = Request & { readonly id: string }
 /** A fault in a scenario: the judge API's `Fault`, plus a field that only netsplit sets. */
 export type ScenarioFault = Fault & {
   /**
-   * Restricts the fault to one message, or to one action of a machine such as a disk sync. Before shrinking, a fault
-   * such as "lose 10% of the messages" is replaced by one such fault for each message that it struck. Shrinking can
-   * then remove the losses one at a time.
+   * The id of the only message, or action such as a disk sync, that this fault strikes. `FaultSampler` assigns the ids.
+   * For example, "r3 shop>bank call charge 2" is the second `charge` call from shop to bank that request r3 has caused.
+   *
+   * Shrinking uses this field to treat "lose 10% of the messages" as a list of single losses, and remove them one by
+   * one.
    */
   readonly injectionPointId?: string
 }
@@ -100,7 +102,10 @@ const REQUIRED_FIELDS: Readonly<Record<Fault['kind'], readonly string[]>> = {
   event: ['machines', 'type'],
 }
 
-/** A stand-in for a machine, such as `$0` for the one that a note is about. Only a fault with `when` may use one. */
+/**
+ * Matches `$0` to `$9`, which stand for machines in a fault that a note triggers, because the target is unknown until
+ * then. For example, after the note "n2 is elected leader", `$0` is n2, and `$1`, `$2` and so on are n2's peers.
+ */
 const MACHINE_PLACEHOLDER = /^\$\d$/
 
 /** Describes the first mistake that the exercise's author has made in a scenario, or returns null. */
@@ -114,8 +119,8 @@ export const findScenarioProblem = (
       return `There is no fault "${fault.kind}"; ${formatSuggestion(`${fault.kind}`, Object.keys(REQUIRED_FIELDS))}`
     const missing = REQUIRED_FIELDS[fault.kind].find(field => !(field in fault))
     if (missing !== undefined) return `A fault of the kind "${fault.kind}" needs "${missing}"; add it.`
-    // A fault with `when` waits for a note of the type `when.note`. `when.turn` is its place in the order of such
-    // faults.
+    // Validate `when`, which makes a note trigger the fault. `when.note` is the type of note to wait for. `when.turn`
+    // is a sequence number: fault 2 starts waiting only after fault 1 has been triggered.
     const { when } = fault
     if (when !== undefined && (typeof when?.note !== 'string' || typeof when.turn !== 'number'))
       return 'The "when" of a fault needs a "note" and a "turn"; add them.'

@@ -22,8 +22,10 @@ const PERFECT_NETWORK: LinkSpec = {
 /** The code of one machine, as the simulator sees it. */
 export interface MachineEventHandler {
   /**
-   * Handles one event. The simulator holds only JSON, so events refer to objects by their position in a list:
-   * `event.message` in `ExerciseNetwork.packets`, and `event.config` in `ExerciseSimulation.commands`.
+   * Handles one simulator event. Events can hold only JSON, so they refer to objects by index:
+   * - A `message` event delivers the packet `ExerciseNetwork.packets[event.message]`.
+   * - A `configured` event is reused to deliver a command from the scenario, such as a client's request. The command is
+   *   `ExerciseSimulation.commands[event.config]`.
    */
   handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void
 }
@@ -40,14 +42,11 @@ export type MachineBootFunction = (
 ) => MachineEventHandler
 
 /**
- * Presents running code to the simulator as a protocol. The simulator holds only JSON, and closures are not JSON, so
- * the simulator gets indexes instead:
- * - a node's memory is an index into `instances`
- * - a message is an index into `ExerciseNetwork.packets`
- * - the `config` of a `configured` event is an index into `ExerciseSimulation.commands`, such as clients' requests
+ * Wraps an exercise's machines in a `Protocol`, so that the simulator can run them. The machines' state lives in
+ * closures, but the simulator can store only JSON. Each node's `memory` is therefore just an index into `instances`.
  *
- * A copy of the simulator's state would therefore miss the closures, and could not rewind the code. The screen uses a
- * recording to step backwards.
+ * As a result, restoring a copy of the simulator's state cannot rewind an exercise. The screen steps backwards through
+ * a recording instead.
  */
 const createProtocolAdapter = (boot: MachineBootFunction): Protocol<DiskContents, number, number, string, number> => {
   const instances: { readonly id: string; readonly handler: MachineEventHandler }[] = []

@@ -8,14 +8,14 @@ import type { World } from '../../sim/world.ts'
 import { exerciseSimSpecOf, type MachineBootFunction } from './sim-spec.ts'
 
 /**
- * Something that the scenario tells one of the exercise's own machines to do. It is a client's request, or a fault of
- * the kind `event`, such as "have an outage for 5 s". The machine treats both alike: it runs the handler that it has
- * registered for `type` with `world.on`.
+ * An instruction from the scenario to a machine that the exercise's author wrote, such as a request for a client to
+ * make, or "have an outage for 5 s" for a server. The machine runs the handler that it has registered for `type` with
+ * `world.on`.
  */
 export interface ScenarioCommand {
   /**
-   * A label for all the messages that this command leads to, so that they can be numbered apart from the others. A
-   * request uses its id. A fault has no id, and uses its type.
+   * The id by which messages are traced back to this command: a request's id, such as 'r3', or a fault's type, such as
+   * 'outage'. Every message that the command causes, directly or indirectly, carries this id.
    */
   readonly originId: string
   readonly type: string
@@ -42,11 +42,11 @@ export class ExerciseSimulation {
   readonly commands: ScenarioCommand[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
-   * Names what set off the chain of events that is running: a command of the scenario, such as the request 'r3', or the
-   * start of a machine, such as 'n1'. Messages, timers and syncs carry the id along.
+   * The root cause of the code that is running now: a client's request ('r3'), a fault ('outage') or the start of a
+   * machine ('n1'). Messages, timers and disk syncs inherit the id.
    *
-   * `FaultSampler` picks the messages to lose or delay by their numbers, which it counts separately for each origin. If
-   * shrinking removes one request, the messages of the others therefore keep their numbers and their faults.
+   * `FaultSampler` identifies a message as, for example, "the second call that r3 caused". The same message is
+   * therefore still lost or delayed after shrinking has removed another request.
    */
   originId = ''
   /** Whether only the scenario's `finalRequests` remain. From then on, nothing that a machine does triggers a fault. */
@@ -55,13 +55,13 @@ export class ExerciseSimulation {
   readonly #syncMs: number
   readonly #listener: SimulationListener
   /**
-   * The callbacks given to `at`, which start and end the scenario's requests and faults. The latest is first, so that
-   * the next one can be popped.
+   * The pending callbacks from `at`, which start and end the scenario's requests and faults. Sorted by descending time,
+   * so that `pop` returns the callback that is due next.
    */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
   /**
-   * The scenario lasts at least until this time: the latest that was given to `extendScenarioUntil`, or at which a
-   * callback from `#scheduled` has run.
+   * A lower bound for `scenarioEndUs`, which `extendScenarioUntil` raises. Running a scheduled callback raises the
+   * bound too. Otherwise, `scenarioEndUs` would jump back when the last callback leaves `#scheduled`.
    */
   #minScenarioEndUs = 0
 
@@ -77,12 +77,12 @@ export class ExerciseSimulation {
   }
 
   /**
-   * When the scenario's last request is made or its last fault ends, whichever is later. A fault that waits for a
-   * machine to do something can postpone this time when it strikes. The run goes on for `settleMs` after it.
+   * The time of the scenario's last activity that is known so far, such as the start of a request or the end of a
+   * fault. The value can grow during the run, for example when a random fault delays a message.
    */
   get scenarioEndUs(): number {
-    const [latestCallback] = this.#scheduled
-    return Math.max(this.#minScenarioEndUs, latestCallback?.us ?? 0)
+    const [callbackDueLast] = this.#scheduled
+    return Math.max(this.#minScenarioEndUs, callbackDueLast?.us ?? 0)
   }
 
   /**
@@ -129,7 +129,9 @@ export class ExerciseSimulation {
   /** Tells a machine to run its `world.on` handler for the command, such as a client's request. */
   deliverCommand(machine: string, command: ScenarioCommand): void {
     const index = this.commands.push(command) - 1
-    // The simulator's own requests can only be operations on a key, whereas `configure` hands a node any JSON value.
+    // Reuse the simulator's `configure` action to carry the command, because its request action supports only
+    // operations on a key. Send just an index, because a command has a callback and so is not JSON. The machine looks
+    // the index up in `commands`.
     this.apply({ act: 'configure', node: nodeId(machine), config: index })
   }
 

@@ -10,18 +10,17 @@ export class FaultLog {
   /** One entry for each injected fault, with its start and end. The exercise's checks read it as `Run.faults`. */
   readonly occurrences: Run['faults'] = []
   /**
-   * Faults that reproduce this run, and that shrinking can remove one at a time:
+   * A list of faults that reproduces this run, and from which shrinking can remove one fault at a time:
    * - A fault with a fixed time is listed unchanged.
-   * - A random fault is listed once for each time that it struck. Each copy is pinned to its target by
-   *   `injectionPointId`: to one message, or to one action of a machine, such as a disk sync.
-   * - A fault that the exercise's code triggers, such as "crash the leader once it is elected", is listed unchanged if
-   *   it was triggered. A rerun reaches the same trigger by itself.
+   * - A random fault, such as "lose 10% of the messages", becomes one entry per strike, such as "lose this message".
+   * - A fault that waits for a note, such as "a leader is elected", is listed unchanged once the note has triggered it.
    */
   readonly deterministicFaults: ScenarioFault[]
   readonly #simulation: ExerciseSimulation
 
   constructor(simulation: ExerciseSimulation, faults: readonly ScenarioFault[]) {
     this.#simulation = simulation
+    // Start with the faults that have a fixed time. Random and note-triggered faults are added during the run.
     this.deterministicFaults = faults.filter(fault => !waitsForTrigger(fault))
   }
 

@@ -7,23 +7,23 @@ import { type ExerciseScenario, isMessageFault, type ScenarioFault, strikesAfter
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 
-/** One kind of fault from the judge's API, as a scenario holds it: possibly pinned to one message or action. */
-type InScenario<Kind> = ScenarioFault & Kind
-
 interface MessageFaultEntry {
-  readonly fault: InScenario<MessageFault>
+  readonly fault: ScenarioFault & MessageFault
   /**
-   * A number that sets this fault's random draws apart. Each draw is computed from the seed, the message's id and this
-   * number, so that two faults decide independently about the same message.
+   * Mixed into the random numbers for this fault, along with the run's seed and the message's id. Faults with different
+   * salts decide independently whether to strike the same message.
    */
-  readonly drawIndex: number
+  readonly salt: number
 }
 
 /**
- * The lowest `drawIndex` of a message fault that waits for a `world.note`. The other message faults count up from 1, so
- * with this offset the two kinds never get the same random numbers.
+ * Added to the salt of a fault that a note triggers, so that the salt cannot collide with the small salts of other
+ * faults. Faults with the same salt would get the same random numbers, and so tend to strike the same messages.
  */
-const FIRST_TRIGGERED_DRAW_INDEX = 1_000_000
+const NOTE_TRIGGERED_SALT_OFFSET = 1_000_000
+
+/** The salt for the random number that decides a message's normal latency, before any fault adds a delay. */
+const BASE_LATENCY_SALT = 0
 
 const ANY_MESSAGE = ''
 
@@ -37,12 +37,12 @@ const matchesPacket = ({ between, from, to, answers }: MessageFault, packet: Exe
   (answers === undefined || answers === (packet.call !== null))
 
 /**
- * Makes the random decisions of a run: where the scenario's faults strike, and also each message's latency, to which a
- * fault may add. It records the strikes in the `FaultLog`.
+ * Makes the random decisions about a run's network and faults: how long each message takes, and where the scenario's
+ * faults strike. Each strike is recorded in the `FaultLog`, so that the run can be reproduced.
  *
  * An injection point is a place where a fault can strike: a message, or an action of a machine such as a disk sync. The
- * id of an injection point seeds the random decisions about it. A fault with an `injectionPointId` is pinned: it
- * strikes only there, and does not depend on chance.
+ * id of an injection point seeds the random decisions about that point. A fault with an `injectionPointId` is "pinned":
+ * it always strikes at that point, and nowhere else.
  */
 export class FaultSampler {
   readonly #exercise: Exercise
@@ -50,15 +50,16 @@ export class FaultSampler {
   readonly #simulation: ExerciseSimulation
   readonly #log: FaultLog
   /**
-   * The message faults, keyed by the id of the one message that they are pinned to, or by `ANY_MESSAGE`. To repeat a
-   * run, a scenario has a pinned fault for every message that was struck. There may be thousands, so a linear search
-   * would be slow.
+   * The faults that lose, delay or duplicate messages. A fault that targets a single message is keyed by that message's
+   * id, and all others by `ANY_MESSAGE`. A map is used because a scenario can have thousands of faults during
+   * shrinking.
    */
   readonly #messageFaults = new Map<string, readonly MessageFaultEntry[]>()
-  readonly #afterActionFaults: readonly InScenario<MachineFault>[]
+  readonly #afterActionFaults: readonly (ScenarioFault & MachineFault)[]
   /**
-   * Counters that number similar messages and actions, to give each a unique id. A key such as `r3 shop>bank call
-   * charge` stands for the `charge` calls from shop to bank that the request r3 has led to.
+   * How often each kind of message or action has occurred so far, such as "a `charge` call from shop to bank, caused by
+   * request r3". The count gives each occurrence its own id, by which a fault can target that single occurrence (an
+   * injection point).
    */
   readonly #injectionPointCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
@@ -71,23 +72,23 @@ export class FaultSampler {
     this.#seed = scenario.seed
     this.#simulation = simulation
     this.#log = log
-    // Start `drawIndex` at 1, because draw 0 is each message's normal latency.
+    // Give each fault its own salt, so that its random numbers are independent of other faults and of latencies.
     for (const [index, fault] of faults.filter(isMessageFault).entries())
-      this.#addMessageFault(fault.injectionPointId ?? ANY_MESSAGE, { fault, drawIndex: index + 1 })
+      this.#addMessageFault(fault.injectionPointId ?? ANY_MESSAGE, { fault, salt: BASE_LATENCY_SALT + 1 + index })
     this.#afterActionFaults = faults.filter(strikesAfterMachineAction)
   }
 
   /**
-   * Puts a message fault into force from now on, because the `world.note` that it was waiting for has occurred. It
-   * lasts for `forMs`, and a fault without that never strikes.
+   * Starts a fault that loses, delays or duplicates messages for the next `fault.forMs` milliseconds. Called when a
+   * note, such as "a leader is elected", triggers the fault.
    */
-  activate(fault: InScenario<MessageFault>): void {
+  activate(fault: ScenarioFault & MessageFault): void {
     const atMs = this.#simulation.nowMs
     this.#addMessageFault(ANY_MESSAGE, {
       fault: { ...fault, atMs, untilMs: atMs + (fault.forMs ?? 0) },
-      // `turn` is the fault's place in the scenario's sequence of triggers. It stays the same when shrinking removes
-      // other faults, and so do the draws.
-      drawIndex: FIRST_TRIGGERED_DRAW_INDEX + (fault.when?.turn ?? 0),
+      // Derive the random salt from the fault's sequence number, `when.turn`, which the scenario fixes. The fault then
+      // keeps its random numbers when shrinking removes other faults.
+      salt: NOTE_TRIGGERED_SALT_OFFSET + (fault.when?.turn ?? 0),
     })
   }
 
@@ -97,26 +98,27 @@ export class FaultSampler {
     const { from, to, kind, type } = packet
     const injectionPointId = this.#nextInjectionPointId(`${from}>${to} ${kind} ${type}`)
     const injectionPointHash = randomSubstreamIdOf(injectionPointId)
-    const sampleBetween = ([min, max]: readonly [number, number], drawIndex: number): number =>
-      min + (max - min) * sampleUniform(this.#seed, RANDOM_STREAMS.latency, injectionPointHash, drawIndex)
+    const sampleBetween = ([min, max]: readonly [number, number], salt: number): number =>
+      min + (max - min) * sampleUniform(this.#seed, RANDOM_STREAMS.latency, injectionPointHash, salt)
     const link = exercise.links.find(({ between }) => between.includes(from) && between.includes(to))
     const fate: PacketFate = {
-      baseLatencyMs: sampleBetween((link ?? exercise).latencyMs, 0),
+      baseLatencyMs: sampleBetween((link ?? exercise).latencyMs, BASE_LATENCY_SALT),
       isLost: false,
       extraDelayMs: 0,
       duplicateDelaysMs: [],
     }
-    for (const { fault, drawIndex } of [
+    for (const { fault, salt } of [
       ...(this.#messageFaults.get(injectionPointId) ?? []),
       ...(this.#messageFaults.get(ANY_MESSAGE) ?? []),
     ]) {
       if (!this.#isDue(fault, injectionPointId, type) || !matchesPacket(fault, packet)) continue
-      if (!this.#tryStrike(fault, Infinity, injectionPointHash, drawIndex)) continue
+      if (!this.#tryStrike(fault, Infinity, injectionPointHash, salt)) continue
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
-      const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, drawIndex))
-      // Log a copy that is pinned to this message, so that a replay does not depend on chance. A fault that waits for a
-      // `world.note` (`when`) needs no copy, because it was logged whole when it was triggered.
-      if (fault.when === undefined) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
+      const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, salt))
+      const isNoteTriggered = fault.when !== undefined
+      // Log a copy of the fault that targets only this message, so that shrinking can remove each strike separately.
+      // Skip note-triggered faults, because `NoteTriggeredFaultScheduler` has already logged them.
+      if (!isNoteTriggered) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.extraDelayMs += byMs
       this.#log.addFaultAndExtendRun(
         { ...fault, from: [from], to: [to], type, byMs },
@@ -134,12 +136,12 @@ export class FaultSampler {
    */
   faultAfter(machine: string, action: MachineFault['after'], typeOrKey: string): ScenarioFault | undefined {
     let injectionPointId: string | undefined
-    for (const [drawIndex, fault] of this.#afterActionFaults.entries()) {
+    for (const [salt, fault] of this.#afterActionFaults.entries()) {
       if (fault.machine !== machine || fault.after !== action) continue
       injectionPointId ??= this.#nextInjectionPointId(`${machine} ${action} ${typeOrKey}`)
       if (
         !this.#isDue(fault, injectionPointId, typeOrKey) ||
-        !this.#tryStrike(fault, 1, randomSubstreamIdOf(injectionPointId), drawIndex)
+        !this.#tryStrike(fault, 1, randomSubstreamIdOf(injectionPointId), salt)
       )
         continue
       this.#log.deterministicFaults.push({ ...fault, injectionPointId })
@@ -153,11 +155,11 @@ export class FaultSampler {
   }
 
   /**
-   * Returns the id for a message that is being sent, or for an action such as a disk sync. An id means, for example,
-   * "the second 'charge' call from shop to bank that request 3 led to".
+   * Returns a new id for a place where a fault can strike: a message, or an action such as a disk sync. For example,
+   * "r3 shop>bank call charge 2" is the second `charge` call from shop to bank that request r3 has caused.
    *
-   * Messages are counted per request (`originId`). If shrinking removes request 2, the messages of request 3 therefore
-   * keep their ids, and with them their random faults and latencies.
+   * The id seeds the random decisions about the message or action. Counting per request keeps r3's ids, and so its
+   * faults and latencies, the same when shrinking removes another request.
    */
   #nextInjectionPointId(what: string): string {
     const name = `${this.#simulation.originId} ${what}`
@@ -171,7 +173,7 @@ export class FaultSampler {
    * note type or disk key. It is in force from `atMs` to `untilMs`, which defaults to the time at which the exercise's
    * random faults stop (`stormMs`). Nothing strikes during the final requests, which check the system at rest.
    */
-  #isDue(fault: InScenario<Aimed>, injectionPointId: string, typeOrKey: string): boolean {
+  #isDue(fault: ScenarioFault & Aimed, injectionPointId: string, typeOrKey: string): boolean {
     if ((fault.injectionPointId ?? injectionPointId) !== injectionPointId) return false
     if ((fault.type ?? typeOrKey) !== typeOrKey) return false
     const { nowMs, isInFinalPhase } = this.#simulation
@@ -180,12 +182,11 @@ export class FaultSampler {
 
   // Decides whether a fault that is in force takes effect this time. It does so with probability `chance`, and at most
   // `times` times in a run. A fault that is pinned to one message or action (`injectionPointId`) always does.
-  #tryStrike(fault: InScenario<Aimed>, defaultTimes: number, injectionPointHash: Word64, drawIndex: number): boolean {
+  #tryStrike(fault: ScenarioFault & Aimed, defaultTimes: number, injectionPointHash: Word64, salt: number): boolean {
     if (fault.injectionPointId !== undefined) return true
     const strikeCount = this.#strikeCounts.get(fault) ?? 0
     if (strikeCount >= (fault.times ?? defaultTimes)) return false
-    if (sampleUniform(this.#seed, RANDOM_STREAMS.loss, injectionPointHash, drawIndex) >= (fault.chance ?? 1))
-      return false
+    if (sampleUniform(this.#seed, RANDOM_STREAMS.loss, injectionPointHash, salt) >= (fault.chance ?? 1)) return false
     this.#strikeCounts.set(fault, strikeCount + 1)
     return true
   }

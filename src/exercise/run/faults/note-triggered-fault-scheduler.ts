@@ -7,30 +7,31 @@ import type { FaultLog } from './fault-log.ts'
 
 type NoteTriggeredFault = ScenarioFault & Required<Pick<Fault, 'when'>>
 
-/** Replaces each placeholder `$n` in a fault with `machines[n]`, wrapping around at the end. */
+/**
+ * Replaces each placeholder `$n` in a fault with `machines[n]`, wrapping around at the end. For example, if `machines`
+ * is n2, n3 and n1, a crash of `$0` becomes a crash of n2.
+ */
 const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]): Fault =>
   JSON.parse(
     JSON.stringify(fault).replace(/"\$(\d)"/g, (_, index) => JSON.stringify(machines[index % machines.length])),
   )
 
 /**
- * Injects the faults that wait for a note (see `NoteLog`), such as "crash the leader once it is elected". They strike
- * at the right moment however fast or slow the solution is.
+ * Injects the faults that are triggered by a note from the exercise's code, such as "n2 is elected leader". A scenario
+ * can thus crash the leader at the right moment, however fast or slow the solution is.
  *
- * The faults strike in numbered groups, called turns. For example, turn 1 crashes the first leader, and turn 2 cuts off
- * the second. Only the lowest remaining `when.turn` is armed, and the next note of its type (`when.note`) sets it off.
- *
- * A fault names its victims by placeholders. If n1, n2 and n3 run the same code and the note is about n2, then `$0` is
- * n2, `$1` is n3 and `$2` is n1.
+ * The faults strike in the order of their sequence numbers (`when.turn`), and each number needs a new note. For
+ * example, the first "elected" note triggers fault 1, which crashes the leader. The second "elected" note triggers
+ * fault 2, which cuts off the new leader.
  */
 export class NoteTriggeredFaultScheduler {
-  /** The faults still to come, sorted by `when.turn`. The numbers may have gaps, because shrinking removes faults. */
+  /** The faults that no note has triggered yet, in the order in which they will strike. */
   #waiting: readonly NoteTriggeredFault[]
   /**
-   * Functions that each end one fault, for example by healing a cut. A fault with `when.untilNextTurn` adds its
-   * function here, to be called when the next group of faults (the next `when.turn`) strikes.
+   * Callbacks that end the most recently triggered faults, for example by healing a cut. The callbacks run when the
+   * next faults in the scenario's sequence strike. Only faults with `when.untilNextTurn` end this way.
    */
-  #endOnNextTurn: (() => void)[] = []
+  #endPreviousFaults: (() => void)[] = []
   readonly #exercise: Exercise
   readonly #simulation: ExerciseSimulation
   readonly #injector: FaultInjector
@@ -53,8 +54,8 @@ export class NoteTriggeredFaultScheduler {
   }
 
   /**
-   * Schedules the waiting faults with the lowest `when.turn`, if this is the type of note that they wait for. Faults
-   * with a higher number need a later note. A note that comes too early or too late is ignored.
+   * Triggers the first fault in the queue if that fault is waiting for a note of this `type`. Faults with the same
+   * sequence number (`when.turn`) are triggered together. The rest of the queue waits for later notes.
    */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation
@@ -68,8 +69,8 @@ export class NoteTriggeredFaultScheduler {
     this.#waiting = this.#waiting.slice(due.length)
     this.#log.deterministicFaults.push(...due)
     const peers = this.#peersStartingAt(machine)
-    const [previous, endings] = [this.#endOnNextTurn, [] as (() => void)[]]
-    this.#endOnNextTurn = endings
+    const [previous, endings] = [this.#endPreviousFaults, [] as (() => void)[]]
+    this.#endPreviousFaults = endings
     simulation.at(simulation.nowMs + Math.min(...due.map(({ when }) => when.waitMs ?? 0)), () => {
       for (const end of previous) end()
     })

@@ -107,13 +107,13 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * A hint to add to the error about a packet that lacks a field or has one of the wrong type, or ''.
- *
- * The hint is for a machine that made a call and sent this reply at the same instant. It has not waited for the call's
- * result, which is probably what the reply lacks.
+ * Returns the hint 'Is an "await" missing on line N?' for a malformed reply, or an empty string if the hint does not
+ * apply. The hint applies if the sender made a call at the same instant as the reply, and so cannot have waited for the
+ * call's result.
  */
 const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: ExerciseNetwork): string => {
-  if (!malformed?.call) return ''
+  const isReply = malformed !== null && malformed.call !== null
+  if (!isReply) return ''
   const line = calls.find(({ from, atMs }) => from === malformed.from && atMs === malformed.atMs)?.request.line
   return line ? ` Is an "await" missing on line ${line}?` : ''
 }

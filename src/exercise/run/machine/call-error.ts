@@ -55,10 +55,14 @@ const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeErrorInf
   return { ...realm.locationOf(possibleBugs[0], file), text }
 }
 
-/** Describes an uncaught exception or unhandled rejection. `file` holds the code that was running. */
-export const uncaughtErrorOf = (error: unknown, realm: Realm, file: string): CodeErrorInfo => {
-  const report = callErrorReportOf(error)
-  if (report === undefined) return thrownErrorOf(error, realm, file)
-  const text = `${sanitizeAndTruncate(report.text)}, and nothing handles the rejection; is an "await" or a "catch" missing?`
-  return { file: report.file, line: report.line, text }
+/**
+ * Builds the message and source location that the learner sees for an uncaught exception or unhandled rejection.
+ * `fallbackFile` is the file name to cite if the error has no location of its own.
+ */
+export const uncaughtErrorOf = (error: unknown, realm: Realm, fallbackFile: string): CodeErrorInfo => {
+  const failedCall = callErrorReportOf(error)
+  if (failedCall === undefined) return thrownErrorOf(error, realm, fallbackFile)
+  // Report an unhandled rejection, because a `machine.call` that times out or is refused rejects its promise.
+  const text = `${sanitizeAndTruncate(failedCall.text)}, and nothing handles the rejection; is an "await" or a "catch" missing?`
+  return { file: failedCall.file, line: failedCall.line, text }
 }

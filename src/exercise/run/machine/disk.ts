@@ -7,9 +7,15 @@ import type { MachineProcess } from './machine-process.ts'
 
 /** The calls of `disk.sync` that a machine has made while handling one event. The simulator completes them together. */
 interface SyncBatch {
-  /** Identifies that event, because the simulator creates a new outbox object for each event. */
+  /**
+   * The outbox of the simulator event that requested this sync, kept only for comparison by reference. Each event has
+   * its own outbox, so a `disk.sync` call that sees the same outbox belongs in this batch.
+   */
   readonly outbox: MachineProcess['outbox']
-  /** The `ExerciseSimulation.originId` to restore when the sync completes, such as the id of the client's request. */
+  /**
+   * The id of the request, or other root cause, that led to the batch's first `disk.sync` call. The id is restored when
+   * the sync completes, so that messages sent after `await disk.sync()` are attributed to the same request.
+   */
   readonly originId: string
   readonly waiting: (() => void)[]
 }

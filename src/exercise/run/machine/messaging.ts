@@ -103,8 +103,11 @@ export class MachineMessaging {
   }
 
   /**
-   * Creates the error for a call that has just timed out or been refused. `line` is where this machine made or refused
-   * the call.
+   * Creates a `CallError`, on either side of a call:
+   * - on the caller, to reject a `machine.call` after a timeout or an error reply
+   * - on the receiver, as the result of `machine.refuse`
+   *
+   * `line` is the source line of the `machine.call` or `machine.refuse`, or null if the line is unknown.
    */
   createError(code: string, details: unknown, text: string, line: number | null): CallError {
     const { realm, module } = this.#process
