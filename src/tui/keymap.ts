@@ -11,7 +11,7 @@ export type KeyAction =
   | 'down'
   | 'left'
   | 'right'
-  // Enter: goes on. That is to the next page or question or, in a menu, into the selected entry.
+  // Enter: advances to the next page or question. In a menu, opens the selected entry.
   | 'next'
   | 'previous'
   // Tab: switches to the next `StageMode`, or to the exercise screen's next mode.

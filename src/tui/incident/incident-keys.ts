@@ -28,13 +28,15 @@ import {
 type IncidentTransition = ScreenTransition<IncidentState>
 
 /**
- * Starts animating the effect of a change that the learner has made to the shop. `simulation` already includes that
- * effect. If the shop has recovered, the transition also has the event that records the incident as solved.
+ * Starts the dashboard animation that reveals how the learner's latest action affected the simulated online shop.
+ * `simulation` must already include that action. If the action ended the incident, also returns an `incident-solved`
+ * progress event to save.
  */
 const showEffectOfAction = (before: IncidentState, simulation: IncidentSimulation): IncidentTransition => {
   const state: IncidentState = {
     ...before,
     simulation,
+    // Keep the older simulation if requests now succeed, so that the logs and metrics still show the outage.
     simulationForEvidence: areRecentRequestsHealthy(simulation) ? before.simulationForEvidence : simulation,
     phase: { kind: hasShopFullyRecovered(simulation) ? 'debrief-cause' : 'evidence' },
     shownEvidence: 'dashboard',
@@ -132,7 +134,7 @@ const showNextTip = (state: IncidentState): IncidentTransition => {
   const tips = incidentTips(simulation.incident)
   const tipsShown = Math.min(state.tipsShown + 1, tips.length)
   const wrongRemedies = simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)
-  // For a remedy that is in force, `actionForRemedy` returns the action that undoes it.
+  // Tell the learner how to undo each wrong remedy that is still active.
   const undoAdvice = wrongRemedies.map(name => ` ${actionForRemedy(simulation, name).description}.`).join('')
   const tip = `Tip ${tipsShown} of ${tips.length}: ${tips[tipsShown - 1]}`
   const notice = tipsShown < tips.length ? tip : tip + undoAdvice

@@ -80,7 +80,10 @@ export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] =>
   ),
 ]
 
-/** Suspicious rows stand out in the same colour as the footer's notices. */
+/**
+ * The style that highlights suspicious rows in a log or table. We use `unknown` only for its warning colour, not for
+ * its meaning.
+ */
 const ANOMALY_TONE: Tone = 'unknown'
 
 const hasText = (row: Line): boolean => lineWidth(row) > 0

@@ -11,11 +11,13 @@ import type { RemedyName } from '../../course/incidents/shop.ts'
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 
 /**
- * Where the learner is in an incident:
- * - `evidence`: looking at the dashboard, logs and so on.
- * - `mitigation`: choosing first aid, which needs no diagnosis.
- * - `cause`, `remedy`, `db`: naming a cause, picking a remedy and, if the remedy needs one, picking a database.
- * - `debrief-…`: reading the three pages that follow the shop's recovery.
+ * The step that the learner is at while handling a simulated outage:
+ * - `evidence`: investigating the dashboard, logs and so on.
+ * - `mitigation`: choosing a stopgap that only relieves the symptoms. No diagnosis is needed.
+ * - `cause`: guessing the root cause.
+ * - `remedy`: choosing a real fix for the guessed cause.
+ * - `db`: choosing the database to apply the fix to, if the fix needs a database.
+ * - `debrief-…`: reading the three pages that follow the recovery.
  */
 export type IncidentPhase =
   | { readonly kind: 'evidence' | 'mitigation' | 'cause' | 'debrief-cause' | 'debrief-guesses' | 'debrief-follow-up' }
@@ -26,8 +28,8 @@ export type IncidentPhase =
 export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
 
 /**
- * The menu that the learner sees while investigating, numbered from 1. It offers the dashboard, then each kind of
- * evidence, such as the logs, and last the way to first aid (`mitigation`).
+ * The entries of the menu for investigating an incident, in display order. Each entry shows some evidence, such as the
+ * logs, except for `mitigation`, which opens the submenu of mitigations.
  */
 export const EVIDENCE_MENU_CHOICES = ['dashboard', ...EVIDENCE_KINDS, 'mitigation'] as const
 
@@ -81,12 +83,14 @@ export const hasShopFullyRecovered = (simulation: IncidentSimulation): boolean =
 export const isIncidentSolved = ({ simulation, shownMs }: IncidentState): boolean =>
   shownMs >= simulation.nowMs && hasShopFullyRecovered(simulation)
 
-/** The screen's state at the start of an incident, when the pager goes off. */
+/**
+ * Creates the screen's state for a new attempt at the incident with this id. The outage has begun, the dashboard is
+ * showing, and the learner has not done anything yet.
+ */
 export const initialIncidentState = (id: string): IncidentState => {
   const simulation = startIncidentSimulation(incidentOf(id))
   return {
     simulation,
-    // This one is not updated while customers are fine, so that the evidence still shows the outage.
     simulationForEvidence: simulation,
     shownMs: simulation.nowMs,
     phase: { kind: 'evidence' },

@@ -31,9 +31,11 @@ export const inheritedRunWithGoalsSolved = (lesson: Lesson, lab: Lab, pageIndex:
     foldProgress([]),
     inheritedRunWithGoalsSolved(lesson, lab, pageIndex - 1),
   )
-  // Every solution is a whole run from the beginning, so the last goal's solution would replace those before it.
+  // Run only the last goal's solution. Each solution starts from a fresh run, so the earlier solutions would have no
+  // effect on the result.
   const lastGoal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
   if (lastGoal === undefined) return before.run
-  // The old story is cleared, or `stageRunWithSession` might take the new session for a rewind and keep that story.
+  // Clear `story` so that `stageRunWithSession` always takes the story from the new session. Otherwise a new session
+  // with the same commands and a shorter story would be mistaken for a rewind, and the old story would be kept.
   return stageRunWithSession({ ...before.run, story: [] }, sessionWithGoalSolved(lab, lastGoal))
 }

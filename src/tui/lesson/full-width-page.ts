@@ -14,7 +14,7 @@ import { currentPageOf, type LessonState } from './lesson-state.ts'
 
 /** Pages are written for a terminal of this size. */
 const PAGE_TERMINAL_SIZE = { columns: 80, rows: 24 }
-/** The width of a page without a stage in that terminal: all but a margin of one column on either side. */
+/** The maximum width of a full-width page's text: the terminal's 80 columns, less a one-column margin on each side. */
 const FULL_WIDTH_COLUMNS = PAGE_TERMINAL_SIZE.columns - 2
 const FULL_WIDTH_ROWS = layoutOf(PAGE_TERMINAL_SIZE).rows
 

@@ -52,8 +52,9 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
 }
 
 /**
- * Where the next press of the `tab` key leads in a lesson. This is either another mode of the stage, such as the
- * sequence diagram, or the other pane. Null if the key leads nowhere.
+ * Returns what pressing `tab` will show next in a lesson, or null if `tab` does nothing on this page. The key cycles
+ * through the stage's modes, such as the sequence diagram. On a screen too small to show both the prose and the stage,
+ * `tab` also switches between the two.
  */
 export const tabKeyDestinationInLesson = (state: LessonState, context: ScreenContext): TabDestination | null =>
   state.task.kind === 'questions' || takesWholeWidth(currentPageOf(state))

@@ -10,7 +10,7 @@ import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { answerInputBindsKey, isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
-import { advanceQuiz, confirmsAnswerSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
+import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
 import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
 import {
@@ -23,7 +23,7 @@ import {
 } from '../stage/stage-run.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import { createPredictionRun, currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
-import { onPuzzleKeyAction, onPuzzleLabKeyOrDigit, tickPuzzle } from './puzzle-keys.ts'
+import { onLabKeyOrDigitInPuzzle, onPuzzleKeyAction, tickPuzzle } from './puzzle-keys.ts'
 import { goalTipText, unreachedGoalNotice } from './tips.ts'
 import { type PageTurnResult, turnPage } from './turn-page.ts'
 
@@ -105,8 +105,8 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
 }
 
 /**
- * Plays the page's run for `elapsedMs` of real time. When a prediction's run ends, the lesson turns to the page with
- * the answer. If playback pauses by itself with a goal still open, a notice says so, and the tip is brought up to date.
+ * Advances playback of the current page's run by `elapsedMs` of real time, and handles the consequences, such as a goal
+ * being reached.
  */
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonScreenTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
@@ -114,11 +114,13 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   // End the tick at the very event that puts the goals out of reach, so that `onRunChanged` pauses there.
   const shouldEndTick = (view: RunView): boolean => !wereUnreachable && areGoalsUnreachable(state, view)
   const run = tickStageRun(state.run, elapsedMs, shouldEndTick)
-  const isOver = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
-  if (isOver) return turnPage({ ...state, run }, 1, progress)
+  // Once the run that the learner predicted has finished, turn to the next page, which reveals the answer.
+  const hasPredictionRunEnded = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
+  if (hasPredictionRunEnded) return turnPage({ ...state, run }, 1, progress)
   const transition = onRunChanged(state, run)
   const goal = run !== state.run && isAutoPaused(run) ? firstOpenGoal(transition.state) : undefined
   if (goal === undefined) return transition
+  // Playback ran out of things to show before `goal` was reached, so tell the learner what to do next.
   return {
     ...transition,
     state: refreshTip(transition.state),
@@ -166,23 +168,22 @@ export const onEnterKeyInLesson = (state: LessonState, progress: Progress): Less
     const { results } = task.quiz
     return { state: withTaskChanges(state, task, { quiz: advanceQuiz(task.quiz) ?? null, results }) }
   }
-  // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
+  // Let the learner skip the rest of a prediction's run without a warning. The next page shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
-  // A final answer (unlike a workshop's vote) starts the run as soon as it is saved. The run has not started, so the
-  // save is still under way. Ignore the key, or the learner would miss the run.
-  const isSavingAnswer = task.kind === 'predict' && task.chosenIndex !== null && !task.isVoting
+  // Ignore the key while the learner's answer to a prediction is being saved. Otherwise the page could turn before the
+  // save starts the run, and the learner would never see the run.
+  const isSavingAnswer = task.kind === 'predict' && task.chosenIndex !== null && !task.hasRunStarted && !task.isVoting
   if (isSavingAnswer) return { state }
   const warning = skipWarningOf(state)
   return warning === null ? turnPage(state, 1, progress) : warnOrSkip(state, warning, progress)
 }
 
 /**
- * Chooses the option with this digit as the answer to the page's prediction, and returns the event to save. The run
- * does not start yet, because it would reveal the outcome before the answer is on record. `onLessonProgressSaved`
- * starts it.
+ * Selects option number `digit` as the learner's answer to the page's prediction. The returned transition includes a
+ * `predicted` progress event, and `onLessonProgressSaved` starts the run once that event is saved.
  *
- * With `voteRound`, the answer is only a vote, as in a workshop before and after a discussion. A vote replaces any
- * earlier one, and does not start the run.
+ * Pass `voteRound` for a workshop vote, which is a provisional answer given before or after a discussion. A vote
+ * replaces any earlier vote, and does not start the run.
  */
 export const answerPrediction = (state: LessonState, digit: number, voteRound?: number): LessonScreenTransition => {
   const { task, lesson } = state
@@ -196,7 +197,8 @@ export const answerPrediction = (state: LessonState, digit: number, voteRound?: 
     lesson: lesson.id,
     prediction: task.prediction.id,
     option: option.id,
-    // The stored event must have a certainty, but the learner is not asked for one. This value enters no statistics.
+    // Fill in a placeholder, because the progress file's format requires this field and we do not ask learners how sure
+    // they are of a prediction. The statistics on certainty ignore `predicted` events.
     certainty: CERTAINTY_FAIRLY_SURE,
     ...(isVote && { vote: voteRound }),
   }
@@ -284,14 +286,20 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
   if (action !== undefined) return applyRunAfterKeyPress(state, applyRunControlAction(state.run, action))
   const letter = offeredKeyFor(state, key.id)
-  if (task.kind === 'puzzle') return onPuzzleLabKeyOrDigit({ ...resetSkipWarning(state), task }, letter ?? key.id)
+  if (task.kind === 'puzzle') return onLabKeyOrDigitInPuzzle({ ...resetSkipWarning(state), task }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLabKey(state, letter)
 }
 
+/**
+ * Whether the current lesson page has its own command for this key, in addition to the global commands in `keymap.ts`.
+ * The app checks this before it treats a key as a typing slip, such as a letter typed with caps lock on.
+ */
 export const lessonBindsKey = (state: LessonState, id: string): boolean => {
   const { task } = state
   if (task.kind !== 'questions') return currentPageOf(state).offeredKeys.includes(id)
-  return task.quiz === null ? id === QUIZ_RETRY_KEY : answerInputBindsKey(task.quiz.input, id)
+  const { quiz } = task
+  const isQuizOver = quiz === null
+  return isQuizOver ? id === QUIZ_RETRY_KEY : answerInputBindsKey(quiz.input, id)
 }
 
 /**
@@ -317,9 +325,9 @@ export const startPredictionRun = (state: LessonState): LessonState => {
 }
 
 /**
- * Updates the lesson after progress events have been saved. It marks an incident as solved, shows the feedback on an
- * answer, or starts a prediction's run. These wait for the save so that the learner never sees the outcome of something
- * that is not on record. After a mere vote, the run does not start.
+ * Shows the outcome of the learner's action once its progress events have been saved: marks an incident as solved,
+ * shows the feedback on a quiz answer, or starts a prediction's run. We wait for the save so that the learner never
+ * sees an outcome before their answer is recorded.
  */
 export const onLessonProgressSaved = (state: LessonState, events: readonly NewProgressEvent[]): LessonState => {
   const { task } = state
@@ -329,9 +337,10 @@ export const onLessonProgressSaved = (state: LessonState, events: readonly NewPr
   }
   if (task.kind === 'predict' && task.chosenIndex !== null && !task.hasRunStarted) {
     const isThisPrediction = events.some(event => event.kind === 'predicted' && event.prediction === task.prediction.id)
+    // Do not start the run during a workshop's vote, because participants discuss and vote again before they watch.
     return isThisPrediction && !task.isVoting ? startPredictionRun(state) : state
   }
-  if (task.kind === 'questions' && task.quiz !== null && confirmsAnswerSaved(events, task.quiz))
+  if (task.kind === 'questions' && task.quiz !== null && includesAnswerBeingSaved(events, task.quiz))
     return withTaskChanges(state, task, { quiz: withGradedAnswer(task.quiz) })
   return state
 }

@@ -12,7 +12,7 @@ import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { activityAfterLesson, offeredOptionalPages } from '../home/optional-pages.ts'
 import type { Line } from '../line.ts'
-import { memoizeLast } from '../memoize-last.ts'
+import { areShallowEqual, memoizeLast } from '../memoize-last.ts'
 import { Prose, WrappedText } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText } from '../prose/styled-text.tsx'
@@ -98,34 +98,21 @@ export const drawLessonStage = (
 }
 
 /**
- * Returns the same object as last time if the arguments are the same, and otherwise a new, empty one. `cachedStage`
- * keeps its drawing in that object.
+ * Lists the values that the stage's drawing depends on. Only parts of `state` are listed, because `state` as a whole
+ * changes far more often than the drawing does.
  */
-const drawingHolderFor = memoizeLast((..._inputs: readonly unknown[]): { lines?: readonly Line[] } => ({}))
+const stageDependencies = (...[state, ...otherArgs]: Parameters<typeof drawLessonStage>): readonly unknown[] => {
+  const { session, story, playing, showsBackgroundTraffic, setupEndUs } = state.run
+  return [session, story, playing, showsBackgroundTraffic, setupEndUs, state.task, state.stageMode, ...otherArgs]
+}
 
 /**
  * Draws the stage, or reuses the previous drawing. The stage is the most expensive part of a frame, and many keys and
  * ticks do not change it.
  */
-const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, rows: number): readonly Line[] => {
-  const { session, story, playing, showsBackgroundTraffic, setupEndUs } = state.run
-  // List everything that can change the picture. The whole `state` would not do, because it changes far more often.
-  const holder = drawingHolderFor(
-    session,
-    story,
-    playing,
-    showsBackgroundTraffic,
-    setupEndUs,
-    state.task,
-    state.stageMode,
-    page,
-    size,
-    theme,
-    rows,
-  )
-  holder.lines ??= drawLessonStage(state, page, size, theme, rows)
-  return holder.lines
-}
+const cachedStage = memoizeLast(drawLessonStage, (lastArgs, args) =>
+  areShallowEqual(stageDependencies(...lastArgs), stageDependencies(...args)),
+)
 
 const titleOf = (page: Page, task: LessonState['task']): string =>
   task.kind === 'questions' && task.quiz !== null
@@ -202,8 +189,8 @@ const workshopFooterOf = ({ task }: LessonState, { workshop: { role } }: ScreenC
   footerDuringVote(task, role) ?? (role === 'instructor' ? answerExplanationFooter(task) : null)
 
 /**
- * The text for the footer's notice row. Several may compete for that row, and they are tried in order of priority. Tips
- * go there so that the prose and the goal stay visible with them.
+ * Chooses the message to show in the footer, or returns null if there is none. The footer has room for only one
+ * message, so the candidates are checked in order of priority.
  */
 const noticeOf = (state: LessonState, context: ScreenContext): string | null => {
   const { workshop, focus, notice, size } = context
@@ -211,6 +198,7 @@ const noticeOf = (state: LessonState, context: ScreenContext): string | null => 
   const instructorAdvice = workshop.role === 'instructor' && !tip ? instructorNotice(state, focus) : null
   if (instructorAdvice !== null) return instructorAdvice
   if (notice !== null) return notice
+  // Show the tip in the footer, where it does not cover the page's prose or goal.
   if (tip) return `Tip: ${tip}`
   // A tall screen has the explanation below the prose instead.
   const explanation = layoutOf(size).isTall ? null : taskExplanationOf(state)
@@ -225,16 +213,18 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const layout = layoutOf(size)
   const lessonNumber = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
   const correction = correctionOfMissedPrediction(state)
-  // On a tall screen the footer is too far from the prose to be noticed. So the correction of a wrong prediction and
-  // the explanation, which normally go in the footer, go directly below the prose.
+  // On a tall screen, show feedback on the page's task directly below the prose, because the footer is too far away to
+  // be noticed. The feedback is the right answer to a missed prediction, and the reason why a prediction was wrong or a
+  // goal was reached.
   const textsBelowProse = layout.isTall ? [correction, taskExplanationOf(state)].filter(text => text !== null) : []
+  const correctionInFooter = layout.isTall ? null : correction
   const exerciseHints = exerciseOffersOf(state, context)
   const frameProps = {
     context,
     title: workshop.role === 'alone' ? lesson.title : `${lessonNumber}. ${lesson.title}`,
     indicator: <LessonProgressIndicator context={context} state={state} />,
     notice: noticeOf(state, context),
-    aside: task.kind === 'predict' ? task.knobSummary : layout.isTall ? null : correction,
+    aside: task.kind === 'predict' ? task.knobSummary : correctionInFooter,
     keys: workshopFooterOf(state, context)?.keys ?? pageKeyHints(state, page).concat(exerciseHints),
     commonKeyHints: lessonCommonKeyHints(state, context, activityAfterLastPage(context, lesson, page)),
   }

@@ -11,11 +11,10 @@ import type { Theme } from '../theme.ts'
 import { type LessonState, predictionCommandsAfterSetup } from './lesson-state.ts'
 
 /**
- * Draws a page's run as its `showList` asks, or in the stage mode that the learner has selected with `tab`. `title` is
- * the story's heading.
+ * Draws the stage for a lesson page's run, with the sections that the page's `showList` requests or that the learner
+ * has selected with `tab`. `title` is the story's heading.
  *
- * While a prediction is still open, the story gives way to a preview of what the clients will do, which has its own
- * heading.
+ * While the page waits for the learner's prediction, the story lists the commands that are about to run instead.
  */
 export const drawPageRun = (
   state: LessonState,
@@ -28,15 +27,16 @@ export const drawPageRun = (
   if (page.showList.length === 0) return []
   const showList = entriesShownInStageMode(state.stageMode, page.showList)
   const highlighted = proseLinkTargetsOf(page.blocks, 'highlight')
-  // A prediction with `logs` needs no preview: its run is already over, and the learner answers by reading the logs.
-  const needsPreview = task.kind === 'predict' && !task.hasRunStarted && !page.showList.includes('logs')
-  if (!needsPreview) {
+  // List the upcoming commands while the page waits for a prediction. Pages that show `logs` are the exception: they
+  // open with the run already finished, and ask the learner to work out the answer from the logs.
+  const listsUpcomingCommands = task.kind === 'predict' && !task.hasRunStarted && !page.showList.includes('logs')
+  if (!listsUpcomingCommands) {
     const story = storyForShowList(showList, storyViewOf(run, title), run.session, theme)
     return drawStage(run, layout, theme, { story, showList, highlightedNames: highlighted })
   }
   const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
-  // The preview is drawn as the story, which the page may not ask for. So switch to the map and the story, unless that
-  // would hide a diagram: the space-time diagram (`lanes`), or one of the lab's panels.
+  // Switch the stage to the map and the story, because the upcoming commands appear in the story and `showList` might
+  // not include the story. Do not switch if the page shows a diagram, which the switch would hide.
   const hasDiagram = showList.includes('lanes') || shownNamesOfKind(showList, 'panel').length > 0
   const switchesToMapAndStory = lines.length > 0 && !hasDiagram
   const story = {

@@ -103,8 +103,11 @@ export interface LessonState {
   readonly scrolledRows?: number
   /** Whether the learner has been warned that the task is unfinished, so that the next enter skips it. */
   readonly hasWarnedAboutSkipping: boolean
-  /** The state of the lesson's quiz, kept in memory while the learner goes back to reread a page. */
-  readonly savedQuestions: Extract<PageTaskState, { readonly kind: 'questions' }> | null
+  /**
+   * The task of the quiz page that the learner last left, so that they can reread an earlier page and then carry on
+   * with the quiz. Kept in memory only.
+   */
+  readonly quizTaskToResume: Extract<PageTaskState, { readonly kind: 'questions' }> | null
 }
 
 /**
@@ -121,8 +124,10 @@ export const withTaskChanges = <T extends PageTaskState>(
   })
 
 /**
- * Whether the lesson ends after this page. Pages that a workshop or a route leaves out (`skipped`) are ignored.
- * Optional pages count only for a learner who is already on one, so a lesson also ends with its last required page.
+ * Whether turning forward from the current page leaves the lesson. A lesson has its main path first and its optional
+ * pages afterwards, and each of the two parts has its own last page.
+ *
+ * Pages that a workshop or a route leaves out (`skipped`) are ignored.
  */
 export const isLastPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean => {
   const isOnOptionalPage = lesson.pages[page]?.optional
@@ -264,15 +269,15 @@ const initialDataWrittenAtUs = ({ session }: StageRun): number =>
 /** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (page: Page, task: PageTaskState, lab: Lab, before: StageRun | null): StageRun => {
   if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
-  // Stop short of the events to predict: run only the lab's set-up, such as the first election, and any faults that
-  // directly follow it. A page that shows the machines' `logs` gets the finished run instead, because the learner
-  // answers from those logs.
+  // On a prediction page, pause the run before anything gives away the answer. Pages that show `logs` are the
+  // exception, because the learner works out the answer from the logs of the finished run.
   if (task.kind === 'predict' && !page.showList.includes('logs')) {
     const { run: declaredRun } = task.prediction
-    const later = predictionCommandsAfterSetup(lab, task.prediction)
-    const faults = faultsToPreview(lab, later)
+    const commandsAfterSetup = predictionCommandsAfterSetup(lab, task.prediction)
+    // Apply the lab's set-up and the opening faults, so that the stage shows the situation that the question is about.
+    const faults = faultsToPreview(lab, commandsAfterSetup)
     const commands = declaredRun.commands.filter(
-      command => !later.includes(command) || faults?.commands.includes(command),
+      command => !commandsAfterSetup.includes(command) || faults?.commands.includes(command),
     )
     return createStageRun(
       lab,
@@ -326,8 +331,9 @@ const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress
 /**
  * Creates the state for the page at `pageIndex`, which is clamped to the lesson.
  *
- * A page that does not start its own run continues `previousRun` or, if that is null, the run with which the previous
- * page opens. The page after a puzzle always starts afresh, because the puzzle's run belongs to another lab.
+ * Some pages continue the run of the page before. Pass that run as `previousRun`, or null if it is not available, as
+ * when the learner resumes a lesson or turns back. With null, the run is rebuilt as if the learner had done nothing on
+ * the page before.
  */
 export const initialLessonStateAt = (
   lesson: Lesson,
@@ -339,12 +345,11 @@ export const initialLessonStateAt = (
   const index = Math.max(0, Math.min(pageIndex, lesson.pages.length - 1))
   const target = pageAt(lesson, index)
   const task = initialTaskState(target, lesson, lab, progress)
-  const run = openingRunOf(
-    target,
-    task,
-    lab,
-    followsPuzzle(lesson, index) ? null : (previousRun ?? inheritedRun(lesson, lab, index, progress)),
-  )
+  // Never continue a puzzle's run, because a puzzle has its own lab.
+  const runToContinue = followsPuzzle(lesson, index)
+    ? null
+    : (previousRun ?? inheritedRun(lesson, lab, index, progress))
+  const run = openingRunOf(target, task, lab, runToContinue)
   return {
     lesson,
     lab,
@@ -354,24 +359,23 @@ export const initialLessonStateAt = (
     openingSettings: run.session.settings,
     stageMode: 'default',
     hasWarnedAboutSkipping: false,
-    savedQuestions: null,
+    quizTaskToResume: null,
   }
 }
 
 /**
- * The index of the page where the learner left off. The lesson starts again if that page no longer exists, or if a
- * route or a workshop leaves it out (`skipped`).
- *
- * A finished lesson also starts again, unless the learner is midway through an optional page. This does not apply to an
- * excerpt, which is a lesson that a route or a workshop has shortened. All excerpts of a lesson share one saved
- * position, separate from that of the full lesson.
+ * Returns the index of the page at which to open a lesson, which is normally where the learner left off. Falls back to
+ * the first page that is not `skipped` if the learner has finished the lesson, or if the saved page has been removed or
+ * is `skipped`.
  */
 export const pageIndexToResume = (lesson: Lesson, progress: Progress): number => {
   const { page, excerptPage, status, pagesRead } = lessonProgress(progress, lesson.id)
   const isMidwayThroughOptionalPage = lesson.pages.some(
     ({ id, optional }) => optional && id === page && !pagesRead.includes(id),
   )
-  const storedId = lesson.isExcerpt ? excerptPage : status === 'finished' && !isMidwayThroughOptionalPage ? null : page
+  const pageInFullLesson = status === 'finished' && !isMidwayThroughOptionalPage ? null : page
+  // Resume an excerpt at its own saved page, whatever the `status`, because `status` describes the full lesson.
+  const storedId = lesson.isExcerpt ? excerptPage : pageInFullLesson
   const index = indexOfStoredId(lesson.pages, storedId)
   return index >= 0 && !lesson.pages[index]?.skipped ? index : lesson.pages.findIndex(({ skipped }) => !skipped)
 }

@@ -8,10 +8,11 @@ import { wrapText } from '../wrap-text.ts'
 import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 
 /**
- * An upper bound on the rows of a page's prose and task box. Only two kinds of page are measured: those with goals, and
- * those that reveal a prediction's answer. All others get Infinity.
+ * Returns an upper bound on the height of a page's whole prose pane: the title, the text and the task. Only `goal` and
+ * `answer` tasks can be measured here. For other tasks the result is Infinity, so that the page is treated as too tall
+ * to fit.
  */
-const maxPageProseRows = (state: LessonState, columns: number): number => {
+const maxProsePaneRows = (state: LessonState, columns: number): number => {
   const { task } = state
   const { title, blocks } = currentPageOf(state)
   // Ink may carry a space over to the start of the next row, so allow one column less.
@@ -34,12 +35,14 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
 }
 
 /**
- * Whether a page still fits when a tall footer leaves it only `rows` of the usual `layout.rows`. The prose is only
- * estimated, generously, so a page that would just fit may get false.
+ * Whether the page's prose and stage both fit into `rows` rows. The screen asks when a long footer leaves fewer rows
+ * than the usual `layout.rows`. The prose's height is overestimated, so the result can be false for a page that only
+ * just fits.
  */
 export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): boolean => {
-  // The prose is written for a terminal of 24 rows. A tall one has at least 4 more, so assume that it fits there.
-  if (!layout.isTall && maxPageProseRows(state, layout.proseColumns) > rows) return false
+  // Measure the prose only in a short terminal. Pages are written to fit 24 rows and `isTall` means at least 28, so we
+  // assume that a tall terminal has enough spare rows for the footer.
+  if (!layout.isTall && maxProsePaneRows(state, layout.proseColumns) > rows) return false
   const options = { showList: entriesShownInStageMode(state.stageMode, currentPageOf(state).showList) }
   const panels = layOutStage(state.run, { ...layout, rows }, options)
   const isAnyPanelDropped = panels.length !== layOutStage(state.run, layout, options).length

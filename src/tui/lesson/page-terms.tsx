@@ -32,16 +32,18 @@ export const PageGlossaryTerms = memo(({ page, glossary, size, feedbackRows }: P
   const { isTall, rows, proseColumns: width } = layoutOf(size)
   const { kind } = page.task
   if (!isTall || theme.screenReader || kind === 'predict' || kind === 'questions') return null
-  // A page that is only read is measured. A task adds rows that `maxProseRows` does not count, so assume the worst.
-  const pageRows =
-    kind === 'read' ? wrapText(page.title, width).length + 1 + maxProseRows(page.blocks, width) : MAX_PAGE_ROWS
+  const titleRowsWithGap = wrapText(page.title, width).length + 1
+  // Assume the maximum height for a page that has a task, because `maxProseRows` cannot measure the task's box.
+  const hasTask = kind !== 'read'
+  const pageRows = hasTask ? MAX_PAGE_ROWS : titleRowsWithGap + maxProseRows(page.blocks, width)
   const lines = [blankLine]
   for (const { term, says } of proseLinkTargetsOf(page.blocks).flatMap(
     id => glossary.find(entry => entry.id === id) ?? [],
   )) {
     const entry = wrapText([...line(sanitizeLine(term), 'accent'), ...line(`: ${sanitizeLine(says)}`, 'dim')], width)
     const above = lines.length === 1 ? drawPanelHeading('glossary', '', width, theme) : blankLine
-    if (pageRows + feedbackRows + lines.length + 1 + entry.length <= rows) lines.push(above, ...entry)
+    const newLines = [above, ...entry]
+    if (pageRows + feedbackRows + lines.length + newLines.length <= rows) lines.push(...newLines)
   }
   return <PaintedRows rows={paintLines(lines, theme)} width={width} height={lines.length} />
 })

@@ -1,20 +1,21 @@
 import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { pauseStageRun, playStageRun } from '../stage/stage-run.ts'
 import type { LessonState } from './lesson-state.ts'
-import { onPuzzleLabKeyOrDigit, type PuzzleLessonState, tickPuzzle } from './puzzle-keys.ts'
+import { onLabKeyOrDigitInPuzzle, type PuzzleLessonState, tickPuzzle } from './puzzle-keys.ts'
 import { createPuzzleRun, type PuzzleTaskState } from './puzzle-state.ts'
 
 const TICK_MS = 100
-/**
- * A person's assumed reaction time, in real time. `isSolvableByHand` delays the solution's key presses by this much.
- */
+/** A person's assumed reaction time. `isSolutionPlayableByHand` delays the solution's key presses by this much. */
 const REACTION_MS = 500
-/** The most real time for which `isSolvableByHand` watches the run before each key press, and after the last. */
+/**
+ * How long the simulated player watches the run before giving up on waiting. This is playback time as a learner would
+ * experience it: `isSolutionPlayableByHand` only adds up ticks, and never sleeps.
+ */
 const MAX_WATCH_MS = 60_000
 
 /**
- * Whether a person could play the solution of a "break it" puzzle at playback speed. Whenever the solution lets time
- * pass before a key press, the simulated person presses that key `REACTION_MS` late.
+ * Whether the author's solution to a `break` puzzle still works with a person's reaction time. Replays the solution as
+ * a simulated player, who presses a key `REACTION_MS` late whenever the solution waits before that key.
  */
 export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTaskState): boolean => {
   const { settings, commands } = task.puzzle.solution
@@ -23,8 +24,8 @@ export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTaskState
     task,
     run: createPuzzleRun(task, settings, lessonState.run.showsBackgroundTraffic),
   }
-  const watch = (forMs: number, untilUs = Number.POSITIVE_INFINITY): void => {
-    for (let ms = 0; ms < forMs && state.run.playing && state.run.session.nowUs < untilUs; ms += TICK_MS)
+  const watch = (playbackMs: number, untilSimulatedUs = Number.POSITIVE_INFINITY): void => {
+    for (let ms = 0; ms < playbackMs && state.run.playing && state.run.session.nowUs < untilSimulatedUs; ms += TICK_MS)
       state = tickPuzzle(state, TICK_MS).state
   }
   let lastUs = state.run.session.nowUs
@@ -34,10 +35,11 @@ export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTaskState
       watch(MAX_WATCH_MS, state.run.session.nowUs + atUs - lastUs)
       watch(REACTION_MS)
     }
-    state = onPuzzleLabKeyOrDigit({ ...state, run: pauseStageRun(state.run) }, key).state
+    state = onLabKeyOrDigitInPuzzle({ ...state, run: pauseStageRun(state.run) }, key).state
     lastUs = atUs
   }
   state = { ...state, run: playStageRun(state.run) }
   watch(MAX_WATCH_MS)
-  return state.task.fewestMoves !== null
+  const isSolved = state.task.fewestMoves !== null
+  return isSolved
 }

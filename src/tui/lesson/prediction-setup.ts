@@ -9,15 +9,18 @@ import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 
-/** The faults that a page may show before the learner predicts. Any other fault waits until the run is played. */
+/**
+ * The kinds of fault that may already be applied on the stage while the learner makes a prediction. Each leaves a
+ * lasting state for the stage to show, such as a cut link or a crashed node.
+ */
 const PREVIEWED_FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
 
 /**
- * The faults that a page shows before the learner predicts, and their time (`atUs`). They are those due at the earliest
- * fixed time in `commands`, so a run that is paused there shows them without giving away their effect. Later faults
- * appear only when the run is played.
+ * Returns the faults with which a prediction's run opens, and their time, so that the page can show the faults before
+ * the learner answers. Null if the run does not open with a fault.
  *
- * Null if none of `PREVIEWED_FAULT_VERBS` is due at that time.
+ * For example, given a cut at 100 ms, a write at 200 ms and a crash at 300 ms, returns only the cut. If the write were
+ * at 50 ms, the result would be null.
  */
 export const faultsToPreview = (
   lab: Lab,
@@ -27,7 +30,8 @@ export const faultsToPreview = (
     command.verb === 'key'
       ? (labKeyBindingOf(lab, command)?.commands.some(isFault) ?? false)
       : PREVIEWED_FAULT_VERBS.includes(command.verb)
-  // If the first listed command has no fixed time, it may come before the faults, so nothing is previewed.
+  // Give up if the first command has no fixed time, because that command might run before the faults. We check only the
+  // first command, on the assumption that authors list commands in the order in which they run.
   if (commands[0]?.when.type !== 'at') return null
   const atUs = Math.min(...commands.flatMap(({ when }) => (when.type === 'at' ? when.atUs : [])))
   const earliestFaults = commands.filter(

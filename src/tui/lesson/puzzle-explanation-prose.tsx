@@ -11,7 +11,9 @@ interface Props {
   readonly isSideBySide: boolean
 }
 
-/** The rows that the prose has at least: beside the stage, and on a screen that shows one pane at a time. */
+/**
+ * The height of the prose pane in the smallest terminal for each layout. We can rely on this many rows being available.
+ */
 const MIN_PROSE_ROWS = {
   sideBySide: layoutOf({ columns: 80, rows: 24 }).rows,
   singlePane: layoutOf(MIN_TERMINAL_SIZE).rows,

@@ -169,9 +169,10 @@ const onPuzzleRunChanged = (state: PuzzleLessonState, { run, notice }: RunAfterK
 })
 
 /**
- * Tests the knob settings against all scenarios, records them as a solution if they pass, and plays one scenario.
- * `requestedIndex` is the scenario that the learner has picked, if any. By default a fresh test plays the first
- * scenario that fails or, if all pass, the one that the puzzle's explanation refers to.
+ * Starts playing one scenario of a `hold` puzzle with these knob settings. First simulates all the scenarios, unless
+ * their results are already known, and records the puzzle as solved if they all pass.
+ *
+ * `requestedIndex` is the scenario that the learner asked to watch, if any.
  */
 const testSettingsAndPlay = (
   state: PuzzleLessonState,
@@ -182,6 +183,8 @@ const testSettingsAndPlay = (
   const taskWithResults = wasAlreadyTested ? state.task : withScenarioResults(state.task, settings)
   const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
   const picksScenarioToWatch = wasAlreadyTested && requestedIndex !== undefined
+  // Once all scenarios pass, play the scenario that the puzzle's explanation discusses, unless the learner is browsing
+  // the scenarios after the test.
   const explanation = passesAll && !picksScenarioToWatch ? taskWithResults.puzzle.explanation : null
   const task = {
     ...taskWithResults,
@@ -240,9 +243,9 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
   if (action === 'restart') return { state: restartAttempt(state) }
   const movesForward = action === 'toggle-playback' || action === 'right'
   if (task.puzzle.kind === 'hold') {
-    // With untested settings, both space and the right arrow start the test. After that the arrow steps through the
-    // scenario, so only space plays a finished scenario again.
+    // Test the knob settings when the learner first tries to play or step forward.
     const startsTest = movesForward && task.scenarioResults.length === 0
+    // Restart the scenario from its beginning if the learner presses play after the scenario has finished.
     const replaysScenario = action === 'toggle-playback' && isScenarioOver(task, run)
     if (startsTest || replaysScenario) return testSettingsAndPlay(state, learnerSettingsOf(state))
   } else if (movesForward && isAttemptOver(task, session)) {
@@ -251,12 +254,12 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
   }
   if (action === 'undo' && session.canUndo) {
     // Undo also rewinds to just before the last key press, so that another move can replace it.
-    const us = (timedKeyPressesIn(session.commands).at(-1)?.atUs ?? session.nowUs) - 1
+    const lastPressUs = timedKeyPressesIn(session.commands).at(-1)?.atUs ?? session.nowUs
     return {
       state: {
         ...state,
         task: { ...task, isShowingExplanation: false },
-        run: pauseStageRun(stageRunWithSession(run, session.undo().seek({ us }))),
+        run: pauseStageRun(stageRunWithSession(run, session.undo().seek({ us: lastPressUs - 1 }))),
       },
     }
   }
@@ -264,18 +267,18 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
 }
 
 /**
- * Handles a key that has no action in the keymap. A key in the page's `offeredKeys` acts on the run or changes a knob.
- * Any other digit plays the test scenario with that number, if there is one.
+ * Handles a letter or digit on a puzzle's page. A lab key (one of the page's `offeredKeys`) issues a command or changes
+ * a knob. Any other digit plays the scenario with that number.
  */
-export const onPuzzleLabKeyOrDigit = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
+export const onLabKeyOrDigitInPuzzle = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
   const { task, run } = state
   const scenarioIndex = Number(keyId) - 1
   if (!currentPageOf(state).offeredKeys.includes(keyId))
     return task.puzzle.scenarios[scenarioIndex] !== undefined
       ? testSettingsAndPlay(state, learnerSettingsOf(state), scenarioIndex)
       : { state }
-  // The solution or its explanation is on the stage, so the key becomes the first move of a new attempt.
-  if (task.isShowingSolution || task.isShowingExplanation) return onPuzzleLabKeyOrDigit(restartAttempt(state), keyId)
+  // If the solution or its explanation is showing, start a new attempt and handle the key in that attempt.
+  if (task.isShowingSolution || task.isShowingExplanation) return onLabKeyOrDigitInPuzzle(restartAttempt(state), keyId)
   if (task.lab.knobs.some(({ key }) => key === keyId))
     return { state: restartAttempt({ ...state, run: onLabKey(run, keyId).run }) }
   // A finished attempt takes no more moves, so the learner is only told its result again.
@@ -284,24 +287,30 @@ export const onPuzzleLabKeyOrDigit = (state: PuzzleLessonState, keyId: string): 
 }
 
 /**
- * Advances the playback of a test scenario. `testRun` is the same scenario, simulated beforehand until it passed or
- * failed, so it tells playback where to stop.
+ * Advances the playback of a `hold` puzzle's scenario. `precomputedRun` is the same scenario, simulated beforehand up
+ * to the point at which it passed or failed.
  */
-const tickScenario = ({ task, run: before }: PuzzleLessonState, testRun: RunView, elapsedMs: number): StageRun => {
-  // A test may be decided before its run ends, for example at the first stale read.
-  const isDecidedEarly = !testRun.ended
+const tickScenario = (
+  { task, run: before }: PuzzleLessonState,
+  precomputedRun: RunView,
+  elapsedMs: number,
+): StageRun => {
+  // Stop playback at the event that decided the scenario, such as the first stale read. `precomputedRun` was halted at
+  // that event, so its `ended` is false unless the scenario ran to its time limit.
+  const isDecidedEarly = !precomputedRun.ended
   const shouldStop = (view: RunView): boolean =>
-    isPauseDue(task, view) || (isDecidedEarly && view.eventCount >= testRun.eventCount)
+    isPauseDue(task, view) || (isDecidedEarly && view.eventCount >= precomputedRun.eventCount)
   const run = tickStageRun(before, elapsedMs, shouldStop)
   const hasPausedTooSoon = isAutoPaused(run) && !isScenarioOver(task, run) && !isPauseDue(task, run.session)
   if (!hasPausedTooSoon) return run
-  // Playback found nothing more to show before the scenario's end, so jump ahead to the result.
-  return stageRunWithSession(run, run.session.advanceTo(testRun.nowUs, { isAt: (_, view) => shouldStop(view) }))
+  // Fast-forward to the point at which the scenario passes or fails. Playback pauses by itself when no visible events
+  // remain, and the learner would otherwise never be told the result.
+  return stageRunWithSession(run, run.session.advanceTo(precomputedRun.nowUs, { isAt: (_, view) => shouldStop(view) }))
 }
 
 /**
- * Advances playback by `elapsedMs` of real time. Playback stops once the learner's attempt, or the test scenario that
- * is playing, has succeeded or failed. It also pauses at the moment that illustrates the puzzle's explanation.
+ * Advances the playback of a puzzle's run by `elapsedMs` of real time. Once the learner's attempt or the current
+ * scenario has succeeded or failed, stops playback and reports the result.
  */
 export const tickPuzzle = (state: PuzzleLessonState, elapsedMs: number): PuzzleTransition => {
   const { task } = state

@@ -100,13 +100,13 @@ export const withScenarioResults = (task: PuzzleTaskState, settings: KnobSetting
 }
 
 /**
- * Whether playback has reached the point at which the puzzle's current test scenario passed or failed. False until
- * `withScenarioResults` has found that point.
+ * Whether the stage has played the current scenario up to the point at which the scenario passes or fails.
+ * `withScenarioResults` finds that point by simulating the scenario in advance, so the result is false until then.
  */
 export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTaskState, { session }: StageRun): boolean => {
-  const testRun = scenarioResults[scenarioIndex]?.run
-  if (testRun === undefined) return false
-  // A test that lasted to the run's end is over only then, which can be long after its last event. Any other test
-  // stopped at the event that decided it.
-  return testRun.ended ? session.ended : session.eventCount >= testRun.eventCount
+  const precomputedRun = scenarioResults[scenarioIndex]?.run
+  if (precomputedRun === undefined) return false
+  // If the scenario was decided only at its time limit, wait until `session` has ended too. Comparing event counts
+  // would stop playback too early, because the time limit can come long after the last event.
+  return precomputedRun.ended ? session.ended : session.eventCount >= precomputedRun.eventCount
 }

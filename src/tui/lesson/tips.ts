@@ -39,13 +39,16 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
 /**
- * The phrases with which advice on a goal asks its reader to play the run. A learner reads "Let it run". An instructor
- * at the projector is told which key to press instead.
+ * The wording for "start playback" in generated advice on how to reach a goal. A learner sees "Let it run", whereas an
+ * instructor sees "Press space to run".
  */
 export interface PlaybackPhrases {
-  /** Asks the reader to play the run, as in "Let it run". */
+  /** The words that ask the user to start playback, such as "Let it run". */
   readonly play: string
-  /** Asks the reader to play the run up to a line of the story: the start of `Let it run until you read "…"`. */
+  /**
+   * The words that ask the user to play until a given line of the story appears, such as "Let it run until".
+   * `formatAdvice` appends `you read "<line>"`.
+   */
   readonly playUntil: string
 }
 
@@ -85,8 +88,9 @@ const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => 
     )
   })
   if (knownMistake === undefined || others.length > 0) return null
-  // With several commands, the time between them can change the outcome. The known mistake may make the goal
-  // unreachable, while the learner, with other timing, can still reach it. The explanation would then be untrue.
+  // Withhold the explanation if the learner can still reach the goal but the author's example of the mistake
+  // (`knownMistake`) cannot. The two runs have the same commands, so the learner's timing must have avoided the problem
+  // that the explanation describes.
   const rulesOutGoal = (run: RunView): boolean => whyGoalIsUnreachable(goal, run) !== null
   const hasAvoidedDeadEnd =
     commands.length > 1 && !rulesOutGoal(session) && rulesOutGoal(attemptGoal(lab, goal, knownMistake).run)
@@ -124,15 +128,17 @@ export const unreachedGoalNotice = (goal: Goal, session: LabSession, offeredKeys
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
   const reason = explainWrongAttempt(goal, session) ?? explainKeysPressedTooSoon(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
-  // If the solution presses no keys, watching the run with the current knob settings is already a try.
   const needsOnlyWatching = timedKeyPressesIn(goal.solution.commands).length === 0
-  const hasTried = reason !== null || session.commands.length > 0 || needsOnlyWatching
+  // Suggest another setting only once the current settings have had a fair try: something went wrong, the learner has
+  // issued a command, or the solution needs no commands at all.
+  const hasTriedSettings = reason !== null || session.commands.length > 0 || needsOnlyWatching
   const needsKnobThatRestarts =
     advice?.do === 'set-knob' && session.lab.knobs.some(knob => knob.key === advice.key && restartsRunWhenPressed(knob))
-  // Changing that knob starts the run again anyway, so this notice does not offer the restart key.
-  if (hasTried && needsKnobThatRestarts)
+  // Leave out the usual "Press ! to start again", because changing the knob restarts the run anyway.
+  if (hasTriedSettings && needsKnobThatRestarts)
     return `${reason ?? 'Not there yet.'} Try another setting, or press t for a tip.`
   if (reason !== null) {
+    // Offer a restart if the goal is out of reach, or if the learner has done something that a restart would undo.
     const mayRestartHelp = whyUnreachable !== null || session.canUndo
     return `${reason} ${mayRestartHelp ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
   }
@@ -161,10 +167,10 @@ export const goalTipText = (
   )
   const areKnobsSet =
     knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
-  // Authors name the keys to press in a goal's last tip. The tips before it may only hint at a knob, so they also count
-  // as done once the knobs are right.
-  const mayOnlyHint = tipNumber < goal.tips.length
-  const isTipDone = hasUsedKeyFromTip(tip, goal, session) || (mayOnlyHint && areKnobsSet)
+  // Treat a tip as done once the learner has used a key that the tip names. Early tips are often vague and name no key,
+  // so treat every tip except the last as done once the knobs are right. The last tip normally lists the exact keys.
+  const isEarlyTip = tipNumber < goal.tips.length
+  const isTipDone = hasUsedKeyFromTip(tip, goal, session) || (isEarlyTip && areKnobsSet)
   return isTipDone ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip
 }
 

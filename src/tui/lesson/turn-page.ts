@@ -17,24 +17,25 @@ export interface PageTurnResult extends ScreenTransition<LessonState> {
 }
 
 /**
- * On a page that reveals a prediction's answer, returns the progress event that saves the id of the option that came
- * true (`truth`). Empty if that id is saved already, or if the learner has never made the prediction. With the id
- * saved, the spaced-repetition review can spot a wrong prediction without simulating its run.
+ * Returns the progress event that records which option of a prediction was correct, so that the review can find wrong
+ * predictions without simulating their runs. Returns no event unless this page reveals the answer to a prediction that
+ * the learner made, and the correct option is not yet recorded.
  */
-const predictionTruthEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
+const correctOptionEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
   if (task.kind !== 'answer') return []
   const { id, options } = task.prediction
   const saved = lessonProgress(progress, lesson.id).predictions.get(id)
-  const truth = options[task.correctIndex]?.id
-  if (saved === undefined || saved.truth !== null || truth === undefined) return []
-  // Nothing uses `option`, but released versions ignore an event that lacks it, so it gets a copy of `truth`.
-  return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
+  const correctOptionId = options[task.correctIndex]?.id
+  if (saved === undefined || saved.truth !== null || correctOptionId === undefined) return []
+  // Fill in `option` although only `truth` is read. Older versions of netsplit may read the same progress file, and
+  // they discard an `observed` event that has no `option`.
+  return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: correctOptionId, truth: correctOptionId }]
 }
 
 /**
- * The index of the page to jump to when the learner turns out of a series of optional pages. It is the first page of
- * the main path that they have not read, or else the main path's last page. Null if the turn needs no jump: it does not
- * leave such a series, or the lesson is finished.
+ * Returns the index of the page at which the learner rejoins the main path after leaving a group of optional pages.
+ * This is the first unread page of the main path, or its last page if all have been read. Null if the learner is not
+ * leaving an optional group, or has already finished the lesson.
  */
 const pageToRejoinMainPath = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
@@ -56,12 +57,11 @@ export const progressEventForCurrentPage = (state: LessonState): NewProgressEven
 })
 
 /**
- * Moves to the next or previous page, and returns the progress events to save. Pages that are left out, as in a short
- * workshop, are passed over. A learner who turns out of the optional pages of an unfinished lesson rejoins its main
- * path.
+ * Moves to the next or previous page that is not `skipped`, and returns the progress events to save. A learner who
+ * leaves a group of optional pages before finishing the lesson is taken back to the main path.
  *
- * If there is no page to turn to, the page stays, and `goesForwardFromLastPage` or `goesBackFromFirstPage` tells the
- * caller that the learner wants to leave the lesson. The end of the main path counts as a last page.
+ * At either end of the lesson, stays on the page and sets `goesForwardFromLastPage` or `goesBackFromFirstPage`, so that
+ * the caller can leave the lesson. The end of the main path counts as an end of the lesson.
  */
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTurnResult => {
   const { lesson, lab } = state
@@ -73,19 +73,23 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction
   if (to < 0) return { state, goesBackFromFirstPage: true }
-  // A turn backwards drops the current run, which already shows the events of a later page.
+  // Carry the current run over only when moving forward. Otherwise an earlier page would show events that the lesson
+  // has not reached at that point.
   const currentRun = direction === 1 ? state.run : null
-  // The new page may continue the run of the page before it. If the learner jumps over that page, its run is rebuilt.
+  // If the learner jumps over page `to - 1`, rebuild the run that they would have left behind by solving that page's
+  // goals, because page `to` may continue that run.
   const bypassesPreviousPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
   const runToContinue = bypassesPreviousPage ? inheritedRunWithGoalsSolved(lesson, lab, to) : currentRun
   const turned = initialLessonStateAt(lesson, lab, to, progress, runToContinue)
-  const savedQuestions = state.task.kind === 'questions' ? state.task : state.savedQuestions
+  const quizTaskToResume = state.task.kind === 'questions' ? state.task : state.quizTaskToResume
   const next: LessonState = {
     ...turned,
-    savedQuestions,
+    quizTaskToResume,
     task:
-      turned.task.kind === 'questions' && savedQuestions !== null && savedQuestions.optional === turned.task.optional
-        ? savedQuestions
+      turned.task.kind === 'questions' &&
+      quizTaskToResume !== null &&
+      quizTaskToResume.optional === turned.task.optional
+        ? quizTaskToResume
         : turned.task,
   }
   // The lesson is finished once nothing but the puzzle remains on the main path. A text-only page counts as done as
@@ -99,7 +103,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   const events = [
     ...(direction === 1 ? [read] : []),
     progressEventForCurrentPage(next),
-    ...predictionTruthEvents(next, progress),
+    ...correctOptionEvents(next, progress),
     ...(isOver ? finish : []),
   ]
   return { state: next, events }

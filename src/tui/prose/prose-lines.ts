@@ -23,7 +23,7 @@ export const withNoBreakSpaces = (text: string): string =>
 export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
   inlines.map(({ text, style, colour }) => ({
     text: withNoBreakSpaces(sanitizeLine(text)),
-    // Only a link to the stage has a `colour`. The link is highlighted in that colour, to match its target.
+    // Draw a `stage:` link, which refers to something shown on the stage, in the same `colour` as its target.
     ...(style && { style: colour === undefined ? STYLES[style] : (['highlight', colour] as const) }),
   }))
 

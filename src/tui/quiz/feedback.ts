@@ -59,10 +59,13 @@ const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[]
   })
 
 /**
- * An option's explanation. If the learner got the option wrong, it starts with a phrase such as "Not quite." Callers
- * may draw the option's ✗ directly before it, and without the phrase the ✗ would seem to mark the explanation as false.
+ * Formats the explanation of why an option is correct (`right`) or incorrect. The text starts with "Not quite." for an
+ * incorrect option, and with "You left this out." for a correct option that the learner missed in a multiple-answer
+ * question.
  */
 const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizState): Line => {
+  // Put the verdict first, because callers may draw a ✗ just before this text. Otherwise "✗ The write is lost" would
+  // read as if the explanation itself were false.
   const lead = !right ? 'Not quite. ' : input.format === 'multiple' && !chosen ? 'You left this out. ' : ''
   return [{ text: lead, style: 'strong' }, { text: sanitizeLine(why) }]
 }

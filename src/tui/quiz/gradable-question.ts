@@ -6,9 +6,8 @@ import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 
 /**
- * A quiz question that states its right answer, with the extras that the screen needs to show it. Most questions are
- * written that way. A question that asks what happens in a run is not, so `toGradableQuestion` first simulates the run
- * to find the answer.
+ * A question that is ready for the quiz screen to show and grade. Extends `SelfContainedQuestion`, which has the text
+ * and the right answer, with optional details for display. Use `toGradableQuestion` to convert a lesson's question.
  */
 export type GradableQuestion = SelfContainedQuestion & {
   readonly figure?: QuestionFigure

@@ -112,7 +112,10 @@ interface QuestionProseProps {
   readonly quiz: QuizState
   readonly isSideBySide: boolean
   readonly isRunOnStage?: boolean
-  /** The rows that an answered question may fill (default: what it can count on in a lesson). */
+  /**
+   * The height available, in rows. Used only after the question is answered, to decide how much of the feedback fits.
+   * Defaults to the `ROWS_BELOW_PAGE_TITLE` for the layout.
+   */
   readonly rows?: number
 }
 
@@ -176,6 +179,7 @@ const panelOf = (rows: readonly Line[]): readonly Panel[] => (rows.length === 0 
 /** The question's figure and code, followed by the explanations. If both do not fit, the explanations take priority. */
 const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly Panel[] => {
   const question = currentQuizQuestion(quiz)
+  // For a "choose a line" question, draw only the code. `QuestionProse` shows the explanations in that case.
   if (question.kind === 'line') return panelOf(drawCodeChoices(quiz, question, theme))
   const figure = question.figure === undefined ? [] : [figurePanel(question.figure, layout.stageColumns)]
   const subject = [...figure, ...panelOf(codeOf(question).map(text => line(sanitizeLine(text))))]
@@ -185,8 +189,8 @@ const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly
 }
 
 /**
- * Draws the current question's figure and code. Empty if it has neither. If the panes are side by side, an answered
- * question's explanations follow, except in a "choose a line" question.
+ * Draws the stage for the current question: its diagram and its code listing, if any. When the stage is beside the
+ * prose, the explanations of the options appear below these once the question is answered.
  */
 export const drawQuestionStage = (quiz: QuizState, layout: Layout, theme: Theme): readonly Line[] =>
   drawPanelStack(questionPanels(quiz, layout, theme), layout.stageColumns, layout.rows, theme)

@@ -7,9 +7,9 @@ import type { ScreenTransition } from '../screen/transition.ts'
 import { answerInputBindsKey, onAnswerInputKey } from './answer-input.ts'
 import { playQuizPredictionRun } from './prediction-run.ts'
 import {
-  confirmsAnswerSaved,
   countQuestionAttempts,
   currentQuizQuestion,
+  includesAnswerBeingSaved,
   type QuizState,
   withGradedAnswer,
 } from './quiz-state.ts'
@@ -68,6 +68,10 @@ export const QUIZ_ROUND_KEY = 'r'
 /** The key that asks the wrongly answered questions again once a quiz is over. */
 export const QUIZ_RETRY_KEY = '!'
 
+/**
+ * Whether the quiz screen has its own command for this key, in addition to the global commands in `keymap.ts`. The app
+ * checks this before it treats a key as a typing slip, such as a letter typed with caps lock on.
+ */
 export const topicQuizBindsKey = ({ oneQuestionQuiz: quiz }: TopicQuizState, id: string): boolean =>
   id === QUIZ_ROUND_KEY || id === QUIZ_RETRY_KEY || (quiz !== null && answerInputBindsKey(quiz.input, id))
 
@@ -130,6 +134,6 @@ export const onTopicQuizKey = (
  * the question is a prediction, plays its run.
  */
 export const onQuizProgressSaved = (state: TopicQuizState, events: readonly NewProgressEvent[]): TopicQuizState =>
-  state.oneQuestionQuiz !== null && confirmsAnswerSaved(events, state.oneQuestionQuiz)
+  state.oneQuestionQuiz !== null && includesAnswerBeingSaved(events, state.oneQuestionQuiz)
     ? playQuizPredictionRun({ ...state, oneQuestionQuiz: withGradedAnswer(state.oneQuestionQuiz) })
     : state

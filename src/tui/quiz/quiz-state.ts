@@ -19,12 +19,12 @@ interface QuizSoFar {
   /** Whether `resumeLessonQuiz` has applied the learner's saved answers. */
   readonly isResumed: boolean
   /**
-   * The quiz's id, which is saved with each answer to record where it was given. Undefined for a first attempt at the
-   * questions inside a lesson. Otherwise it is one of:
+   * A label that is saved with each answer, to record which quiz the answer was given in:
    *
-   * - a topic's id, or `review`;
-   * - a topic's id with a suffix such as `#2`, for the second of the short rounds in which a large topic is asked;
-   * - `retry`, for a second try at the mistakes.
+   * - undefined: the quiz page inside a lesson;
+   * - a topic's id, or `review`: a quiz outside a lesson;
+   * - a topic's id with a suffix such as `#2`: the second of the short rounds in which a large topic is asked;
+   * - `retry`: a repeat of the questions that the learner has just got wrong, inside or outside a lesson.
    */
   readonly id?: string
   readonly results: readonly AnsweredQuestion[]
@@ -56,24 +56,23 @@ const answerFormatOf = (question: GradableQuestion): AnswerFormat => {
 }
 
 /**
- * Shuffles a question's options for display, and returns their indexes. Lines of code are not shuffled.
- *
- * The order depends only on the question and on `timesAsked`, so all learners see the same sequence of orders. Where
- * possible, each order differs from the previous one in that sequence, and the steps of an ordering question do not
- * start out nearly sorted.
+ * Returns the indexes of a question's options in the order in which to display them. The shuffle is seeded by the
+ * question and `timesAsked`, so all learners see the same order. Where possible, the order differs from the last time
+ * that the question was asked.
  */
 export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): readonly number[] => {
   const count = optionTexts(question).length
+  // If the options are lines of a code listing, keep them in source order.
   if (question.kind === 'line')
     return question.options.toSorted((a, b) => a.line - b.line).map(option => question.options.indexOf(option))
-  // The review asks a lesson's predictions again as questions. The learner has then seen the options once already, in
-  // the order of the page on which they predicted.
+  // When the review repeats a prediction from a lesson, avoid the order that the learner saw on the lesson's page.
+  // Check the id as well, because a quiz's own questions about a run also have a `sourcePrediction`.
   const { sourcePrediction: prediction } = question
   const isRepeatedPrediction = prediction !== undefined && question.id === predictionQuestionId(prediction.id)
   const orderOnLessonPage = isRepeatedPrediction ? shuffledOrder(count, prediction.id) : []
   const previousOrder = timesAsked === 0 ? orderOnLessonPage : optionOrderOf(question, timesAsked - 1)
-  // Whether an ordering question would start out nearly sorted: more than half of the steps that have a successor are
-  // directly followed by it.
+  // Avoid an order that gives away most of the answer to a "put the steps in order" question. For example, 1 2 3 0 is
+  // nearly solved, because two of its three adjacent pairs (1 2 and 2 3) are already right.
   const isNearlySolved = (order: readonly number[]): boolean =>
     question.kind === 'order' &&
     2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1
@@ -109,10 +108,15 @@ export const currentQuizQuestion = (quiz: QuizState): GradableQuestion => {
   return question
 }
 
-/** Whether these events, which have just been saved, include the answer for which the quiz is waiting. */
-export const confirmsAnswerSaved = (events: readonly NewProgressEvent[], quiz: QuizState): boolean =>
-  quiz.answerBeingSaved !== null &&
-  events.some(event => event.kind === 'answered' && event.item === currentQuizQuestion(quiz).id)
+/**
+ * Whether `events` includes the progress event for `quiz.answerBeingSaved`, the answer that the learner has just
+ * submitted. Call it after saving `events`, to find out whether the feedback can be shown.
+ */
+export const includesAnswerBeingSaved = (events: readonly NewProgressEvent[], quiz: QuizState): boolean => {
+  if (quiz.answerBeingSaved === null) return false
+  const questionId = currentQuizQuestion(quiz).id
+  return events.some(event => event.kind === 'answered' && event.item === questionId)
+}
 
 /** Grades the submitted answer, and adds it to `feedback` and `results`. Call it once the answer has been saved. */
 export const withGradedAnswer = (quiz: QuizState): QuizState => {
