@@ -30,11 +30,14 @@ import { type EncodingCost, estimateEncodingCost, PAYLOAD_CONTENT_KINDS, type Pa
 
 const fieldPattern = new RegExp(`^\\S+ (${PAYLOAD_CONTENT_KINDS.join('|')}) \\d+$`)
 
+/**
+ * The options of the simulated API server. They set the size of its responses and the CPU time that a request costs.
+ */
 export const apiServerOptions = defineOptions({
   fields: {
     ...textListOption({
       default: ['all json 100'],
-      doc: 'The fields of each item, written as `NAME CONTENT BYTES`. The content is json, text, base64 (an image) or sealed (encrypted, so incompressible), and the size is that as JSON. The default is one field, named all, with 100 bytes of JSON.',
+      doc: 'The fields of each item, written as `NAME CONTENT BYTES`, such as `title text 80`. CONTENT decides how well the field compresses: json (records), text (prose), base64 (an image) or sealed (encrypted data). BYTES is how many bytes the field takes in an uncompressed JSON response.',
     }),
     expects: `a list of fields such as "photo sealed 24000"; contents are ${PAYLOAD_CONTENT_KINDS.join(', ')}`,
     accepts: value =>

@@ -7,11 +7,14 @@ import type { Fact } from '../../kernel/view.ts'
 import { messageInfo } from '../shared/call-message.ts'
 import type { PayloadFormat } from './payload.ts'
 
-/** The client's half of one round trip in opening a connection. */
+/**
+ * A message that the client sends to open a connection. Opening takes two round trips, each a `HandshakeHello` that the
+ * server answers with a `HandshakeWelcome`.
+ */
 export interface HandshakeHello {
   readonly t: 'hello'
   readonly op: RequestId
-  /** Which round trip of the handshake this is: 1 for TCP (RFC 9293), 2 for TLS 1.3 (RFC 8446). */
+  /** 1 in the first round trip, which models TCP (RFC 9293). 2 in the second, which models TLS 1.3 (RFC 8446). */
   readonly n: number
 }
 /** The server's reply to a `HandshakeHello`. */
@@ -23,12 +26,12 @@ export interface HandshakeWelcome {
 }
 
 /**
- * One call to the API: an HTTP request to read or write the resource `key`. A resource is a list of items, such as the
- * entries of a web page. A read asks for a range of them.
+ * An HTTP request from the API client to the API server, to read or write the resource `key`. A resource is a list of
+ * items, such as the entries of a web page, and a read asks for a range of the items.
  */
 export interface ApiCall {
   readonly t: 'ask'
-  /** Identifies this call. The client's operation, `op`, may make several. */
+  /** Identifies this HTTP request. One operation (`op`) sends several requests if it fetches a page in batches. */
   readonly id: string
   readonly op: RequestId
   readonly kind: 'read' | 'write'
@@ -44,8 +47,8 @@ export interface ApiCall {
   readonly format: PayloadFormat
   readonly gzip: boolean
   /**
-   * The version that the client already has, like the ETag in `If-None-Match` (RFC 9110, section 13.1.2). Null if the
-   * read is unconditional.
+   * The version number of the copy in the client's cache, sent like an ETag in `If-None-Match` (RFC 9110, section
+   * 13.1.2). Null if the read is unconditional.
    */
   readonly have: number | null
   /** Whether the client accepts a delta: only what has changed since its cached version (RFC 3229). */
@@ -60,26 +63,27 @@ export interface ApiCall {
 export type HttpStatus = 200 | 204 | 226 | 304
 
 /**
- * The reply to an `ApiCall`. A read always gets the resource's whole `value`, even if the status says "not modified" or
- * "only the changes". Only `bytes` models what is transferred.
+ * The HTTP response to an `ApiCall`. The items of the body are not really sent: `count`, `bytes` and `readNs` model
+ * their number, size and cost.
  */
 export interface ApiReply {
   readonly t: 'reply'
-  /** The id of the call that this answers. The client's operation, `op`, may make several calls. */
+  /** The `id` of the `ApiCall` that this reply answers. */
   readonly id: string
   readonly op: RequestId
   readonly status: HttpStatus
   readonly key: string
+  /** The value that clients last wrote to the resource. Every reply to a read includes it, even a 304. */
   readonly value: Json
   readonly version: number
-  /** How many of the resource's items the reply covers, which is as many as were asked for; 0 for a write. */
+  /** How many of the resource's items the request asked for; 0 for a write. */
   readonly count: number
   /**
    * The size on the wire: the headers plus the body, after any compression. Bytes that were already sent in
    * `SlowStartChunk`s are not included.
    */
   readonly bytes: number
-  /** The CPU time that the client needs to decompress and parse the body. */
+  /** The decoding cost: how much CPU time the client spends on decompressing and parsing the body. */
   readonly readNs: number
 }
 

@@ -67,12 +67,13 @@ const GZIP_SIZES: { readonly [content in ContentKind]: readonly (readonly [befor
   ],
 }
 
-/**
- * The size of each kind of content in the binary format, as a fraction of its size as JSON. Records lose their field
- * names, which we guess halves them. An image no longer needs base64, which takes 4 bytes for every 3. Prose and
- * encrypted (`sealed`) bytes stay as they are.
- */
-const BINARY_SIZE_RATIO: { readonly [content in ContentKind]: number } = { json: 0.5, text: 1, base64: 0.75, sealed: 1 }
+/** The size of content in the binary format, divided by the size of the same content as JSON. */
+const BINARY_SIZE_RATIO: { readonly [content in ContentKind]: number } = {
+  json: 0.5, // A guess at the saving from omitting field names.
+  text: 1,
+  base64: 0.75, // Every 4 characters of base64 become 3 raw bytes.
+  sealed: 1,
+}
 
 const ENCODE_NS_PER_BYTE: { readonly [content in ContentKind]: number } = {
   json: 3.3,
@@ -92,6 +93,9 @@ const GZIP_NS_PER_BYTE = 15
 const GUNZIP_CALL_NS = 6000
 const GUNZIP_NS_PER_BYTE = 1.3
 
+const IMAGE_CONTENT: ContentKind = 'base64'
+const INCOMPRESSIBLE_CONTENT: ContentKind = 'sealed'
+
 const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
   const points = GZIP_SIZES[content]
   const index = points.findIndex(([before]) => before >= bytes)
@@ -102,16 +106,17 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
 }
 
 /**
- * The gzipped size of one part of a body. The part takes `jsonBytes` as JSON, and `formattedBytes` in the format in
- * which it is sent, which is JSON or binary.
+ * Estimates the size of one part of a response body after gzip.
+ *
+ * @param formattedBytes The part's uncompressed size in the response's format, which is JSON or binary.
+ * @param jsonBytes The part's uncompressed size as JSON.
  */
 const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number => {
-  // Encrypted (`sealed`) bytes are gzip's worst case.
-  const sizeIfIncompressible = interpolateGzipSize('sealed', formattedBytes)
-  // An image is compressed already. Gzip can only win back the overhead of base64, which the binary format does not
-  // have.
-  const isImageInBinaryFormat = content === 'base64' && formattedBytes < jsonBytes
-  if (isImageInBinaryFormat) return sizeIfIncompressible
+  const sizeIfIncompressible = interpolateGzipSize(INCOMPRESSIBLE_CONTENT, formattedBytes)
+  const isShrunkByBinaryFormat = formattedBytes < jsonBytes
+  // Treat an image in the binary format as incompressible, because image files are already compressed. In JSON an image
+  // is base64 text, which gzip can shrink.
+  if (content === IMAGE_CONTENT && isShrunkByBinaryFormat) return sizeIfIncompressible
   // We assume that the JSON and the binary form of the same content compress to the same size.
   return Math.min(interpolateGzipSize(content, jsonBytes), sizeIfIncompressible)
 }

@@ -61,9 +61,8 @@ export type BlockchainMemory = {
   delivered: string[]
   attack: DoubleSpendAttack | null
   /**
-   * When this miner began to draw a random number, by its own clock. Protocols have no random number generator, so the
-   * miner sets a timer with a random delay. When the timer fires, the time elapsed since this moment is the number,
-   * from which the miner computes how long its next block takes.
+   * The local time at which the miner last set its `draw` timer, which serves as a random number generator. The
+   * simulator gives that timer a random delay, and the miner measures the delay from this time.
    */
   drawTimerSetAtUs: number
 }

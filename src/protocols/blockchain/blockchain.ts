@@ -60,8 +60,9 @@ type BlockchainMessage =
   | { readonly t: 'ask'; readonly id: string }
 
 /**
- * - `draw` serves to draw a random number, because protocols have no random number generator. It fires after a random
- *   delay, and the miner takes the elapsed time as the number.
+ * - `draw` supplies the random number from which a miner computes the time to mine its next block. The simulator's only
+ *   source of randomness for protocols is a timer with a uniformly random delay, whereas mining times are exponential.
+ *   So the miner measures the delay of `draw`, and converts it into the delay of `mine`.
  * - `mine` fires when the miner finds a block.
  * - `publish` makes a double-spending attacker reveal its secret fork.
  */
@@ -150,7 +151,10 @@ const requestRandomNumber = (memory: BlockchainMemory, now: number, out: Out): v
   out.setTimer('draw', { minUs: 1, maxUs: MAX_RANDOM_DELAY_US })
 }
 
-/** The time since `requestRandomNumber` set its timer, scaled to a uniformly random number strictly between 0 and 1. */
+/**
+ * Returns a uniformly random number strictly between 0 and 1. Call this when the timer set by `requestRandomNumber`
+ * fires. The simulator chose that timer's delay at random, so the elapsed time is random too.
+ */
 const readRandomNumber = ({ drawTimerSetAtUs }: BlockchainMemory, now: number): number =>
   Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
 
@@ -349,7 +353,10 @@ const describe = (m: BlockchainMessage): MessageInfo => {
   }
 }
 
-/** A node of a proof-of-work blockchain: a miner, or a merchant if it has no hash power. */
+/**
+ * The protocol that each node of a proof-of-work blockchain runs. A node with hash power mines blocks. A node without
+ * hash power is a merchant, which delivers goods once their payment is confirmed.
+ */
 export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMessage, Timer, BlockchainConfig> = {
   name: 'chain',
   revision: 1,
@@ -361,9 +368,9 @@ export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMe
       config,
       mempool: [],
       orphans: [],
-      delivered: [],
+      delivered: [], // The payments for which a merchant has delivered the goods.
       attack: null,
-      drawTimerSetAtUs: 0,
+      drawTimerSetAtUs: 0, // When a miner last set the timer that it uses as a random number generator.
     },
   }),
   on,

@@ -336,9 +336,11 @@ const evidenceFacts = ({ instance, config }: Memory): readonly Fact[] => {
 }
 
 /**
- * What each other general has told this lieutenant, as one fact per general. The labels `report 1`, `report 2` and so
- * on number those generals by name. A value reads `n1 attack`, or `n1 -` if nothing has arrived. The caller must check
- * that the algorithm is OM(1), in which each general reports just one order.
+ * Returns one fact for each other general, with the order that this lieutenant received from that general. Use only
+ * with the algorithm OM(1), in which each general reports a single order.
+ *
+ * For example, lieutenant n2 may show `report 1: n1 attack` and `report 2: n3 -`, where `-` means that nothing has
+ * arrived. The labels are numbers instead of names so that one card template fits every lieutenant.
  */
 const reportedOrderFacts = ({ instance, generals, self }: Memory): readonly Fact[] => {
   const orderBySender = new Map(

@@ -307,8 +307,8 @@ const view = ({ disk }: CausalState): NodeView => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
     return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // These facts let a card show `held: 5` for a store key `x` whose only write is held back. Such a key has no entry in
-  // `values`. The placeholder `{x}` on a card then falls back to the fact labelled `x`, so the key is the label.
+  // Show held-back writes on the node's card. For a held-back write of x=5, add a fact with the label `x` and the text
+  // `held: 5`. A card that displays `x` shows this text as long as the replica has no value for `x`.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',

@@ -60,15 +60,13 @@ export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: n
 
 const NTP_PACKET_BYTES = 48
 
-/**
- * Describes a request for the time or its reply. Every exchange after the first counts as heartbeats, which diagrams
- * can hide.
- */
+/** Returns the label, purpose and size of a request to the time server, or of the server's reply. */
 export const describeTimeMessage = (message: TimeMessage): MessageInfo => {
   const label = message.t === 'time?' ? 'time?' : formatUsAsSeconds(message.serverUs)
+  const { again: isPeriodicQuery } = message
   const purpose = message.t === 'time?' ? 'request' : 'reply'
-  // The label is short enough to be the message's word on the map too.
-  return { ...messageInfo(label, message.again ? 'heartbeat' : purpose, NTP_PACKET_BYTES), word: label }
+  // Classify the periodic queries that follow a node's first query as heartbeats, so that diagrams can hide them.
+  return { ...messageInfo(label, isPeriodicQuery ? 'heartbeat' : purpose, NTP_PACKET_BYTES), word: label }
 }
 
 export const timeServerOptions = defineOptions({})

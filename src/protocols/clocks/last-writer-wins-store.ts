@@ -208,9 +208,9 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
 }
 
 /**
- * A replica of a store that stamps each write with its physical clock and keeps the latest, optionally with Spanner's
- * commit wait. It can correct its clock by asking a time server, at the start and whenever the timer `ask` fires. Lab
- * files call it `stamped-store`, after the timestamps.
+ * A replica of a last-writer-wins store. The replica timestamps each write with its physical clock, and for each key
+ * keeps only the write with the highest timestamp. Options make the replica synchronise its clock with a time server,
+ * and use Spanner's commit wait.
  */
 export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config> = {
   name: 'stamped-store',
@@ -221,9 +221,9 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config>
       self,
       peers: [...peers],
       config,
-      sample: null,
+      sample: null, // The latest measurement of the local clock against the time server.
       uncertaintyUs: 0,
-      earliestUs: 0,
+      earliestUs: 0, // The lower bound on the true time, as in Spanner's TrueTime.
       recentStamps: [],
       timeRequests: 0,
       lastDroppedText: 'nothing',

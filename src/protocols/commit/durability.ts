@@ -9,11 +9,11 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import type { TwoPhaseCommitMessage } from './messages.ts'
 
 /**
- * The option `awaitSync` of two-phase commit: whether a node waits for its disk before it reveals a vote or a decision.
- * The node syncs every change either way, so the option decides only whether it waits.
+ * The option `awaitSync` of two-phase commit, which makes a node wait for its disk to sync before it sends a vote, a
+ * decision or an acknowledgement. Only a node with a slow disk (`syncMs` above 0) needs to wait.
  */
 export const twoPhaseCommitAwaitSyncOption = booleanOption({
-  // The lab overrides this with true for a node whose disk is slow (`syncMs`).
+  // This is the default for an instant disk. `lab-spec.ts` changes the default to true for a node with a slow disk.
   default: false,
   doc: 'Send a vote, a decision or an acknowledgement only after the disk has synced. On a node with `syncMs` the default is true.',
 })
@@ -24,9 +24,7 @@ export const twoPhaseCommitAwaitSyncOption = booleanOption({
  */
 type DecisionNote = { readonly t: 'decided'; readonly op: RequestId; readonly commits: boolean }
 type MessageOrNote = TwoPhaseCommitMessage | DecisionNote
-/**
- * `DiskSyncState` can also track up to which index a log is durable, as Raft needs. Two-phase commit does not use that.
- */
+/** The `LogPosition` type argument of `DiskSyncState`. It is null because two-phase commit keeps no log. */
 type NoLogPosition = null
 
 /** Whether a node's disk has unsynced changes, and the messages and trace notes that are held back until it syncs. */
@@ -39,42 +37,51 @@ type Memory = {
 type Out = Outbox<TwoPhaseCommitMessage, never>
 
 /**
- * Wraps `out` so that `send` also accepts a `DecisionNote`, which it adds to the trace. A reply to a client goes
- * through `replyToCall`, because the client may be this node itself.
+ * Returns an object whose `send` delivers one entry of the queue that waits for the disk to sync. A message is sent to
+ * its recipient, and a `DecisionNote` is added to the trace. Notes share the queue with messages so that the trace
+ * never shows a decision that a crash could still undo.
  */
-const messageAndNoteOutbox = ({ self }: Memory, out: Out) => ({
+const messageOrNoteSender = ({ self }: Memory, out: Out) => ({
   send: (to: NodeId, m: MessageOrNote): void => {
     if (m.t === 'decided') out.note(NOTE_TEXTS.decided, { about: m.op, value: m.commits ? 'commit' : 'abort' })
+    // Use `replyToCall` for a reply, because the client may be this node itself.
     else if (m.t === 'answer') replyToCall(self, out, to, m, m.result)
     else out.send(to, m)
   },
 })
 
 /**
- * Makes sure that a change to the disk is synced. Call it before sending any message that reveals the change. With the
- * option `awaitSync`, `syncIfDirty` starts the sync at the end of the event. Without it, a sync starts at once, and
- * nothing waits for it.
+ * Requests a sync after a change to the disk. Call this before passing a message about the change to
+ * `sendMessageWhenDurable`. Otherwise that function would see no unsynced change, and would send the message at once.
  */
 export const markDiskChanged = ({ config, diskSync }: Memory, out: Out): void => {
+  // With `awaitSync`, set `dirty`, which delays outgoing messages and starts a sync at the end of the current event.
   if (config.awaitSync) diskSync.dirty = true
   else out.sync()
 }
 
 /**
- * Sends a message, such as a vote or a decision, once all changes to the disk so far have been synced. With the option
- * `awaitSync` off, sends it at once.
+ * Sends a message once all changes to the disk so far have been synced, so that a crash cannot undo a vote or a
+ * decision that another node has seen. If the option `awaitSync` is off, sends the message at once.
  */
 export const announceWhenDurable = (memory: Memory, out: Out, to: NodeId, message: TwoPhaseCommitMessage): void =>
-  sendWhenDurable(memory, messageAndNoteOutbox(memory, out), to, message)
-
-/** Adds the `decided` note to the trace once the decision is on disk. `commits` is false for an abort. */
-export const traceDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId, commits: boolean): void =>
-  // The note waits in the queue of held messages. Every entry there needs a recipient, but a note's is ignored.
-  sendWhenDurable(memory, messageAndNoteOutbox(memory, out), memory.self, { t: 'decided', op, commits })
+  sendWhenDurable(memory, messageOrNoteSender(memory, out), to, message)
 
 /**
- * Handles the `synced` event: sends the votes, decisions and replies that were held back for this disk sync, and adds
- * the held `decided` notes to the trace.
+ * Records a transaction's commit or abort in the trace, but only after the disk has synced, because until then a crash
+ * could undo the decision.
+ */
+export const traceDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId, commits: boolean): void => {
+  const note: DecisionNote = { t: 'decided', op, commits }
+  const unusedRecipient = memory.self
+  // Queue the note as if it were a message, so that it waits for the sync. `messageOrNoteSender` then adds the note to
+  // the trace instead of sending it.
+  sendWhenDurable(memory, messageOrNoteSender(memory, out), unusedRecipient, note)
+}
+
+/**
+ * Handles the `synced` event. The node's votes and decisions can now survive a crash, so this function sends the
+ * messages that were waiting for the sync, and records the decisions in the trace.
  */
 export const releaseHeldMessages = (memory: Memory, out: Out): void =>
-  handleSyncCompleted(memory, messageAndNoteOutbox(memory, out))
+  handleSyncCompleted(memory, messageOrNoteSender(memory, out))

@@ -10,13 +10,16 @@ import { describeCallOrReply, formatCall, messageInfo, simulatedJsonBytes } from
 export type TwoPhaseCommitOperation = Pick<Call, 'op' | 'kind' | 'key' | 'input'>
 
 /**
- * The messages of two-phase commit, between a client, the coordinator and the participants. A transaction consists of
- * one client operation. `work` says what that operation does, and its id `op` identifies the transaction.
+ * The messages of two-phase commit, between a client, the coordinator and the participants. Each transaction executes a
+ * single client operation, so the messages identify a transaction by the operation's id, `op`.
  */
 export type TwoPhaseCommitMessage =
   | Call
   | CallReply
-  /** Phase one: the coordinator asks a participant whether it can commit the operation `work`. */
+  /**
+   * Phase one: the coordinator asks a participant whether it can commit. `work` is the operation to execute, such as
+   * `write x=2`, and `work.op` is the operation's id.
+   */
   | { readonly t: 'prepare'; readonly work: TwoPhaseCommitOperation }
   | { readonly t: 'vote'; readonly op: RequestId; readonly yes: boolean }
   /** Phase two: the decision to commit or abort. */

@@ -45,7 +45,8 @@ export const twoPhaseCommitParticipantOptions = defineOptions({
 type ParticipantConfig = ConfigOf<typeof twoPhaseCommitParticipantOptions>
 
 /**
- * A participant's data, and its record of transactions. A transaction is one client operation, and has its id, `op`.
+ * What a participant in two-phase commit keeps on disk: its key-value data, and the transactions that it has prepared
+ * or committed. Both maps of transactions are keyed by the id of the client operation that the transaction executes.
  */
 export type TwoPhaseCommitParticipantDisk = UnreplicatedStore & {
   /** The transactions on which it has voted yes, and whose decision it has not yet learnt. Each locks its key. */

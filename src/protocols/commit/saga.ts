@@ -65,11 +65,9 @@ type Out = Outbox<Call | CallReply, Timer>
 const CANCEL_SUFFIX = '/cancel'
 
 /**
- * The operation id under which the coordinator sends the saga's current step: the id of the client's write, with a
- * suffix if the step is a compensation. The suffix tells the reply to a compensation from a late reply to the booking.
- *
- * This id is the same at every step, so it is not the idempotency key. That key contains `Saga.seq`, which is new for
- * each step.
+ * Returns the operation id to send with the saga's current step. A forward step uses the id of the client's write, and
+ * a compensation appends `CANCEL_SUFFIX`. Without the suffix, the coordinator could mistake a late reply to a forward
+ * step for the reply to that step's compensation.
  */
 const currentOp = ({ call, isCompensating }: Saga): RequestId =>
   (isCompensating ? call.op + CANCEL_SUFFIX : call.op) as RequestId

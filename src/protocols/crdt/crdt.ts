@@ -92,8 +92,9 @@ export type CrdtMessage = Call | CallReply | MergeMessage | DigestsMessage | Ant
 
 export type CrdtDisk = {
   /**
-   * The id under which this replica numbers its changes: at first the node's name, and a new id after each restart. A
-   * crash can lose changes that peers have already received, and under the old id their numbers would be used again.
+   * The id under which this replica numbers its changes: the node's name at first, and `<name>~<time of restart>` after
+   * a restart. The id must change because a crash can lose changes that peers have already received. Under the old id,
+   * the replica would give new changes the same numbers as the lost changes.
    */
   incarnationId: string
   /**
@@ -102,8 +103,8 @@ export type CrdtDisk = {
    */
   items: { [key: string]: VersionedItem }
   /**
-   * The id of the operation that was applied last to each key. The trace names it as the predecessor of the next one,
-   * so that the detectors can order the operations.
+   * The id of the operation that this replica last applied to each key. Merging does not need this. It is reported in
+   * the trace, where the detectors follow each replica's sequence of writes to find lost writes.
    */
   lastAppliedOps: { [key: string]: RequestId }
 }
@@ -111,7 +112,10 @@ export type CrdtMemory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   config: CrdtConfig
-  /** Selects the peer for the next anti-entropy round. It goes up by one each round, and need not start at 0. */
+  /**
+   * The index in `peers`, modulo the number of peers, of the peer to contact in the next round of anti-entropy
+   * (gossip). Each round adds 1.
+   */
   gossipRound: number
   /**
    * For each peer, the local time at which anti-entropy last showed that this replica had all of the peer's changes. If
@@ -127,9 +131,8 @@ const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null =>
   Object.hasOwn(items, key) ? (items[key] ?? null) : null
 
 /**
- * Merges two replicas' states of one key into the union of their changes. An item stores each change as a version of
- * its own. The `siblings` rule drops only versions that another one has replaced, and no change replaces another, so
- * here it keeps them all.
+ * Merges two replicas' states of one key. A state is the set of all changes that the replica knows for the key, and the
+ * result is the union of the two sets. No change is ever dropped, not even an overwritten value of a register.
  */
 export const mergeCrdtItems = (a: VersionedItem | null, b: VersionedItem | null): VersionedItem | null =>
   mergeVersionedItems('siblings', a, b)
@@ -191,13 +194,14 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
       ? undefined
       : local?.versions.find(({ value }) => (value as CrdtChange).name === idempotencyKey)
   if (duplicate !== undefined) return { outcome: 'ok', output: null, context: withDot(seen, duplicate.dot) }
-  // A counter, set or text stores an overwrite as a difference: if the client read 5 and writes 7, the change is +2. To
-  // work out what the client read, this replica needs every change that the client has seen.
-  //
-  // If some are missing, a redirect to no particular node makes the client retry. The replica cannot reply `fail`,
-  // which promises that the write never takes effect: a duplicate of the call could arrive later and succeed.
-  if (isWholeValueWrite(call) && type !== 'register' && !containsAllSeen(local, seen))
+  // Make the client retry an overwrite if this replica lacks changes that the client has seen. Except in a register, an
+  // overwrite is stored as a difference from the value that the client read: reading 5 and writing 7 adds 2 to a
+  // counter. Without the missing changes, the replica cannot compute the value that the client read.
+  if (isWholeValueWrite(call) && type !== 'register' && !containsAllSeen(local, seen)) {
+    // Reply `redirect`, which leaves the operation open. A `fail` would promise that the write never takes effect, but
+    // the network may deliver a duplicate of this call later, when the write can succeed.
     return { outcome: 'redirect', to: null }
+  }
   const effect = crdtDataTypes[type].effectOf(
     call,
     crdtChangesOf(seenPart(local, seen), type),
@@ -330,15 +334,16 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', CrdtCon
   name: 'crdt',
   revision: 1,
   boot: (self, peers, disk, config) => ({
+    // The first incarnation's id is the node's name. Each restart replaces it with a new id.
     disk: disk ?? { incarnationId: self, items: {}, lastAppliedOps: {} },
     memory: {
       self,
       peers: [...peers],
       config,
-      // Each replica starts its anti-entropy rounds at a different place in `peers`, so that they do not all contact
-      // the same peer at once. Among n1, n2 and n3, for example, n2 starts with n3.
+      // Choose a different first peer for anti-entropy on each replica, so that the replicas do not all contact the
+      // same peer at once. For example, n2 has the peers [n1, n3] and starts at index 1, with n3.
       gossipRound: peers.filter(peer => peer < self).length,
-      caughtUpUs: {},
+      caughtUpUs: {}, // For each peer, when this replica was last known to have all of the peer's changes.
     },
   }),
   on,

@@ -9,45 +9,43 @@ import type { VersionedItem } from '../shared/versioned-item.ts'
 export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 
 /**
- * One update to a CRDT, such as adding 2 to a counter. `name` identifies the change, and `does` says what it does to
- * the value.
+ * One update to a CRDT, such as adding 2 to a counter. Replicas exchange changes, and compute a key's value from all of
+ * the key's changes.
  *
- * A message's simulated size counts the JSON text of its changes, so renaming a field would alter recorded runs.
+ * Do not rename the fields. Their names count towards a message's size and so its simulated transmission time, which
+ * means that saved runs would replay differently.
  */
 export type CrdtChange = {
   /**
-   * The name by which all replicas know this change. It is the request's idempotency key, so a request that two
-   * replicas accept gets the same name at both, and counts once. If the request has no such key, the name is made of
-   * the replica's id and a sequence number.
+   * The change's unique id. This is the request's idempotency key, so that a request accepted by two replicas counts
+   * only once. If the request has no idempotency key, the id is the replica's id plus a sequence number.
    */
-  readonly name: ChangeName
+  readonly name: ChangeId
   readonly type: CrdtTypeName
-  /**
-   * What the change does: it gives a register's new value, the amount to add to a counter, or an edit to a set or text.
-   */
+  /** The change's effect: a register's new value, the amount to add to a counter, or an edit to a set or text. */
   readonly does: ChangeEffect
 }
-type ChangeName = string
+type ChangeId = string
 type ChangeEffect = Json
 
-/** What a change does, in the form that its data type uses. */
-const storedEffect = <Effect extends ChangeEffect>(change: CrdtChange): Effect => change.does as Effect
+/** Casts a change's payload, without checking, to the type that the caller expects, such as `number` for a counter. */
+const effectAs = <Effect extends ChangeEffect>(change: CrdtChange): Effect => change.does as Effect
 
 /**
- * Returns the changes that a key's `item` stores, one in each of its versions. They come oldest first, because the
- * versions are already sorted by timestamp.
- *
- * If two replicas accepted the same request, their changes have the same `name`, and only the first is returned.
- * Changes for a type other than `dataType` are left out. They exist only if the `type` option was switched during the
- * run.
+ * Returns the changes that have been made to a key, oldest first and without duplicates. `item` is the key's stored
+ * state, in which each entry of `versions` wraps one change.
  */
 export const crdtChangesOf = (item: VersionedItem | null, dataType: CrdtTypeName): readonly CrdtChange[] => {
-  const byName = new Map<ChangeName, CrdtChange>()
+  const changesById = new Map<ChangeId, CrdtChange>()
   for (const { value } of item?.versions ?? []) {
     const change = value as CrdtChange
-    if (change.type === dataType && !byName.has(change.name)) byName.set(change.name, change)
+    const { name: id, type } = change
+    // Skip changes for another data type, which exist if the `type` option was switched during the run.
+    if (type !== dataType) continue
+    // Keep only the first change with each id. An id appears twice if two replicas accepted the same request.
+    if (!changesById.has(id)) changesById.set(id, change)
   }
-  return [...byName.values()]
+  return [...changesById.values()]
 }
 
 type UpdateRequest = Pick<Call, 'kind' | 'input'>
@@ -77,11 +75,11 @@ interface DataType {
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
 /**
- * A last-writer-wins register (Shapiro et al., section 3.2.1). Each change stores a whole new value as its effect. The
- * changes are in timestamp order, so the last one wins.
+ * A last-writer-wins register (Shapiro et al., section 3.2.1). Each change carries a whole new value in `does`.
+ * `valueOf` receives the changes sorted by timestamp, so the last change gives the register's value.
  */
 const register: DataType = {
-  valueOf: changes => changes.map(storedEffect).at(-1) ?? null,
+  valueOf: changes => changes.at(-1)?.does ?? null,
   effectOf: request => (isWholeValueWrite(request) ? request.input : undefined),
 }
 
@@ -90,8 +88,8 @@ const register: DataType = {
  * increment instead of two sums per replica.
  */
 const counter: DataType = {
-  valueOf: changes => changes.map(storedEffect<number>).reduce((sum, amount) => sum + amount, 0),
-  describe: changes => changes.map(storedEffect<number>).map(amount => `${amount < 0 ? '' : '+'}${amount}`),
+  valueOf: changes => changes.map(effectAs<number>).reduce((sum, amount) => sum + amount, 0),
+  describe: changes => changes.map(effectAs<number>).map(amount => `${amount < 0 ? '' : '+'}${amount}`),
   effectOf: ({ kind, input }, seenByClient) => {
     const number = kind === 'add' ? (input ?? 1) : input
     if (typeof number !== 'number') return undefined
@@ -115,11 +113,11 @@ interface Element {
 }
 
 const elementsAddedBy = (change: CrdtChange): readonly Element[] =>
-  storedEffect<SetChange>(change).add.map((value, index) => ({ tag: uniqueTag(change, index), value }))
+  effectAs<SetChange>(change).add.map((value, index) => ({ tag: uniqueTag(change, index), value }))
 
 /** The elements that have been added and not removed. A value added twice appears twice, with different tags. */
 const elementsOf = (changes: readonly CrdtChange[]): readonly Element[] => {
-  const removed = new Set(changes.flatMap(change => storedEffect<SetChange>(change).remove))
+  const removed = new Set(changes.flatMap(change => effectAs<SetChange>(change).remove))
   return changes.flatMap(elementsAddedBy).filter(({ tag }) => !removed.has(tag))
 }
 
@@ -135,7 +133,7 @@ const set: DataType = {
     const added = new Map(changes.flatMap(elementsAddedBy).map(({ tag, value }) => [tag, value]))
     const formatValue = (value: Json = '?'): string => (typeof value === 'string' ? value : canonicalJson(value))
     return changes.flatMap(change => {
-      const { add, remove } = storedEffect<SetChange>(change)
+      const { add, remove } = effectAs<SetChange>(change)
       return [...remove.map(tag => `-${formatValue(added.get(tag))}`), ...add.map(value => `+${formatValue(value)}`)]
     })
   },
@@ -171,16 +169,16 @@ interface Character {
  * it was typed. Document order walks that tree depth first, taking the child with the latest timestamp first.
  */
 const charactersOf = (changes: readonly CrdtChange[]): readonly Character[] => {
-  const removed = new Set(changes.flatMap(change => storedEffect<TextChange>(change).remove))
+  const removed = new Set(changes.flatMap(change => effectAs<TextChange>(change).remove))
   const insertedAfter = new Map<string, CrdtChange[]>()
   for (const change of changes) {
-    const { after } = storedEffect<TextChange>(change)
+    const { after } = effectAs<TextChange>(change)
     insertedAfter.set(after, [change, ...(insertedAfter.get(after) ?? [])])
   }
   const characters: Character[] = []
   const appendInsertions = (after: string): void => {
     for (const change of insertedAfter.get(after) ?? [])
-      for (const [index, char] of [...storedEffect<TextChange>(change).insert].entries()) {
+      for (const [index, char] of [...effectAs<TextChange>(change).insert].entries()) {
         const tag = uniqueTag(change, index)
         characters.push({ tag, char, removed: removed.has(tag) })
         appendInsertions(tag)

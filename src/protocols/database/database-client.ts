@@ -29,15 +29,18 @@ import { msToDelay, timerSubject } from '../shared/timer.ts'
 import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs } from './messages.ts'
 
 /**
- * The options of a database's client. The client can be placed `at` the site of one of the databases, and `beside` then
- * says what it sends to that database beside it. For example, with `at: n2` and `beside: reads`, it reads from n2 and
- * writes to the first of `servers`.
+ * The options of a database client. By default the client sends every request to the main database, the first of
+ * `servers`. To use a nearby replica instead, name the replica in `at`, and choose in `beside` which requests go there.
+ * For example, `at: n2` with `beside: reads` sends read-only transactions to n2.
  */
 export const databaseClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The databases. The first one is the main one.' }),
-  at: nodeOption({ default: '', doc: 'The database at whose site the client is; empty for none.' }),
+  at: nodeOption({
+    default: '',
+    doc: 'The database nearest to the client; empty for none. The option `beside` chooses which requests go there.',
+  }),
   beside: enumOption(['nothing', 'reads', 'everything'], {
-    doc: 'Which requests go to the database beside the client, the one named in `at`. All others go to the main one.',
+    doc: 'Which requests the client sends to its nearest database (`at`). All other requests go to the main database.',
   }),
   locks: booleanOption({
     default: false,
@@ -112,15 +115,16 @@ const readSetOf = (steps: readonly Step[]): readonly string[] => [
 ]
 
 /**
- * Computes the transaction's writes and output from the values that it has read (`seen`). The values stand for account
- * balances. Returns null if a withdrawal, which is a step that adds a negative number, is not covered.
+ * Computes the transaction's writes and output from the account balances that it has read (`seen`). Returns null if
+ * there is not enough money for a withdrawal, which is a step that adds a negative number.
  */
 const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>) => {
   const values = { ...seen }
   const writes: { [key: string]: number } = {}
   const output: Json[] = []
-  // A transaction can cover a withdrawal by also reading other accounts. For example, one that reads savings of 100 may
-  // take a current account down to -100, because the two together stay at 0 or above. Write skew can break this rule.
+  // Let an account go negative by up to the total balance of the other accounts that the transaction reads. For
+  // example, a transaction that reads savings of 100 may take a current account down to -100. This check allows write
+  // skew: two concurrent withdrawals can each pass, and together make the total negative.
   const readKeys = [...new Set(steps.flatMap(({ f, key }) => (f === 'r' ? [key] : [])))]
   const overdraftLimitOf = (account: string): number =>
     readKeys.reduce((sum, key) => sum + (key === account ? 0 : (lookup(values, key) ?? 0)), 0)

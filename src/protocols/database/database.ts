@@ -43,9 +43,9 @@ import { parseNameValuePairs } from '../shared/name-value.ts'
 import { msToDelay } from '../shared/timer.ts'
 import { type LockRequest, newlyGrantedLockRequests } from './locks.ts'
 import {
+  type CommitNumber,
   type DatabaseMessage,
   describeDatabaseMessage,
-  type LocalCommitNumber,
   type OriginReplicaId,
   type ReplicatedTransaction,
   type VersionVector,
@@ -72,13 +72,13 @@ export const databaseOptions = defineOptions({
 type Config = ConfigOf<typeof databaseOptions>
 
 /** A committed value, and the operation that wrote it. `op` is null for a key's initial value. */
-type Version = { readonly value: number; readonly op: RequestId | null; readonly at: LocalCommitNumber }
+type Version = { readonly value: number; readonly op: RequestId | null; readonly at: CommitNumber }
 
 type Disk = {
   originId: OriginReplicaId
   // False on a blank disk. That is normal at the first start, but after a restart it means that the disk was lost.
   isInitialised: boolean
-  lastCommitNumber: LocalCommitNumber
+  lastCommitNumber: CommitNumber
   // The recent versions of each key that has been written, oldest first.
   versions: { [key: string]: readonly Version[] }
   /** All known transactions, grouped by the replica that committed them, in commit order. */
@@ -135,9 +135,9 @@ const applyTransaction = (
 ): void => {
   const { disk } = state
   disk.lastCommitNumber += 1
-  // The notes below tell the detector of lost writes whether a write `keeps` the previous one or overwrites it. A
-  // peer's transaction keeps it, because its deltas go on top of whatever is here. A local commit overwrites it,
-  // because its deltas were computed to give exactly the values that the client wrote.
+  // Mark a peer's transaction with `keeps: true` in the trace, because its deltas add to this replica's values instead
+  // of replacing them. Otherwise the detectors could report the previous write as lost. A local commit gets no mark,
+  // because it sets each key to exactly the value that the client wrote.
   const keepsField = wasCommittedHere ? {} : { keeps: true }
   for (const [key, delta] of Object.entries(changes)) {
     const before = latestVersion(state, key)
@@ -191,13 +191,15 @@ const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'re
 }
 
 /**
- * Whether a key that the transaction depends on has changed since its snapshot. Snapshot isolation checks the keys that
- * the transaction writes, and serializable isolation checks the keys that it has read. A transaction that reads nothing
- * counts as starting at its commit, so no other is concurrent with it, and it cannot conflict.
+ * Whether the transaction must retry because another transaction has changed one of its keys since its snapshot.
+ * Snapshot isolation checks the keys that the transaction writes, and serializable isolation checks the keys it read.
  */
 const hasConflict = (state: Node, { at: snapshotCommit, reads, writes }: MessageOf<'commit'>): boolean => {
   const { isolation } = state.memory.config
-  if (snapshotCommit === null || isolation === 'read-committed') return false
+  if (isolation === 'read-committed') return false
+  // Accept a transaction that only writes. The first read takes the snapshot, so this transaction has no snapshot, and
+  // counts as starting now. No earlier commit is therefore concurrent with the transaction.
+  if (snapshotCommit === null) return false
   const validatedKeys = isolation === 'snapshot' ? Object.keys(writes) : reads
   return validatedKeys.some(key => latestVersion(state, key).at > snapshotCommit)
 }

@@ -10,10 +10,10 @@ import { messageInfo } from '../shared/call-message.ts'
 export type OriginReplicaId = string
 
 /**
- * A replica numbers the transactions in the order in which it applies them, whether they were committed there or at a
- * peer. This is such a number. The initial data has number 0.
+ * The position of a committed transaction in one replica's history: 1 for the first transaction that the replica
+ * applied, 2 for the second, and 0 for the initial data. Transactions received from peers are numbered too.
  */
-export type LocalCommitNumber = number
+export type CommitNumber = number
 
 /** For each replica, how many of the transactions committed there are known to the vector's owner. */
 export type VersionVector = { readonly [origin: OriginReplicaId]: number }
@@ -59,18 +59,18 @@ export type DatabaseMessage =
    * Reads `key` as it was at the commit number `at`, which identifies the transaction's snapshot. The first read has no
    * snapshot yet, and sends null.
    */
-  | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: LocalCommitNumber | null })
+  | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: CommitNumber | null })
   /** Answers a `read`. The client repeats the snapshot's commit number, `at`, in its later reads and its `commit`. */
   | (TransactionRef & {
       readonly t: 'value'
       readonly key: string
       readonly value: number
-      readonly at: LocalCommitNumber
+      readonly at: CommitNumber
     })
   /** Asks the database to commit. `at` is the snapshot's commit number, or null if the transaction read nothing. */
   | (TransactionRef & {
       readonly t: 'commit'
-      readonly at: LocalCommitNumber | null
+      readonly at: CommitNumber | null
       readonly reads: readonly string[]
       readonly writes: { readonly [key: string]: number }
     })
@@ -103,7 +103,10 @@ const formatDeltas = (changes: ReplicatedTransaction['changes']): string =>
 /** A rough size for the reply to a read. */
 const VALUE_REPLY_BYTES = 16
 
-/** Gives a message its label, its purpose, its size and a short text for the map, such as `lock?` or `yours`. */
+/**
+ * Returns a database message's label, purpose and size, and the short text that the map shows for the message. For
+ * example, the map shows `lock?` for a lock request, and `yours` when the lock is granted.
+ */
 export const describeDatabaseMessage = (m: DatabaseMessage): MessageInfo => {
   switch (m.t) {
     case 'read':
@@ -129,7 +132,8 @@ export const describeDatabaseMessage = (m: DatabaseMessage): MessageInfo => {
     case 'unlock':
       return messageInfo('unlock', 'control', 0, m.op, 'unlock')
     case 'sorry':
-      // The database has undone the client's withdrawal, which overdrew a key.
+      // The database apologises for undoing the client's committed transaction. This happens when several replicas
+      // subtract from the same value concurrently, such as an account balance, and the result is negative.
       return messageInfo('taken back', 'reply', 0, m.op, 'sorry')
     case 'entries': {
       const text = m.entries.map(({ changes }) => formatDeltas(changes)).join(', ')

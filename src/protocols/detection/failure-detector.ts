@@ -116,11 +116,12 @@ const suspectIfSilent = (memory: Memory, now: number, out: Out): void => {
 
 const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out): void => {
   const { latest } = memory
-  // A lower incarnation number counts as a new one too, because a sender that has lost its disk starts again at 1. The
-  // monitor cannot tell that from a late heartbeat that was sent before a restart, and so accepts both.
+  // Treat any change in `starts`, the sender's count of its own starts, as a restart. Even a lower count can mean a
+  // restart, because a sender that has lost its disk counts from 1 again.
   const isSameIncarnation = latest?.starts === beat.starts
   const isStale = isSameIncarnation && beat.number <= latest.number
-  // Ignore a duplicate or overtaken heartbeat, unless the sender is suspected: any heartbeat ends a suspicion.
+  // Ignore a duplicate or overtaken heartbeat, but only while the sender is trusted. A sender that has lost its disk
+  // may reuse old heartbeat numbers. If we always ignored old numbers, that sender would stay suspected although alive.
   if (isStale && !memory.suspects) return
   if (isSameIncarnation) {
     const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)

@@ -94,9 +94,9 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
     disk.values[key] = { value, op, version }
     disk.recentWrites = [...disk.recentWrites, op].slice(-DEDUP_WINDOW_WRITES)
     out.sync()
-    // The note tells the detectors which earlier write this one builds on. For a read-modify-write, that is the write
-    // whose value the client read. If another write came in between, nothing builds on that one and no store holds it,
-    // so the detectors can tell that it was lost.
+    // Record in the trace which earlier write this write builds on, so that the detectors can find lost updates. For a
+    // read-modify-write, the predecessor is the write that the client read (`m.base`). For example, if Alice reads
+    // write A, Bob writes B, and Alice then writes C, the predecessor of C is A, which shows that B was lost.
     const predecessor = m.base === undefined ? (before?.op ?? null) : m.base
     out.note(NOTE_TEXTS.applied, { key, op, over: predecessor, index: version, by: from })
   }

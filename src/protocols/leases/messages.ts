@@ -15,17 +15,18 @@ type WriteId = RequestId | null
 export type LockServiceMessage =
   /** Requests the lock. If `token` is not null, it requests a renewal of the lease with that fencing token instead. */
   | { readonly t: 'acquire'; readonly key: string; readonly n: RequestNumber; readonly token: FencingToken | null }
-  /**
-   * Grants a lease with the fencing token `token`, for a fixed period called the lease's term. `termUs` is the length
-   * of that period, and `untilUs` is its end on the lock service's clock. The holder's `expiry` option selects which of
-   * the two the holder uses. Both are null if the lease lasts until it is released.
-   */
+  /** Grants a lease with the fencing token `token`, in reply to the `acquire` request with the number `n`. */
   | {
       readonly t: 'grant'
       readonly key: string
       readonly n: RequestNumber
       readonly token: FencingToken
+      /** How long the lease lasts. Null if the lease lasts until it is released. */
       readonly termUs: number | null
+      /**
+       * When the lease ends, by the lock service's clock. Null if the lease lasts until it is released. A holder with
+       * the option `expiry: deadline` uses this time instead of `termUs`.
+       */
       readonly untilUs: number | null
     }
   /** Refuses the request, because the node `by` holds the lock. */
@@ -96,15 +97,14 @@ const lockLabel = (m: LockServiceMessage): string => {
   }
 }
 
-/**
- * Gives a message its label, purpose and size. The purposes `request` and `reply` are kept for a client's own messages,
- * so a holder's requests to the store count as `replicate`, even a `get`.
- */
+/** Returns the label, purpose and size of a message between clients, lease holders, the lock service and the store. */
 export const describeLeaseMessage = (m: LeaseMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
     case 'answer':
       return describeCallOrReply(m)
+    // Classify a holder's `get` and `put` as traffic between servers (`replicate`). If we used `request`, the story and
+    // the measures would treat these messages as a client's own requests.
     case 'get':
       return messageInfo(`get ${m.key}${m.token === null ? '' : `, token ${m.token}`}`, 'replicate', 0, m.op)
     case 'put': {

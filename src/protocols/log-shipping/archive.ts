@@ -103,7 +103,9 @@ export const receiveRecord = (
     out.note(NOTE_TEXTS.duplicateRecognised, { op })
   } else {
     disk.logs[key] = [...log, { op, body }]
-    // Tells the detectors that this record follows the previous one (`over`), which the log still `keeps`.
+    // Report the append in the trace. `over` is the id of the previous record, and `keeps: true` says that the previous
+    // record is still in the log. Otherwise the detectors could take the append for an overwrite, and report a lost
+    // write.
     out.note(NOTE_TEXTS.applied, { key, op, over: log.at(-1)?.op ?? null, index: log.length + 1, keeps: true })
   }
   const missingCountBefore = missingSeqs(received).length
@@ -186,8 +188,9 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
 }
 
 /**
- * The card of an archive node: how many records it keeps, how many are missing, damaged or repeated, and the sequence
- * numbers with which its log `ends`. Each log's value is its length, which is what a client's read returns.
+ * Returns the data for an archive node's card. The archive has one log per key, and shows the number of records in that
+ * log as the key's value. The facts give the numbers of stored, missing, damaged and duplicate records, and list the
+ * sequence numbers of the last few records.
  */
 export const archiveView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const values: { [key: string]: ReplicaValue } = {}
