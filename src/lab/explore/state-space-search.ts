@@ -12,15 +12,15 @@ export interface SearchLimits {
 }
 
 /**
- * The cost of an encoded transition in the delay-bounded search, which tries cheap paths first. Delivering a message is
- * free. Holding one back costs 1, as does a request or a fault. A timer costs 2, so that paths with few timeouts come
- * first. The weights are a heuristic.
+ * The cost of an encoded transition in the delay-bounded search, which tries cheap paths first. The weights are a
+ * heuristic that favours paths with few requests, faults and late messages, and above all with few timeouts.
  */
 const transitionCost = (transition: number): number => {
   switch (typeOfTransition(transition)) {
     case 'deliver':
       return 0
-    // `isolate` pays once for holding back all messages of a server, so the transitions that follow from it are free.
+    // Charge nothing for continuing or ending a server's isolation, because the `isolate` transition that started the
+    // isolation has already cost 1.
     case 'withhold-isolated':
     case 'end-isolation':
       return 0
@@ -39,15 +39,11 @@ const NO_PARENT = -1
 const NO_TRANSITION = 0
 
 /**
- * Visits the states of a state space, cheapest path first.
- *
- * An `exhaustive` search tries every transition, and each costs 1. It is thus breadth-first, and its first
- * counterexample is a shortest one.
- *
- * A `delay-bounded` search skips most orders of delivery: a message either arrives promptly, which is free, or is
- * delayed to the end of the path, which has a cost. Faults and timeouts have a cost too. The search tries all paths
- * within a bound on the total cost, and then raises the bound. It reaches long paths early, but may miss a
- * counterexample.
+ * Searches a state space for counterexamples: paths of transitions that lead from the initial state to the finding.
+ * Each transition has a cost, and the cheapest paths are tried first. There are two orders of search:
+ * - `exhaustive` tries every transition at a cost of 1, so the first counterexample is a shortest one.
+ * - `delay-bounded` tries only a few orders of message delivery, and makes prompt delivery free. This finds long
+ *   counterexamples sooner, but misses any that need one of the skipped orders.
  */
 export class StateSpaceSearch {
   /** Every state reached so far, expanded or not. */
@@ -116,8 +112,9 @@ export class StateSpaceSearch {
 
   #showsFinding(state: Int32Array): boolean {
     const space = this.#space
-    // `stateShowsFinding` waits to see whether the cluster repairs an anomaly. That proves nothing if the search may
-    // have withheld the very message that would repair it.
+    // If messages may have been withheld, accept only a finding that the detector has already reported.
+    // `stateShowsFinding` also accepts an anomaly that survives when the run is simulated further. That simulation
+    // would lack the withheld messages, which might repair the anomaly.
     if (this.#isDelayBounded && space.mayWithholdMessages) return isFindingAlreadyReported(space, state)
     return stateShowsFinding(space, state)
   }

@@ -14,11 +14,17 @@ import {
   FIRST_CLIENT_SLOT,
   NEVER_US,
   NOW_SLOT,
+  SLOTS_PER_TIMER,
   type StateDelta,
   StateVectorCodec,
 } from './state-vectors.ts'
 import { isBlockedDiskSyncTimer } from './sync-timers.ts'
-import { encodeTransition, KIND, type StateSpaceOptions, type TransitionDecodingTables } from './transitions.ts'
+import {
+  encodeTransition,
+  type StateSpaceOptions,
+  TRANSITION_TYPE_IDS,
+  type TransitionDecodingTables,
+} from './transitions.ts'
 
 /**
  * Receives a transition, encoded as an integer, and the state that it leads to. That state is the first `length`
@@ -37,8 +43,8 @@ interface EnabledTimer {
 }
 
 /**
- * The state space of a lab from one starting point: its initial state, and the transitions out of any state. A state is
- * a vector of integers, whose layout state-vectors.ts defines.
+ * The graph that the model checker searches: an initial state of a lab, and the transitions out of any state. A state
+ * is a vector of integers, whose layout state-vectors.ts defines.
  */
 export class StateSpace {
   readonly localTransitions: LocalTransitionCache
@@ -51,11 +57,10 @@ export class StateSpace {
   readonly inspector: StateInspector
   readonly #partitions: readonly PartitionChoice[]
   /**
-   * Every set of links that a state can block. The list starts with one set for each of `#partitions`. Then comes one
-   * set for each node, which cuts that node off from all servers. `expandDelayBounded` uses those to hold back all of a
-   * node's messages.
-   *
-   * A state vector refers to a set by 1 plus its index in this list, or holds 0 if no link is blocked.
+   * The sets of links that can be blocked, of which a state has at most one. A message sent on a blocked link is left
+   * out of the state. The list holds, in order:
+   * - for each of `#partitions`, the links that the partition cuts;
+   * - for each node, its links to and from the servers, which the `isolate` transition blocks.
    */
   readonly #blockedLinkSets: readonly ReadonlySet<string>[]
   readonly #nodeIds: readonly NodeId[]
@@ -134,9 +139,12 @@ export class StateSpace {
     this.#expandFaults(state, visit)
   }
 
-  /** See `StateVectorCodec.hasOverflowed`. */
+  /**
+   * Whether the search has met a clock value or a timer delay above 35 minutes, the most that a state vector can hold.
+   * If so, the search may have missed some runs and must not be reported as complete.
+   */
   get hasTimeOverflowed(): boolean {
-    return this.#codec.hasOverflowed
+    return this.#codec.hasTimeOverflowed
   }
 
   #expandRequests(state: Int32Array, visit: SuccessorVisitor): void {
@@ -147,22 +155,18 @@ export class StateSpace {
       // the last of them. Only an idle client sends.
       const inputId = progress % 2 === 0 ? inputIds[progress / 2] : undefined
       if (inputId !== undefined)
-        this.#applyInput(state, node, inputId, encodeTransition(KIND.request, index), visit, {
+        this.#applyInput(state, node, inputId, encodeTransition(TRANSITION_TYPE_IDS.request, index), visit, {
           requestingClient: index,
         })
     }
   }
 
   /**
-   * Like `expand`, but visits fewer successors, so that the search gets deeper. Timers fire and clients make requests
-   * only when no message is in flight, so each message either arrives promptly or is withheld.
-   *
-   * To withhold a message is to delay it until after the end of the path, so it is simply removed from the state.
-   * Unlike a dropped message, it does not count towards `maxFaults`, and it still arrives when the simulator replays
-   * the path. Withholding makes a path cost more, so that the path is explored later.
-   *
-   * Deliveries to different nodes are independent, so they are tried in one order only. The next node to receive is
-   * always the receiver of the first message in `state`.
+   * Visits the successors of `state` that the delay-bounded search tries. That search gets deeper than one that uses
+   * `expand`, because a message has only two possible timings:
+   * - Prompt: the message arrives before any timer fires or any client makes a request.
+   * - Withheld: the message is removed from the state, so no later transition delivers it. This is not a `drop` fault,
+   *   because the simulator's replay of a counterexample delivers all withheld messages after the last transition.
    */
   expandDelayBounded(state: Int32Array, visit: SuccessorVisitor): void {
     const { localTransitions } = this
@@ -170,7 +174,9 @@ export class StateSpace {
     const isolatedNode = this.#isolatedNodeOf(state)
     if (firstMessage === state.length) {
       if (isolatedNode !== undefined) {
-        this.#visitSuccessor(state, encodeTransition(KIND['end-isolation']), visit, { blockedLinksId: 0 })
+        this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS['end-isolation']), visit, {
+          blockedLinksId: 0,
+        })
         return
       }
       this.#expandTimers(state, firstMessage, visit)
@@ -180,11 +186,13 @@ export class StateSpace {
     }
     const { from, to } = localTransitions.messages.at(state[firstMessage] as number)
     if (from === isolatedNode || to === isolatedNode) {
-      this.#visitSuccessor(state, encodeTransition(KIND['withhold-isolated']), visit, {
+      this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS['withhold-isolated']), visit, {
         removedMessageSlot: firstMessage,
       })
       return
     }
+    // Try only the deliveries to the first message's receiver. Deliveries to different nodes are independent, so one
+    // order of receivers is enough.
     for (let index = firstMessage; index < state.length; index++)
       if (
         (state[index - 1] !== state[index] || index === firstMessage) &&
@@ -192,12 +200,15 @@ export class StateSpace {
       )
         this.#expandMessage(state, firstMessage, index, visit)
     if (this.mayWithholdMessages) {
-      // Delay the message that the state vector lists first until after the end of the path. The other messages get the
-      // same chance when they have moved up to first place.
-      this.#visitSuccessor(state, encodeTransition(KIND.withhold), visit, { removedMessageSlot: firstMessage })
-      // Or cut off its sender, to delay all of that server's messages. A state can block only one set of links.
+      // Try withholding the first message, which means that the rest of the path goes on without that message. The
+      // other messages are tried in later states, once the messages ahead of them have been delivered or withheld.
+      this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.withhold), visit, {
+        removedMessageSlot: firstMessage,
+      })
+      // Also try isolating the sender, which withholds all messages to and from that server. Skip this if links are
+      // already blocked, because a state can record only one set of blocked links.
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
-        this.#visitSuccessor(state, encodeTransition(KIND.isolate), visit, {
+        this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.isolate), visit, {
           blockedLinksId: this.#blockedLinksIdIsolating(from),
         })
     }
@@ -217,7 +228,7 @@ export class StateSpace {
     if (this.#codec.isQueuedBehindAnother(state, firstMessage, index)) return
     this.#deliver(state, index, this.#options.allowsRedelivery ? {} : { removedMessageSlot: index }, visit)
     if (this.#options.faults.includes('drop') && (state[FAULT_COUNT_SLOT] as number) < this.#options.maxFaults)
-      this.#visitSuccessor(state, encodeTransition(KIND.drop, state[index] as number), visit, {
+      this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.drop, state[index] as number), visit, {
         removedMessageSlot: index,
         injectedFaults: 1,
       })
@@ -227,30 +238,33 @@ export class StateSpace {
     const { localTransitions } = this
     const message = state[index] as number
     const { to } = localTransitions.messages.at(message)
-    const transition = encodeTransition(KIND.deliver, message)
+    const transition = encodeTransition(TRANSITION_TYPE_IDS.deliver, message)
     if (this.#codec.isDown(state, to)) this.#visitSuccessor(state, transition, visit, change)
     else this.#applyInput(state, to, localTransitions.deliveryInputId(message), transition, visit, change)
   }
 
-  #expandTimers(state: Int32Array, end: number, visit: SuccessorVisitor): void {
-    for (const timer of this.#enabledTimers(state, end)) this.#fire(state, timer, visit)
+  #expandTimers(state: Int32Array, firstMessageSlot: number, visit: SuccessorVisitor): void {
+    for (const timer of this.#enabledTimers(state, firstMessageSlot)) this.#fire(state, timer, visit)
   }
 
   /**
-   * The timers that can fire next. A timer is set with a range of delays, so it has an earliest and a latest time. It
-   * cannot be next if its earliest time is after another timer's latest.
+   * Returns the timers that could be the next to fire. Each timer fires at some time within a range, whose end is its
+   * deadline. For example, if A fires in 10 to 20 ms, B in 15 to 30 ms and C in 25 to 40 ms, then A or B can be next,
+   * but C cannot.
    */
-  #enabledTimers(state: Int32Array, end: number): EnabledTimer[] {
-    let latest = Number.MAX_SAFE_INTEGER
-    for (let index = this.#codec.firstTimerSlot; index < end; index += 2)
-      latest = Math.min(latest, state[index + 1] as number)
+  #enabledTimers(state: Int32Array, firstMessageSlot: number): EnabledTimer[] {
+    let firstDeadlineInUs = Number.MAX_SAFE_INTEGER
+    for (let slot = this.#codec.firstTimerSlot; slot < firstMessageSlot; slot += SLOTS_PER_TIMER) {
+      const deadlineInUs = state[slot + 1] as number
+      firstDeadlineInUs = Math.min(firstDeadlineInUs, deadlineInUs)
+    }
     const enabled: EnabledTimer[] = []
     let index = this.#codec.firstTimerSlot
     for (let node = 0; node < this.#nodeIds.length; node++) {
       for (const name of this.#codec.timersOf(state, node)) {
         const earliestInUs = state[index] as number
-        index += 2
-        if (earliestInUs <= latest && earliestInUs !== NEVER_US && !isBlockedDiskSyncTimer(name))
+        index += SLOTS_PER_TIMER
+        if (earliestInUs <= firstDeadlineInUs && earliestInUs !== NEVER_US && !isBlockedDiskSyncTimer(name))
           enabled.push({ node, name, earliestInUs })
       }
     }
@@ -259,7 +273,7 @@ export class StateSpace {
 
   #fire(state: Int32Array, { node, name, earliestInUs }: EnabledTimer, visit: SuccessorVisitor): void {
     const timerId = this.#timerIdOf(name)
-    const transition = encodeTransition(KIND.timer, timerId * this.#nodeIds.length + node)
+    const transition = encodeTransition(TRANSITION_TYPE_IDS.timer, timerId * this.#nodeIds.length + node)
     this.#applyInput(state, node, this.#timerInputIds[timerId] as number, transition, visit, {
       elapsedUs: earliestInUs,
     })
@@ -283,12 +297,13 @@ export class StateSpace {
     const { faults: allowed, maxFaults } = this.#options
     const mayAddFault = (state[FAULT_COUNT_SLOT] as number) < maxFaults
     const isCut = state[BLOCKED_LINKS_SLOT] !== 0
-    if (isCut) this.#visitSuccessor(state, encodeTransition(KIND.heal), visit, { blockedLinksId: 0 }, 'heal')
+    if (isCut)
+      this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.heal), visit, { blockedLinksId: 0 }, 'heal')
     else if (mayAddFault && allowed.includes('cut'))
       for (let index = 0; index < this.#partitions.length; index++)
         this.#visitSuccessor(
           state,
-          encodeTransition(KIND.cut, index),
+          encodeTransition(TRANSITION_TYPE_IDS.cut, index),
           visit,
           { blockedLinksId: index + 1, injectedFaults: 1 },
           'cut',
@@ -299,18 +314,25 @@ export class StateSpace {
       if (onlyNodeIndex !== undefined && node !== onlyNodeIndex) continue
       if (!this.#codec.isDown(state, node)) {
         if (mayAddFault)
-          this.#applyInput(state, node, this.#crashInputId, encodeTransition(KIND.crash, node), visit, {
+          this.#applyInput(state, node, this.#crashInputId, encodeTransition(TRANSITION_TYPE_IDS.crash, node), visit, {
             injectedFaults: 1,
           })
         continue
       }
-      this.#applyInput(state, node, this.#restartInputId, encodeTransition(KIND.restart, node), visit, {})
+      this.#applyInput(
+        state,
+        node,
+        this.#restartInputId,
+        encodeTransition(TRANSITION_TYPE_IDS.restart, node),
+        visit,
+        {},
+      )
       if (allowed.includes('disk'))
         this.#applyInput(
           state,
           node,
           this.#emptyRestartInputId,
-          encodeTransition(KIND['empty restart'], node),
+          encodeTransition(TRANSITION_TYPE_IDS['empty restart'], node),
           visit,
           {},
         )
@@ -381,9 +403,10 @@ export class StateSpace {
   }
 
   /**
-   * Whether `expandDelayBounded` may delay a message until after the end of the path. It may not if the anomaly always
-   * has to last for a while to count, as a missing write does. The simulator's replay releases all delayed messages
-   * when the path ends, so they would arrive in the meantime and might repair the anomaly.
+   * Whether the delay-bounded search may withhold messages, that is, deliver them only after all its other transitions.
+   *
+   * False if the finding is reported only after a grace period, as a lost write is. The withheld messages would arrive
+   * during that period, and might repair the anomaly.
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor
@@ -397,7 +420,7 @@ export class StateSpace {
   deliverFirst(state: Int32Array): Int32Array | undefined {
     const firstMessage = this.#codec.firstMessageSlot(state)
     if (firstMessage === state.length) return undefined
-    return onlySuccessor(visit => this.#deliver(state, firstMessage, { removedMessageSlot: firstMessage }, visit))
+    return captureSuccessor(visit => this.#deliver(state, firstMessage, { removedMessageSlot: firstMessage }, visit))
   }
 
   /**
@@ -409,7 +432,7 @@ export class StateSpace {
       (a, b) => a.earliestInUs - b.earliestInUs,
     )
     if (timer === undefined || timer.earliestInUs > withinUs) return undefined
-    return { state: onlySuccessor(visit => this.#fire(state, timer, visit)), elapsedUs: timer.earliestInUs }
+    return { state: captureSuccessor(visit => this.#fire(state, timer, visit)), elapsedUs: timer.earliestInUs }
   }
 
   get tables(): TransitionDecodingTables {
@@ -427,10 +450,11 @@ export class StateSpace {
 const linksToAndFrom = (node: NodeId, peers: readonly NodeId[]): ReadonlySet<string> =>
   new Set(peers.flatMap(peer => [`${node}>${peer}`, `${peer}>${node}`]))
 
-/** Returns a copy of the state that `takeTransition` passes to its visitor. It must pass exactly one. */
-const onlySuccessor = (takeTransition: (visit: SuccessorVisitor) => void): Int32Array => {
+/** Takes a single transition, and returns the resulting state instead of passing that state to a visitor. */
+const captureSuccessor = (takeTransition: (visit: SuccessorVisitor) => void): Int32Array => {
   let successor = new Int32Array()
   takeTransition((_, next, length) => {
+    // Copy the state, because the next transition overwrites the buffer.
     successor = next.slice(0, length)
   })
   return successor

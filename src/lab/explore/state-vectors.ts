@@ -1,7 +1,8 @@
 import type { TimerRange } from '../../kernel/protocol.ts'
 import type { LocalTransition, LocalTransitionCache } from './local-transition-cache.ts'
 
-// A state vector is an array of integers, called slots. It starts with these four, in an arbitrary order.
+// A state vector is one global state of the model checker, packed into an array of integers. The array's elements are
+// called slots. The first four slots are defined below, and `StateVectorCodec` describes the rest.
 
 /** The slot that holds the time in µs. The time stays 0 if every node's protocol declares `ignoresClock`. */
 export const NOW_SLOT = 0
@@ -15,11 +16,12 @@ export const FAULT_COUNT_SLOT = 2
 /** The slot of a state vector that holds the id of the `FindingMonitor`'s state. */
 export const FINDING_MONITOR_SLOT = 3
 /**
- * Where the clients' slots start in a state vector: after the time, the blocked links, the fault count and the monitor.
- * Each client that makes requests has one slot. It holds twice the number of requests that the client has sent, plus 1
- * while the client waits for a response.
+ * The index of the first client's slot in a state vector. Each client that makes requests has one slot, which holds
+ * `2 * requestsSent + (isWaitingForResponse ? 1 : 0)`.
  */
 export const FIRST_CLIENT_SLOT = 4
+/** A timer takes two slots of a state vector: the shortest and then the longest time from now until the timer fires. */
+export const SLOTS_PER_TIMER = 2
 
 /**
  * Stands for infinity as the time remaining on a timer, if the timer cannot fire before the run ends. It is the largest
@@ -53,19 +55,19 @@ export interface StateDelta {
 }
 
 /**
- * Knows the layout of state vectors: it reads their parts, and writes the vector that results from a `StateDelta`.
+ * Packs the model checker's global states into state vectors, and reads their parts back out. As in SPIN, a state
+ * vector is an array of integers, so that states are small and quick to compare.
  *
- * As in SPIN, a state vector is a global state of the model checker, packed into integers so that it is small and quick
- * to compare. Its slots (array elements) hold, in order:
+ * The vector's slots (array elements) hold, in order:
  * - the simulated time, the blocked links, the number of faults so far and the `FindingMonitor`'s state;
- * - how many requests each client has made, and whether it is waiting;
+ * - how many requests each client has made, and whether the client is waiting;
  * - the id of each node's local state (local-transition-cache.ts);
- * - the earliest and latest firing time of each timer, relative to now;
+ * - for each timer, the range of times at which it may fire, because a timeout can be random;
  * - the ids of the messages in flight.
  */
 export class StateVectorCodec {
   #buffer = new Int32Array()
-  #hasOverflowed = false
+  #hasTimeOverflowed = false
   readonly #localTransitions: LocalTransitionCache
   readonly #isTimed: boolean
   readonly #isFifo: readonly boolean[]
@@ -105,19 +107,28 @@ export class StateVectorCodec {
     this.firstTimerSlot = this.#firstNodeSlot + this.#nodeCount
   }
 
-  /** Starts with the state that `writeSuccessor` has just written. Building another state overwrites it. */
+  /**
+   * The reusable array into which `writeSuccessor` writes a state vector. Only the first n elements are valid, where n
+   * is the length that `writeSuccessor` returned, and only until the next state is built.
+   */
   get successorBuffer(): Int32Array {
     return this.#buffer
   }
 
-  /** Whether a time within the run was too long for a state vector, so that the search may have missed runs. */
-  get hasOverflowed(): boolean {
-    return this.#hasOverflowed
+  /**
+   * Whether a clock value or a timer delay has exceeded 35 minutes, the most microseconds that a 32-bit slot can hold.
+   * The search cannot represent runs that depend on such a time, so it may have missed them.
+   */
+  get hasTimeOverflowed(): boolean {
+    return this.#hasTimeOverflowed
   }
 
-  /** Returns a time or a duration that is about to go into a state vector, and records whether it fits. */
+  /**
+   * Sets `hasTimeOverflowed` if the time `us` is too large for a 32-bit slot of a state vector. Returns `us` unchanged.
+   */
   trackOverflow(us: number): number {
-    if (Math.min(us, this.#untilUs) >= NEVER_US) this.#hasOverflowed = true
+    // Ignore a large time if the run ends before `NEVER_US`, because such a run never reaches that time.
+    if (us >= NEVER_US && this.#untilUs >= NEVER_US) this.#hasTimeOverflowed = true
     return us
   }
 
@@ -140,7 +151,7 @@ export class StateVectorCodec {
   firstMessageSlot(state: Int32Array): number {
     let slot = this.firstTimerSlot
     for (let node = 0; node < this.#nodeCount; node++)
-      slot += 2 * this.#localTransitions.timerCount(node, state[this.#firstNodeSlot + node] as number)
+      slot += SLOTS_PER_TIMER * this.#localTransitions.timerCount(node, state[this.#firstNodeSlot + node] as number)
     return slot
   }
 
@@ -156,20 +167,25 @@ export class StateVectorCodec {
   }
 
   /**
-   * Whether the message in `slot` must wait for an earlier one on the same FIFO link. `sortKey` gives each FIFO link
-   * its own negative key, so the messages of such a link are adjacent.
+   * Whether the message in `slot` cannot be delivered yet, because an earlier message on the same FIFO link is still in
+   * flight.
    */
   isQueuedBehindAnother(state: Int32Array, firstMessageSlot: number, slot: number): boolean {
     const sortKey = this.#sortKey(state[slot] as number)
-    return sortKey < 0 && slot > firstMessageSlot && this.#sortKey(state[slot - 1] as number) === sortKey
+    const isOnFifoLink = sortKey < 0
+    // Check only the previous slot, because a state vector keeps each FIFO link's messages together, oldest first.
+    return isOnFifoLink && slot > firstMessageSlot && this.#sortKey(state[slot - 1] as number) === sortKey
   }
 
-  /** Builds a state vector from the slots in `head`, followed by the `messages` in the order of `#sortKey`. */
-  withMessages(head: readonly number[], messages: readonly number[]): Int32Array {
-    this.#reserve(head.length + messages.length)
-    this.#buffer.set(head)
-    let end = head.length
-    for (const message of messages) end = this.#insert(message, head.length, end)
+  /**
+   * Builds a state vector from all the slots that precede the messages, and the ids of the messages in flight. The
+   * messages are sorted, so that equal states get equal vectors.
+   */
+  withMessages(leadingSlots: readonly number[], messages: readonly number[]): Int32Array {
+    this.#reserve(leadingSlots.length + messages.length)
+    this.#buffer.set(leadingSlots)
+    let end = leadingSlots.length
+    for (const message of messages) end = this.#insert(message, leadingSlots.length, end)
     return this.#buffer.slice(0, end)
   }
 
@@ -184,7 +200,9 @@ export class StateVectorCodec {
    */
   writeSuccessor(state: Int32Array, change: StateDelta, isLost: ((message: number) => boolean) | null): number {
     const { node = -1, localTransition, elapsedUs = 0, removedMessageSlot = -1 } = change
-    const maxAddedSlots = localTransition ? 2 * localTransition.timers.length + localTransition.sends.length : 0
+    const maxAddedSlots = localTransition
+      ? SLOTS_PER_TIMER * localTransition.timers.length + localTransition.sends.length
+      : 0
     this.#reserve(state.length + maxAddedSlots)
     const next = this.#buffer
     const { firstTimerSlot } = this
@@ -204,8 +222,9 @@ export class StateVectorCodec {
       const count = this.#localTransitions.timerCount(current, state[this.#firstNodeSlot + current] as number)
       if (current === node && localTransition !== undefined)
         to = this.#writeTimers(localTransition.timers, state, from, elapsedUs, to)
-      else for (let k = 0; k < 2 * count; k++) next[to++] = remainingUs(state[from + k] as number, elapsedUs)
-      from += 2 * count
+      else
+        for (let k = 0; k < SLOTS_PER_TIMER * count; k++) next[to++] = remainingUs(state[from + k] as number, elapsedUs)
+      from += SLOTS_PER_TIMER * count
     }
     const firstMessage = to
     for (let slot = from; slot < state.length; slot++)
@@ -227,8 +246,8 @@ export class StateVectorCodec {
     let to = start
     for (const timer of timers) {
       if (typeof timer === 'number') {
-        next[to++] = remainingUs(state[from + 2 * timer] as number, elapsedUs)
-        next[to++] = remainingUs(state[from + 2 * timer + 1] as number, elapsedUs)
+        next[to++] = remainingUs(state[from + SLOTS_PER_TIMER * timer] as number, elapsedUs)
+        next[to++] = remainingUs(state[from + SLOTS_PER_TIMER * timer + 1] as number, elapsedUs)
       } else {
         const isNever = timer.minUs > this.#timeToEndOfRunUs
         next[to++] = isNever ? NEVER_US : this.trackOverflow(timer.minUs)

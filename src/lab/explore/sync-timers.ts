@@ -20,9 +20,8 @@ export const diskSyncTimerName = (position: number): string => `${PREFIX}${posit
 export const OLDEST_DISK_SYNC_TIMER_NAME = diskSyncTimerName(0)
 
 /**
- * Whether this timer would finish a disk sync out of turn, and so may not fire yet. The model checker gives each
- * unfinished sync (fsync) a timer, and syncs must finish in order. When the oldest finishes, the timer of the next
- * takes over the name `OLDEST_DISK_SYNC_TIMER_NAME`.
+ * Whether the timer stands for a disk sync (fsync) that has to wait for an older sync. The model checker represents
+ * each unfinished sync as a timer. A node's syncs finish in order, so only the timer of its oldest sync may fire.
  */
 export const isBlockedDiskSyncTimer = (timer: string): boolean =>
   timer !== OLDEST_DISK_SYNC_TIMER_NAME && timer.startsWith(PREFIX)

@@ -47,22 +47,19 @@ export type SearchTransition =
   | MessageDelayTransition
 
 /**
- * A transition that makes messages late, so that they arrive only after the last transition of the path. Unlike `drop`
- * and `cut`, it loses nothing and does not count as a fault. Only the delay-bounded search uses these: it delivers
- * messages promptly, except for the few that it chooses to delay.
- * - `withhold` delays the first message that the state lists as in flight.
- * - `isolate` starts to delay all messages to and from the server that sent that message.
- * - `withhold-isolated` delays one such message.
- * - `end-isolation` stops delaying that server's messages, once no message is in flight.
- *
- * They name no message or node, because the simulator's replay of a path does not need one. The replay holds back every
- * message that the path does not deliver.
+ * A transition by which the delay-bounded search withholds messages. To withhold a message is to make it very late: the
+ * search goes on without the message, and the simulator's replay delivers the message after the last transition.
+ * - `withhold` withholds the first message in flight.
+ * - `isolate` isolates that message's sender. New messages between the isolated server and other servers are withheld.
+ * - `withhold-isolated` withholds a message to or from the isolated server that is nevertheless in flight, for example
+ *   because it was sent before the isolation.
+ * - `end-isolation` lets the server's future messages through again.
  */
 interface MessageDelayTransition {
   readonly type: 'withhold' | 'isolate' | 'withhold-isolated' | 'end-isolation'
 }
 
-const KINDS = [
+const TRANSITION_TYPES = [
   'deliver',
   'drop',
   'timer',
@@ -80,21 +77,24 @@ const KINDS = [
 
 type TransitionType = SearchTransition['type']
 
-/** The number that stands for each type of transition: its index in `KINDS`. */
-export const KIND = Object.fromEntries(KINDS.map((type, kind) => [type, kind])) as {
-  readonly [type in (typeof KINDS)[number]]: number
+/**
+ * Maps each type of transition, such as `deliver`, to the small integer that `encodeTransition` takes for that type.
+ */
+export const TRANSITION_TYPE_IDS = Object.fromEntries(TRANSITION_TYPES.map((type, id) => [type, id])) as {
+  readonly [type in (typeof TRANSITION_TYPES)[number]]: number
 }
 
 /**
  * Packs a transition into one integer. The operand is the index of its message, client, node or partition. For a timer,
  * it is `timerId * nodeCount + node`.
  */
-export const encodeTransition = (kind: number, operand = 0): number => operand * KINDS.length + kind
+export const encodeTransition = (typeId: number, operand = 0): number => operand * TRANSITION_TYPES.length + typeId
 
-export const typeOfTransition = (transition: number): TransitionType =>
-  KINDS[transition % KINDS.length] as TransitionType
+/** Extracts the type from a transition that `encodeTransition` has packed as `operand * numberOfTypes + typeId`. */
+export const typeOfTransition = (encodedTransition: number): TransitionType =>
+  TRANSITION_TYPES[encodedTransition % TRANSITION_TYPES.length] as TransitionType
 
-const operandOf = (transition: number): number => Math.floor(transition / KINDS.length)
+const operandOf = (transition: number): number => Math.floor(transition / TRANSITION_TYPES.length)
 
 /**
  * What it takes to decode a transition that is packed into an integer. The integer refers to its node, message, timer,
@@ -135,22 +135,29 @@ export const nodeIndexOfTransition = (
   }
 }
 
-/** Unpacks a transition from the integer that `encodeTransition` made of its type and its operand. */
+/**
+ * Converts a transition that `encodeTransition` has packed into an integer back into an object. The integer holds the
+ * transition's type and an operand, which identifies a message, timer, client, node or partition in `tables`.
+ */
 export const decodeTransition = (transition: number, tables: TransitionDecodingTables): SearchTransition => {
   const type = typeOfTransition(transition)
   const operand = operandOf(transition)
-  const node = tables.nodeIds[nodeIndexOfTransition(transition, tables)] as NodeId
+  const decodeNode = (): NodeId => tables.nodeIds[nodeIndexOfTransition(transition, tables)] as NodeId
   switch (type) {
     case 'deliver':
     case 'drop':
       return { type, message: tables.messages.at(operand) }
     case 'timer':
-      return { type, node, timer: tables.timerNames[Math.floor(operand / tables.nodeIds.length)] as string }
+      return {
+        type,
+        node: decodeNode(),
+        timer: tables.timerNames[Math.floor(operand / tables.nodeIds.length)] as string,
+      }
     case 'request':
-      return { type, client: node }
+      return { type, client: decodeNode() }
     case 'cut':
       return { type, cut: tables.partitions[operand] as PartitionChoice }
-    // These have no operand, because the state in which they happen determines what they act on.
+    // Return only the type for a heal and for the four types of `MessageDelayTransition`, which have no operand.
     case 'heal':
     case 'withhold':
     case 'isolate':
@@ -158,6 +165,6 @@ export const decodeTransition = (transition: number, tables: TransitionDecodingT
     case 'end-isolation':
       return { type }
     default:
-      return { type, node }
+      return { type, node: decodeNode() }
   }
 }

@@ -89,10 +89,12 @@ export interface MeasureExpression {
   readonly statistic?: Statistic
 }
 
-/** Parses the optional statistic that ends a measure expression. */
+/** Parses the optional statistic that ends a measure expression, such as the `p99` in `latency of alice p99`. */
 const scanStatistic = (scanner: Scanner): Statistic | undefined => {
   const word = scanner.peekWord()
-  // A number, `and` or `or` means that a condition lacks its comparison, which the condition's parser reports.
+  // Do not report a number, `and` or `or` as a bad statistic. A measure can be part of a condition, and in
+  // `latency of alice 5` the real mistake is a missing comparison such as `>`. The condition's parser reports that
+  // mistake.
   if (word === undefined || /^([-\d]|and$|or$)/.test(word)) return undefined
   return (
     scanner.eatOneOf(STATISTICS) ?? scanner.fail(`"${word}" is not a statistic; use one of ${STATISTICS.join(', ')}.`)

@@ -11,20 +11,24 @@ import type { RunView } from '../run/run-view.ts'
 import { replaceWildcardWithNode } from './wildcard.ts'
 
 /**
- * Computes one of a gauge's numbers, such as its amount or its limit. Returns null while there is nothing to measure.
- * `totals` holds the current values of the panel's running totals, such as the bytes delivered so far.
+ * Computes the current value of a quantity on a gauge, such as the bar's length or its limit. Returns null while there
+ * is nothing to measure. `totals` holds the panel's running totals, such as the bytes delivered so far, at the indexes
+ * that `GaugeCompileContext.addRunningTotal` returned.
  */
-export type AmountEvaluator = (run: RunView, totals: readonly number[]) => number | null
+export type GaugeQuantityEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
 /** Computes what an event adds to a gauge's running total, such as the size of the message delivered. */
 export type EventAmountEvaluator = (event: TraceEvent, run: RunView) => number
 
-/** What it takes to turn a gauge's formula from the lab file into an `AmountEvaluator`. */
+/** What it takes to turn a gauge's formula from the lab file into a `GaugeQuantityEvaluator`. */
 export interface GaugeCompileContext {
   readonly names: LabNames
   /** The node that replaces `*` in an expression such as `calls of *`, if the gauge is repeated for several nodes. */
   readonly wildcardNode: NodeId | undefined
-  /** Makes the panel add up `increment` over all events. Returns the sum's index in an `AmountEvaluator`'s `totals`. */
+  /**
+   * Makes the panel add up `increment` over all events. Returns the sum's index in a `GaugeQuantityEvaluator`'s
+   * `totals`.
+   */
   addRunningTotal(increment: EventAmountEvaluator): number
 }
 
@@ -53,7 +57,7 @@ const compileOperand = (
   operand: GaugeOperandDefinition,
   context: GaugeCompileContext,
   path: DefinitionPath,
-): AmountEvaluator => {
+): GaugeQuantityEvaluator => {
   if (typeof operand === 'number') return () => operand
   if (typeof operand === 'string') {
     const expression = withLabErrorPath(path, () =>
@@ -66,33 +70,36 @@ const compileOperand = (
 }
 
 /**
- * Compiles the lab file's expression for one of a gauge's numbers into a function of the run. The expression is one of:
+ * Compiles a quantity on a gauge, such as the bar's length or its limit, into a function that computes the current
+ * value. The lab file can write the quantity as:
  * - a constant, or a measure such as `calls of n1`.
  * - a running total. `{ events: CONDITION }` counts the events at which the condition holds, and `{ bytes: CONDITION }`
- *   adds up the bytes that they deliver.
- * - a map `{ of, per, minus, when }`, meaning `max(0, of / per - minus)`. It has no value while `per` is 0 or the
- *   condition `when` is false.
- * - a list of alternatives. The first that has a value is used.
+ *   adds up the bytes that those events deliver.
+ * - a ratio or a difference. `{ of: ok, per: operations }` is the share of operations that succeeded, and
+ *   `{ of: bytes, minus: 1000 }` is the bytes beyond the first 1000. An optional `when` says when the quantity applies.
+ * - a list of alternatives, of which the first that has a value is used.
  *
  * Throws LabError.
  */
 export const compileGaugeAmount = (
-  amount: GaugeAmountDefinition | undefined,
+  quantity: GaugeAmountDefinition | undefined,
   context: GaugeCompileContext,
   path: DefinitionPath,
-): AmountEvaluator => {
-  if (amount === undefined) return () => null
-  if (typeof amount !== 'object' || 'events' in amount || 'bytes' in amount)
-    return compileOperand(amount, context, path)
-  if (!('of' in amount)) {
-    const alternatives = amount.map((alternative, index) => compileGaugeAmount(alternative, context, [...path, index]))
+): GaugeQuantityEvaluator => {
+  if (quantity === undefined) return () => null
+  if (typeof quantity !== 'object' || 'events' in quantity || 'bytes' in quantity)
+    return compileOperand(quantity, context, path)
+  if (!('of' in quantity)) {
+    const alternatives = quantity.map((alternative, index) =>
+      compileGaugeAmount(alternative, context, [...path, index]),
+    )
     return (run, totals) =>
       alternatives.reduce<number | null>((found, alternative) => found ?? alternative(run, totals), null)
   }
-  const when = amount.when === undefined ? null : parseGaugeCondition(amount.when, context, [...path, 'when'])
-  const of = compileOperand(amount.of, context, [...path, 'of'])
-  const per = compileOperand(amount.per ?? 1, context, [...path, 'per'])
-  const minus = compileOperand(amount.minus ?? 0, context, [...path, 'minus'])
+  const when = quantity.when === undefined ? null : parseGaugeCondition(quantity.when, context, [...path, 'when'])
+  const of = compileOperand(quantity.of, context, [...path, 'of'])
+  const per = compileOperand(quantity.per ?? 1, context, [...path, 'per'])
+  const minus = compileOperand(quantity.minus ?? 0, context, [...path, 'minus'])
   return (run, totals) => {
     if (when !== null && !conditionHolds(when, run)) return null
     const [dividend, divisor] = [of(run, totals), per(run, totals)]

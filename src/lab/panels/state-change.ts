@@ -10,13 +10,14 @@ export interface DiagramStateChange {
 }
 
 /**
- * The most recent change of a state machine that is now in `state`, or in no state if that is undefined. Returns
- * `latest` itself if the machine has stayed where it was.
+ * Keeps track of the latest change in a state diagram, such as a circuit breaker going from `closed` to `open`. Returns
+ * a new change if `currentState` differs from the state that `latest` led to, and otherwise returns `latest`.
+ * `currentState` is undefined while none of the diagram's states applies.
  */
 export const latestStateChangeOf = (
   latest: DiagramStateChange | undefined,
-  state: string | undefined,
-): DiagramStateChange | undefined => (latest?.to === state ? latest : { from: latest?.to, to: state })
+  currentState: string | undefined,
+): DiagramStateChange | undefined => (latest?.to === currentState ? latest : { from: latest?.to, to: currentState })
 
 /** Sets `isLatest` on the arrow that matches the latest change, if the diagram has one. */
 export const markLatestArrow = (

@@ -10,7 +10,7 @@ export interface RunCounters {
   readonly sentBytes: CountsByNode
   /** Messages such as requests for votes, by sender. */
   readonly electionMessages: CountsByNode
-  /** Messages lost when they were sent or later, by sender. */
+  /** How many of each sender's messages were lost, either at the moment of sending or in flight. */
   readonly lostMessages: CountsByNode
   /** The request messages that each node has handled. */
   readonly receivedRequests: CountsByNode

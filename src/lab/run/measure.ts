@@ -65,9 +65,11 @@ const stalenessUs = (read: Operation, writes: History): number => {
 }
 
 /**
- * The staleness of each successful read that `includes` accepts. It is the time from the response to the first write
- * that overwrote the read's value until the read was invoked, or 0 if the value was fresh. The values written to a key
- * must be unique, because the value identifies the write that a read saw.
+ * Returns how stale each successful read was, in ms, for the reads that `includes` accepts. For example, if a write
+ * replaces A and returns at 100 ms, then a read that begins at 130 ms and still returns A is 30 ms stale. A read of the
+ * latest value has a staleness of 0.
+ *
+ * The values written to a key must be unique, because the value identifies the write that a read saw.
  */
 export const stalenessOfReadsMs = (
   history: History,

@@ -23,9 +23,8 @@ const completedWith =
     effects.flatMap(effect => (effect.type === 'completed' && outcomes.includes(effect.outcome) ? effect.node : []))
 
 /**
- * For each measure that can be charted as a rate, a function that finds the measure's occurrences in an event. It
- * returns the node to which each occurrence is attributed. For example, if n1 sends two messages in an event,
- * `messages` returns `['n1', 'n1']`.
+ * The measures that a rate chart can plot. Each has a function that takes an event, and returns the nodes whose count
+ * goes up by 1. For example, if n1 sends two messages in an event, `messages` returns `['n1', 'n1']`.
  */
 export const OCCURRENCE_FINDER_BY_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
   // An operation counts at its client. If the client is paused or busy, the operation gets a second `invoke` event,
@@ -33,8 +32,9 @@ export const OCCURRENCE_FINDER_BY_MEASURE: { readonly [measure: string]: (event:
   operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),
   ok: completedWith('ok'),
   fail: completedWith('fail'),
+  // Count both the operations that were refused and the operations that the client gave up on.
   unserved: completedWith('fail', 'unknown'),
-  // A call is a message that asks a node to do something. It counts at its receiver.
+  // Count every request message at its receiver, whether a client or a server sent the message.
   calls: ({ cause }) => (cause.type === 'deliver' && cause.message.info.purpose === 'request' ? [cause.node] : []),
   // Sent and lost messages count at their sender.
   messages: ({ effects }) => effects.flatMap(effect => (effect.type === 'sent' ? effect.message.from : [])),

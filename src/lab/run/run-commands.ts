@@ -38,24 +38,28 @@ export const scheduleCommand = (run: RunState, command: ScheduledCommand): void 
 }
 
 /**
- * The command that gets a line in the story when `entry` takes effect, if any.
- *
- * A lab can bind a key to several commands, some of them delayed, such as a crash now and a restart after 1 s. The key
- * press gets one line, when the first of them takes effect. The delayed ones get none here, because that line usually
- * announces them, as in "The bank is down for 1 s". The exception is a delayed repair of the whole network, unless the
- * lab has its own sentence for that (`after heal`).
+ * Returns the command to describe in the story when `entry` takes effect, or undefined if the story needs no new line.
+ * A key press is described once, even if the key is bound to several commands.
  */
 const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | undefined => {
-  if (entry.state === 'done') return undefined
-  const parent = run.commandLog.find(({ id }) => id === entry.parentId)
-  if (parent?.state !== 'done') return (parent ?? entry).command.do
-  const isLaterRepair = parent.atUs !== run.world.nowUs && isHealOfAllLinks(entry.command.do)
-  return isLaterRepair && !run.constants.lab.story['after heal'] ? entry.command.do : undefined
+  const isAlreadyNarrated = entry.state === 'done'
+  if (isAlreadyNarrated) return undefined
+  const keyPress = run.commandLog.find(({ id }) => id === entry.parentId)
+  if (keyPress === undefined) return entry.command.do
+  const isKeyPressNarrated = keyPress.state === 'done'
+  if (!isKeyPressNarrated) return keyPress.command.do
+  // Skip a key's delayed commands, because the line for the key press usually announces them, as in "The bank is down
+  // for 1 s". Only a delayed heal of all links gets its own line, "The network is repaired".
+  const isDelayedHeal = keyPress.atUs !== run.world.nowUs && isHealOfAllLinks(entry.command.do)
+  if (!isDelayedHeal) return undefined
+  // Skip the heal too if the lab has an `after heal` sentence, because `narrateDelayedFault` adds that sentence to the
+  // story. Otherwise the story would report the heal twice.
+  return run.constants.lab.story['after heal'] ? undefined : entry.command.do
 }
 
 /**
- * Marks the entry `id` of `run.commandLog` and its parent as done, records the command's event, if any, and adds a line
- * to the story.
+ * Records in `run.commandLog` that the command `id` has taken effect, and adds a line to the story if one is needed. If
+ * a key press scheduled the command, the key press is marked as done too, because the press has now had an effect.
  */
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const done = run.commandLog.find(entry => entry.id === id) as CommandLogEntry
@@ -89,8 +93,9 @@ const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming =
 }
 
 /**
- * Makes a command due if its condition already holds when the run starts to check it. The latest event happened before
- * that, so it is hidden: a condition such as "a message is sent" must wait for a new message.
+ * Calls `assignDueTimes` with `run.event` cleared, so that a condition can match the run's current state but not its
+ * latest event. Otherwise a command that starts to wait for a message to be sent could be triggered by a message that
+ * was sent before the wait began.
  */
 const assignDueTimesIgnoringLatestEvent = (run: RunState): void => {
   const { event } = run
@@ -100,23 +105,23 @@ const assignDueTimesIgnoringLatestEvent = (run: RunState): void => {
 }
 
 /**
- * Handles a waiting command whose time has come. This does not execute the command yet. It moves it to the queue
- * `run.commandSteps`, from which `stepRun` applies one action at a time.
- *
- * A command with both a time and a condition, such as `@500&when(…)`, becomes due twice. The first time, at 500 ms, the
- * run starts to check the condition. The second time, once the condition has held, the command is queued.
- *
- * A key press is expanded into the commands that are bound to the key. Those with a delay or a condition start to wait,
- * and the rest are queued.
+ * Handles a waiting command whose time has come, usually by moving the command to `run.commandSteps` for `stepRun` to
+ * execute. There are two special cases:
+ * - A command with a condition, such as `@500&when(…)`, only starts to check the condition at 500 ms. This function is
+ *   called again when the condition has held, and then queues the command.
+ * - A key press is expanded into the commands that are bound to the key. Commands with a delay or a condition start to
+ *   wait, and the rest are queued.
  */
 export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void => {
   const { id, command } = waiting
   const replace = (replacements: readonly WaitingCommand[]): void => {
     run.waitingCommands = run.waitingCommands.flatMap(candidate => (candidate === waiting ? replacements : candidate))
   }
-  if (command.when.type === 'when' && !waiting.isCheckingCondition) {
+  const hasCondition = command.when.type === 'when'
+  if (hasCondition && !waiting.isCheckingCondition) {
     replace([{ ...waiting, isCheckingCondition: true }])
-    // The condition may hold already.
+    // Check the condition straight away, in case it already holds. Ignore the latest event, because that event happened
+    // before the command began to watch for its condition.
     assignDueTimesIgnoringLatestEvent(run)
     return
   }
@@ -146,18 +151,17 @@ const canStartNow = (command: Command, view: RunView): boolean => {
 }
 
 /**
- * Sets `dueUs` for the waiting commands that have no fixed time:
- * - A `@when(…)` command is due once its condition holds, plus any delay. If it also names a time, as in
- *   `@500&when(…)`, the condition is not checked before then (`isCheckingCondition`).
- * - A command that is written without any `@` has the timing `soon`. It is due once all nodes have started and what it
- *   acts on exists, such as the leader for `crash(leader)`.
+ * Sets `dueUs` for each waiting command that has no fixed time and has now become ready:
+ * - A command with a condition, `@when(…)`, is ready when the condition holds, and is due after its delay, if any. The
+ *   condition is checked only once `handleDueCommand` has set `isCheckingCondition`.
+ * - A command that is written without `@` (timing `soon`) is due as soon as all nodes have started and its target
+ *   exists, such as the leader for `crash(leader)`.
  */
 export const assignDueTimes = (run: RunState): void => {
   if (!run.waitingCommands.some(({ dueUs, command }) => dueUs === null && command.when.type !== 'at')) return
   const view = new RunView(run)
   const { nowUs, nextIndex } = run.world
-  // A command without a timing must wait until all nodes have started. The first events of a run start the nodes, one
-  // event for each.
+  // All nodes have started after one event for each node, because a run begins with the nodes' start events.
   const hasStarted = nextIndex >= run.constants.spec.nodes.length
   run.waitingCommands = run.waitingCommands.map(waiting => {
     const { command, isCheckingCondition, dueUs } = waiting
@@ -207,19 +211,22 @@ export const performNextCommandStep = (run: RunState): TraceEvent | null => {
   }
   logDone(run, step.id, event)
   run.lastExecutedUs = { ...run.lastExecutedUs, [step.verb]: event.atUs }
-  // Cached counts may change, because a condition can count only the operations since a command, such as a crash.
+  // Clear the cache, because some cached values depend on `lastExecutedUs`. For example, the number of operations that
+  // match the condition `alice ok after heal` starts again from 0 at each heal.
   run.measureCache = new WeakMap()
   return event
 }
 
 /**
- * Whether the command has been executed or skipped, or waits only for its `when(…)` condition. Whoever issued it can
- * then stop advancing the run, because that condition may hold much later or never.
+ * Whether the caller that issued `command` can stop advancing the run. True once the command has been executed or
+ * skipped, or waits only for its `when(…)` condition, which may never hold. Always false while any command is half
+ * executed.
  */
 export const isCommandDoneOrAwaitingCondition = (run: RunState, command: ScheduledCommand): boolean => {
-  const isUnknownToRun = !run.commandLog.some(entry => entry.command === command)
-  // The queued steps may be this command's. If they are another's, the run should not stop halfway through them either.
-  if (isUnknownToRun || run.commandSteps.length > 0) return false
+  const isScheduled = run.commandLog.some(entry => entry.command === command)
+  if (!isScheduled) return false
+  // Never pause in the middle of a command, such as between the two crashes of `crash(n1,n2)`.
+  if (run.commandSteps.length > 0) return false
   const waiting = run.waitingCommands.filter(candidate => candidate.command === command)
   return waiting.every(candidate => candidate.isCheckingCondition)
 }

@@ -8,13 +8,10 @@ import { RunView } from './run-view.ts'
 import { advanceRunByOneEvent, idleRunUntil } from './scheduler.ts'
 
 /**
- * Runs a lab from start to end. The lab and `inputs` (the seed, the knob settings and the commands) fully determine the
- * run. The result's `trace` is empty unless `options.trace` is set.
+ * Runs a lab from start to end, and returns a view of the results. The lab and `inputs` (the seed, the knob settings
+ * and the commands) fully determine the run, so the screen shows exactly the same events for the same inputs.
  *
- * `createRun` creates the world and schedules the commands. The scheduler (scheduler.ts) then performs one thing at a
- * time: a command, a client's request or a simulator event. After each event, `updateRunAfterEvent` updates what is
- * derived from the run, and the returned view exposes the results. The screen shows the same run, event for event,
- * because `LabSession` uses the same scheduler and merely pauses between steps.
+ * The result's `trace` is empty unless `options.trace` is set.
  */
 export const runLab = (
   lab: Lab,

@@ -58,9 +58,12 @@ export interface RunConstants {
   readonly untilUs: number | null
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
-  /** One detector for each kind of finding that the run looks for. Each may skip events that it does not need. */
+  /** One detector for each kind of finding that the run looks for. */
   readonly detectors: readonly Detector[]
-  /** Whether the two checks that follow every event are on. A search for findings needs neither. */
+  /**
+   * Whether the run checks the lab's goals and the history's linearizability after every event. Callers that read
+   * neither result turn both checks off to save time.
+   */
   readonly tracksGoalsAndLinearizability: boolean
   /** Whether the run keeps the story, the charts and the panels' states, which only the screen needs. */
   readonly collectsDisplayData: boolean
@@ -74,13 +77,14 @@ export interface CommandLogEntry {
    */
   readonly id: string
   /**
-   * The id of the key press that scheduled this command for later, with a delay or a condition; null for any other
-   * command. The commands that a key runs immediately share the key press's entry.
+   * True for a delayed command that a key press scheduled. For example, pressing a key that is bound to
+   * `cut(a|b) heal@500` logs two entries: the key press, which includes the cut, and the heal, for which this is true.
    */
-  readonly parentId: string | null
-  /** Whether the entry has a parent. */
   readonly isScheduledByKeyPress: boolean
+  /** The `id` of the log entry for the key press that scheduled this command. Null unless `isScheduledByKeyPress`. */
+  readonly parentId: string | null
   readonly command: ScheduledCommand
+  /** The command as a script would write it, such as `crash(n1)@500`. */
   readonly text: string
   readonly state: 'waiting' | 'done' | 'skipped'
   /** The reason, if the command was skipped. */
@@ -105,8 +109,12 @@ export interface WaitingCommand {
    */
   readonly isCheckingCondition: boolean
   /**
-   * When the command is due: the moment at which its target existed, or at which its condition first held plus any
-   * delay. Null until that moment comes. Always null for a command with a fixed time or event index.
+   * The time at which to execute a command whose script gives no fixed time. `assignDueTimes` sets this field:
+   * - for `crash(leader)`, to the time at which a leader first exists;
+   * - for a command with a `when(…)` condition, to the time at which the condition first holds, plus the command's
+   *   delay.
+   *
+   * Null until then. Stays null if `command.when` already gives the time or the event index.
    */
   readonly dueUs: number | null
 }
@@ -117,8 +125,14 @@ export interface WaitingCommand {
  */
 export type CommandStep = { readonly id: string } & (
   | { readonly command: Command }
-  /** `verb` is that of the action's command, such as `crash`, for `RunState.lastExecutedUs`. */
-  | { readonly action: SimAction; readonly verb: string }
+  | {
+      readonly action: SimAction
+      /**
+       * The command's verb, such as `crash`. The run records when each verb was last executed, for conditions such as
+       * `did crash`.
+       */
+      readonly verb: string
+    }
 )
 
 /** The state that each panel has accumulated from a run's events, by panel name. */
@@ -144,19 +158,21 @@ export interface RunState {
    */
   commandLog: readonly CommandLogEntry[]
   /**
-   * The commands that have not started yet, in the order of `commandLog`. Those that are due at the same moment are
-   * executed in this order.
+   * The commands that have not started yet, in the order of `commandLog`. Commands that are due at the same moment
+   * start in this order.
    */
   waitingCommands: readonly WaitingCommand[]
-  // The remaining steps of the commands being executed, in order, such as the second crash of `crash(n1,n2)`. These
-  // steps go before anything else that is due.
+  /**
+   * The remaining steps of the commands that have already started, such as the second crash of `crash(n1,n2)`. The
+   * scheduler performs these steps in order, before anything else that is due.
+   */
   commandSteps: readonly CommandStep[]
   // How far each client has got with the requests that the lab's workloads make it send.
   workloadStates: readonly WorkloadState[]
   /**
-   * The time of the latest event, and how many events have happened at exactly that time. The count lets a command run
-   * between simultaneous events, such as after the second event at 500 ms. A command's own event, such as a crash, is
-   * not counted, so that adding a command does not shift the others. Its later consequences are counted.
+   * The time of the latest event, and the number of events so far at exactly that time. The scheduler uses the count to
+   * run a command between simultaneous events, such as after the second event at 500 ms. Only simulator events and
+   * workload requests are counted.
    */
   latestInstant: { readonly us: number; readonly events: number }
   /** How many values have been generated for writes that did not specify one. */
@@ -165,7 +181,11 @@ export interface RunState {
   readonly viewCache: Map<NodeId, NodeView>
   /** One state for each of `constants.detectors`. */
   detectorStates: unknown[]
-  /** For each detector, the time before which it need not see the events that only send messages and set timers. */
+  /**
+   * For each of `constants.detectors`, the time until which the run skips that detector for routine events, in which a
+   * node only sends messages and sets timers. As an optimisation, each detector reports this time itself when routine
+   * events cannot change its result.
+   */
   readonly detectorSkipsUntilUs: number[]
   /**
    * Caches `hasActiveFault`. The cache is cleared by the events that can change the answer: a fault or repair is

@@ -19,8 +19,9 @@ export interface PoolShape {
   /** The label of the vertical line that a worker's bar reaches when its call times out. */
   readonly timeoutLabel: string
   /**
-   * The limit on how many workers may wait for the same service. It is drawn as a line below the first `limit` workers.
-   * `workers` then starts with the largest group that waits for one service, so that this group grows towards the line.
+   * The limit on how many workers may wait for the same service, drawn as a horizontal line below the first `limit`
+   * rows. If this is set, the caller must sort `workers` so that the largest group waiting for one service comes first.
+   * That group then reaches the line exactly when it reaches the limit.
    */
   readonly bulkhead?: { readonly limit: number; readonly label: TintedText } | undefined
   /** The senders of the queued requests, as indexes into `callers`, starting at the front of the queue. */

@@ -31,7 +31,7 @@ export interface BranchRowElement {
   readonly isAbandoned?: boolean | undefined
   /** A remark above the element, with an arrow that points at it, such as `pays Bob`. */
   readonly labelAbove?: TintedText | undefined
-  /** The same, but below the element. */
+  /** A remark below the element, with an arrow that points at the element. */
   readonly labelBelow?: TintedText | undefined
 }
 

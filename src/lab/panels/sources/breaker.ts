@@ -46,7 +46,8 @@ const diagramOf = ({ circuit, threshold, openMs }: BreakerDetails, change: Diagr
 
 /**
  * Creates the data source of a panel that shows a circuit breaker as a state diagram. The breaker guards the calls from
- * `definition.node` to `definition.to`.
+ * `definition.node` to `definition.to`. The panel remembers the breaker's latest change of state, in order to highlight
+ * the matching arrow.
  */
 export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'breaker'>, DiagramStateChange> = (
   definition,
@@ -57,17 +58,24 @@ export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
   const target = requireNode(definition.to, lab.nodes, [...path, 'to'])
   const breakerOf = (run: RunView): BreakerDetails | undefined =>
     run.details(node).breakers?.find(({ targets }) => targets.includes(target))
+  const noBreakerNotice = (run: RunView): Shape => {
+    const text = run.status(node) === 'down' ? `${node} is not running.` : 'There is none, so it blocks no calls.'
+    return { kind: 'text', lines: [[{ text }]] }
+  }
   return {
-    // The breaker changes only in an event of its node, or in an intervention (`act`) such as a crash.
-    observe: (change, { cause }, run) =>
-      cause.type === 'act' || cause.node === node ? latestStateChangeOf(change, breakerOf(run)?.circuit.is) : change,
-    picture: (run, _, change) => {
+    observe: (latestChange, { cause }, run) => {
+      // Skip other nodes' events. Only an event of `node`, or an intervention (`act`) such as a crash, can change the
+      // breaker.
+      if (cause.type !== 'act' && cause.node !== node) return latestChange
+      const breakerState = breakerOf(run)?.circuit.is
+      return latestStateChangeOf(latestChange, breakerState)
+    },
+    picture: (run, _, latestChange) => {
       const [details, clock] = [breakerOf(run), run.world.nodes[node]?.clock]
-      const text = run.status(node) === 'down' ? `${node} is not running.` : 'There is none, so it blocks no calls.'
       return {
         title: `breaker for ${displayNameOf(run.lab, target)}`,
         aside: details && clock && statusOf(details, wallClockUs(clock, run.nowUs)),
-        shapes: [details ? diagramOf(details, change) : { kind: 'text', lines: [[{ text }]] }],
+        shapes: [details ? diagramOf(details, latestChange) : noBreakerNotice(run)],
       }
     },
   }

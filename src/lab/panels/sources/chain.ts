@@ -161,11 +161,7 @@ const paymentStatusLabel = (
   return { text: `wants ${formatCount(requiredConfirmations, 'confirmation')}` }
 }
 
-/**
- * Whether the payment for which a merchant has just delivered goods was made out to that merchant. The protocol is
- * simplified and never checks the payee: every merchant delivers for every confirmed payment. The panel shows only the
- * deliveries that a real shop would make.
- */
+/** Whether the payment for which a merchant has just delivered goods was made out to that merchant. */
 const wasPaidForLatestDelivery = ({ id, blocks, fulfilledPayments }: Peer): boolean =>
   blocks.some(({ payments }) =>
     payments.some(({ op, value: payee }) => op === fulfilledPayments.at(-1) && payee === id),
@@ -188,8 +184,8 @@ const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPa
 }
 
 /**
- * Creates the data source of a panel that shows a blockchain as a tree of blocks, including those mined in secret. Its
- * state remembers at which block each merchant (a shop that accepts coins) delivered the goods, in order to mark it.
+ * Creates the data source of a panel that shows a blockchain as a tree of blocks, including blocks mined in secret. The
+ * panel also marks the block at which each merchant (a shop that accepts coins) delivered the goods.
  */
 export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, DeliveryBlockByMerchant> = (
   definition,
@@ -204,6 +200,8 @@ export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'ch
       const note = effects.find(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.delivers)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
+      // Ignore a delivery for a payment to somebody else. The simplified protocol lets every merchant deliver for every
+      // confirmed payment, which a real shop would not do.
       if (merchant === undefined || !wasPaidForLatestDelivery({ ...merchant, id: note.node })) return deliveries
       return { ...deliveries, [note.node]: merchant.tip }
     },

@@ -59,33 +59,28 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
   message.from === to &&
   REPLY_PURPOSES[message.info.purpose] === info.purpose
 
-/**
- * Whether a message that is being sent or lost is part of this request's trace. Most messages name their request in
- * `info.op`. One that does not, such as an acknowledgement of several requests, belongs if it answers one of the
- * trace's calls. Such a reply may be lost later, when its call already counts as answered, so it is then recognised by
- * its id.
- */
-const belongsTo = ({ op, inFlight, calls }: DistributedTrace, message: MessageRecord): boolean =>
-  message.info.op === undefined
-    ? inFlight.includes(message.id) || calls.some(call => isReplyTo(message, call))
-    : message.info.op === op
+/** Whether a message that is being sent or lost is part of this request's distributed trace. */
+const belongsTo = ({ op, inFlight, calls }: DistributedTrace, message: MessageRecord): boolean => {
+  if (message.info.op !== undefined) return message.info.op === op
+  // Some replies name no request, such as an acknowledgement of several requests at once. Recognise such a reply by its
+  // call when the reply is sent, and by its id in `inFlight` if the reply is lost later.
+  return calls.some(call => isReplyTo(message, call)) || inFlight.includes(message.id)
+}
 
-/**
- * Adds a sent message to a request's trace, as a reply or as a new call. A reply does not name its call, so it is
- * matched with the oldest unanswered call between the same two nodes.
- *
- * A message with the purpose `control` starts a call only if the client sent it. It is then assumed to be a connection
- * handshake.
- */
+/** Adds a sent message to a request's distributed trace, as a reply or as a new call. Other messages are ignored. */
 const withSentMessage = (trace: DistributedTrace, message: MessageRecord, maxCalls: number): DistributedTrace => {
   const { calls } = trace
   const { purpose } = message.info
   const serving = calls.filter(
     call => call.message.to === message.from && call.requestArrivedUs !== undefined && !call.reply,
   )
+  // Match a reply with the oldest unanswered call between the same two nodes, because a reply does not name its call.
   const answered = calls.find(call => isReplyTo(message, call))
   if (answered) return { ...trace, calls: calls.with(calls.indexOf(answered), { ...answered, reply: message }) }
-  if (!(purpose in REPLY_PURPOSES) || (purpose === 'control' && message.from !== trace.client)) return trace
+  // Count a `control` message as a call only if the client sent it. The panel draws such a call as the handshake that
+  // opens the client's connection.
+  const startsCall = purpose === 'control' ? message.from === trace.client : purpose in REPLY_PURPOSES
+  if (!startsCall) return trace
   if (calls.length < maxCalls) return { ...trace, calls: [...calls, { message, parent: serving.at(-1)?.message.id }] }
   return {
     ...trace,
@@ -94,6 +89,7 @@ const withSentMessage = (trace: DistributedTrace, message: MessageRecord, maxCal
   }
 }
 
+/** Removes a message that has arrived or been lost from `inFlight`, and records the time in the message's call. */
 const withArrivalOrLoss = (
   trace: DistributedTrace,
   { id }: MessageRecord,
@@ -115,7 +111,11 @@ export const networkWaitSoFarUs = (
   nowUs: number,
 ): number => networkUs + (inFlight.length > 0 && !isDone ? nowUs - updatedUs : 0)
 
-/** Returns a request's distributed trace after an event of the run, or `before` itself if the event is unrelated. */
+/**
+ * Updates a request's distributed trace with the messages that one simulator event sends, delivers or loses. Returns
+ * `before` itself if the event is unrelated to the request. The first `maxCalls` calls are recorded in full, and later
+ * calls are only counted.
+ */
 export const distributedTraceAfterEvent = (
   before: DistributedTrace,
   { cause, effects, atUs, index: eventIndex }: TraceEvent,
@@ -144,6 +144,7 @@ export const distributedTraceAfterEvent = (
   return {
     ...trace,
     inFlight: trace.inFlight.concat([...newlyInFlight]),
+    // Use `before`, because the wait since the last update depends on what was in flight before this event.
     networkUs: networkWaitSoFarUs(before, atUs),
     updatedUs: atUs,
   }

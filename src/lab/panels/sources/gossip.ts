@@ -42,7 +42,7 @@ const INITIAL_PROGRESS: GossipProgress = { informed: [], origins: [], messages: 
  * Once the diagram has this many messages in total, it records only those that bring the update to a new node. This
  * keeps the diagram short.
  */
-const MESSAGE_SOFT_LIMIT = 9
+const MESSAGES_IN_FULL_DIAGRAM = 9
 const ROUND_HEADING = 'round '
 const LEGEND: readonly TintedText[] = [
   { text: '┃ knows  ', tint: 'blue' },
@@ -93,6 +93,12 @@ const arrowLine = (lanes: readonly Lane[], message: GossipMessage, isFirstOfRoun
   ]
 }
 
+const describeMessage = (
+  { from, to, round, informsReceiver, informed }: GossipMessage,
+  displayName: (node: NodeId) => string,
+): string =>
+  `Round ${round}: ${displayName(from)} tells ${displayName(to)}, ${informsReceiver ? `so ${informed.length} know` : 'who knew already'}.`
+
 /**
  * Creates the data source of a panel that shows an update spreading by gossip, as arrows between the nodes. The lab
  * file's `knows` is the condition under which a node has the update, with `*` standing for the node.
@@ -109,8 +115,6 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
     ]),
   )
   const displayName = (node: NodeId): string => lookup(lab.displayNames, node) ?? node
-  const describeMessage = ({ from, to, round, informsReceiver, informed }: GossipMessage): string =>
-    `Round ${round}: ${displayName(from)} tells ${displayName(to)}, ${informsReceiver ? `so ${informed.length} know` : 'who knew already'}.`
   return {
     observe: (before, { cause }, run) => {
       const isOutsideIntervention = cause.type === 'act'
@@ -119,13 +123,17 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
       const progress = before ?? INITIAL_PROGRESS
       const condition = knowsByNode.get(node)
       if (condition === undefined || !conditionHolds(condition, run)) return before
-      const informsReceiver = !progress.informed.includes(node)
-      if (!informsReceiver && progress.messages.length >= MESSAGE_SOFT_LIMIT) return before
-      const informed = informsReceiver ? [...progress.informed, node] : progress.informed
-      if (cause.type !== 'deliver' || !progress.informed.includes(cause.message.from))
-        return informsReceiver ? { ...progress, informed, origins: [...progress.origins, node] } : before
+      // `node` has the update now. Record how the update reached `node`, or that `node` was told again.
+      const hasJustLearnt = !progress.informed.includes(node)
+      const isDiagramFull = progress.messages.length >= MESSAGES_IN_FULL_DIAGRAM
+      if (isDiagramFull && !hasJustLearnt) return before
+      const informed = hasJustLearnt ? [...progress.informed, node] : progress.informed
+      const isGossip = cause.type === 'deliver' && progress.informed.includes(cause.message.from)
+      // A node that learns the update without gossip, for example from a client, is an origin of the update.
+      if (!isGossip) return hasJustLearnt ? { ...progress, informed, origins: [...progress.origins, node] } : before
       const { from } = cause.message
-      const message = { from, to: node, round: roundOf(from, progress.messages), informsReceiver, informed }
+      const round = roundOf(from, progress.messages)
+      const message = { from, to: node, round, informsReceiver: hasJustLearnt, informed }
       return { ...progress, informed, messages: [...progress.messages, message] }
     },
     picture: (run, { colourOf }, { origins, messages } = INITIAL_PROGRESS) => {
@@ -149,7 +157,7 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
       ]
       const alt = [
         `Knows at the start: ${origins.map(displayName).join(', ') || 'nobody'}.`,
-        ...messages.map(describeMessage),
+        ...messages.map(message => describeMessage(message, displayName)),
       ].join(' ')
       return { title, shapes: [{ kind: 'text', lines, alt }] }
     },

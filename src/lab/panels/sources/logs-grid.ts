@@ -192,6 +192,15 @@ const headOf = ({ logs }: RaftLogsPanelData, { node, role, term, isCutOff, tint 
   detail: isCutOff ? { text: `term ${term}, cut off`, tint: 'bad' } : { text: `term ${term}`, tint: 'dim' },
 })
 
+/** The width to reserve for the row headings, so that the columns do not shift when a server is cut off. */
+const ROW_HEADING_WIDTH = 'term 1, cut off'.length
+
+/** Returns a frame that shows only a caption below the grid: the frame encloses no columns, so no box is drawn. */
+const captionBelowGrid = (caption: LogCaption | undefined): GridShape['frame'] => ({
+  columnIndexes: [],
+  label: caption ?? { text: '' },
+})
+
 /**
  * Builds a grid of Raft logs aligned by index, with a colour for each term. Its caption explains the first of these
  * that applies: an overwritten committed entry, a refused vote, a conflicting entry, or the progress of replication.
@@ -210,16 +219,16 @@ export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
   return {
     kind: 'grid',
     corner: 'entry',
-    headWidth: 'term 1, cut off'.length,
+    headWidth: ROW_HEADING_WIDTH,
     columns: indexes.map(index => ({ text: String(index), tint: index === caption?.index ? 'highlight' : undefined })),
     rows: logs.map(log => ({ head: headOf(data, log), cells: indexes.map(index => cellOf(data, log, index)) })),
-    // A grid has no field for a caption. A frame around no columns draws only its label, below the grid.
-    frame: { columnIndexes: [], label: caption ?? { text: '' } },
+    frame: captionBelowGrid(caption),
     divider: {
       after: Math.min(lastCommitted(commits) - firstShownIndex, indexes.length - 1),
       label: { text: '← committed ', tint: 'ok' },
     },
-    // The columns scroll to keep `focus` in view. `earlier` and `later` count the log indexes that have no column.
+    // Make the columns scroll if they do not all fit, and keep the entry at `focusIndex` in view. `earlier` and `later`
+    // count the log entries that are left out on each side.
     sequence: {
       focus: focusIndex - firstShownIndex,
       earlier: firstShownIndex - 1,

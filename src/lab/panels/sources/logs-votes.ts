@@ -30,11 +30,10 @@ interface Vote {
 const MAX_ENTRIES = 3
 const NO_VOTE: Shape = { kind: 'text', lines: [[{ text: 'Nobody has voted yet.' }]] }
 
-/**
- * The end of a node's log as it was when the vote was cast. Entries of the node's current term are left out, because a
- * candidate that wins with this vote has already appended its no-op by the time the event is observed.
- */
+/** Returns the last few entries that a candidate's or a voter's log had during the election for the current term. */
 const tailOf = (node: NodeId, { term, firstIndex, entries }: ReplicatedLogDetails): Tail => {
+  // Leave out the entries of the current term, such as the new leader's no-op. Only the election's winner creates such
+  // entries, so they did not exist during the election.
   const length = entries.findLastIndex(entry => entry.term < term) + 1
   return { node, lastIndex: firstIndex + length - 1, entries: entries.slice(Math.max(0, length - MAX_ENTRIES), length) }
 }

@@ -14,16 +14,15 @@ import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 import { formatStoredValue } from '../value-text.ts'
 import { type ObservedQuorumOperation, quorumOperationsAfterEvent, unreachableReason } from './quorum-operations.ts'
 
-/**
- * The inputs for drawing the quorum panel: the latest write of one key and the reads after it. An undefined write or
- * read has not been requested yet, and gets a placeholder column headed "next write" or "next read".
- */
+/** The inputs for drawing the quorum panel, which shows the latest write of one key and the reads after that write. */
 interface QuorumContext extends PanelPageContext {
   readonly run: RunView
   readonly key: string
   /** Whether values are shown with a version number, as in `v2`. */
   readonly hasVersions: boolean
+  /** Undefined if there is no write to show yet. The panel then draws a placeholder column headed "next write". */
   readonly write: ObservedQuorumOperation | undefined
+  /** `[undefined]` if there is no read to show yet. The panel then draws a placeholder column headed "next read". */
   readonly reads: readonly (ObservedQuorumOperation | undefined)[]
 }
 

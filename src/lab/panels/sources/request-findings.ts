@@ -32,18 +32,19 @@ export interface FindingToMark {
 const MAX_OCCURRENCES = 100
 
 /**
- * The findings to mark in the requests panel, in the order of `REQUEST_FINDING_LABELS`.
- *
- * `labels` holds the lab file's own labels, which also choose the kinds of finding. A kind is marked unless its label
- * is the empty string. `causal` is expensive to check, so it is marked only if the lab file gives it a label.
+ * Returns the findings to mark in the requests panel, in the order of `REQUEST_FINDING_LABELS`. `labels` holds the lab
+ * file's replacements for the default labels.
  */
 export const findingsForRequestsPanel = (
   run: RunView,
   labels: { readonly [name in RequestFindingName]?: string | undefined },
 ): readonly FindingToMark[] =>
   (Object.keys(REQUEST_FINDING_LABELS) as RequestFindingName[]).flatMap((name): readonly FindingToMark[] => {
-    if (labels[name] === '') return []
+    const isHiddenByLab = labels[name] === ''
+    if (isHiddenByLab) return []
     if (name === 'causal') {
+      // Check causal consistency only if the lab file asks for it by giving `causal` a label, because the check is
+      // expensive.
       const verdict = labels.causal === undefined ? undefined : run.verdict(name)
       if (verdict?.answer !== 'violated') return []
       // `clash` lists the conflicting operations, starting with the one to blame.

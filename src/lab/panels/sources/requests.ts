@@ -96,7 +96,7 @@ const pointsOf = (run: RunView): ReadonlyMap<Operation, number> => {
   )
 }
 
-const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[] => {
+const actualOrderShapes = (all: History, context: RequestsContext): readonly Shape[] => {
   const {
     run,
     definition: { labels = {}, scale, explain },
@@ -214,9 +214,9 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
  * Returns a `PanelPicture.aside` such as `old value: A`, which explains a read of a value written before the requests
  * that the panel shows (`ops`). Without it, the learner might see only a write of B, and wonder where A came from.
  *
- * Returns undefined if there is no such read, or if the text does not fit beside `title`.
+ * Returns undefined if there is no such read, or if the text is longer than `maxLength`.
  */
-const oldValueRemark = (ops: History, title: string, run: RunView): string | undefined => {
+const explainOldValue = (ops: History, run: RunView, maxLength: number): string | undefined => {
   const writes = ops.filter(op => !isRead(op))
   const old = ops.find(
     op =>
@@ -230,7 +230,7 @@ const oldValueRemark = (ops: History, title: string, run: RunView): string | und
     old &&
     run.history.some(op => op.kind === 'write' && valueIn(op) === valueIn(old) && op.invokedUs < ops[0]!.invokedUs)
   const text = isFromSetup ? fillTemplate('old value: {value}', old, run) : undefined
-  return text !== undefined && title.length + text.length <= HEADING_TEXT_COLUMNS ? text : undefined
+  return text !== undefined && text.length <= maxLength ? text : undefined
 }
 
 /** Throws LabError if `ids` is empty or names one of the lab's nodes that is not a client. */
@@ -240,8 +240,10 @@ export const requireClients = (ids: readonly string[], { nodes }: Pick<Lab, 'nod
 }
 
 /**
- * Creates the data source of a panel that shows requests as bars, with a row for each client. The axis shows only their
- * order, unless the lab file sets `scale: time`.
+ * Creates the data source of a panel that shows requests as bars, with a row for each client. In the lab file:
+ * - `scale: time` draws the bars to scale. By default the axis shows only the order in which requests began and ended.
+ * - `setup: true` includes the requests that ended before the lesson page opened.
+ * - `explain: sequential` adds a second diagram, which shows whether the requests are sequentially consistent.
  */
 export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const { title = 'requests', setup: showsSetupRequests } = definition
@@ -262,11 +264,12 @@ export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (def
       const ops = run.history.filter(
         op => chosen.includes(op.client) && (showsSetupRequests || endUs(op, run) >= pageContext.setupEndUs),
       )
+      const columnsBesideTitle = HEADING_TEXT_COLUMNS - title.length
       return {
         title,
-        aside: run.history.length === 0 ? 'no requests yet' : oldValueRemark(ops, title, run),
+        aside: run.history.length === 0 ? 'no requests yet' : explainOldValue(ops, run, columnsBesideTitle),
         shapes: [
-          ...realTimeShapes(ops, context),
+          ...actualOrderShapes(ops, context),
           ...(definition.explain === 'sequential' ? sequentialOrderShapes(ops, context) : []),
         ],
       }

@@ -60,8 +60,8 @@ const MAX_SERIES_ENTRIES = 300
  */
 const MIN_BAR_US = 10
 /**
- * The axis grows with the clock, but stops at about this multiple of the time up to the latest change in the diagram. A
- * long idle time would otherwise squeeze the bars to the left.
+ * Limits how far the time axis follows the clock while nothing in the diagram changes. For example, if the last change
+ * was at 2 s, the axis stops growing at 1.5 × 2 s = 3 s. Otherwise a long idle time would squeeze the bars to the left.
  */
 const MAX_AXIS_STRETCH = 1.5
 const BLANK: TintedText = { text: '' }
@@ -180,11 +180,13 @@ const axisOf = (definition: Definition, allSeries: SeriesByRecorder, startUs: nu
 }
 
 /**
- * Creates the data source of a panel that draws bars along a time axis, like a Gantt chart.
+ * Creates the data source of a panel that draws bars along a time axis, like a Gantt chart. The lab file defines:
+ * - each row's `bar`, a label that changes during the run, such as a server's role. Each new value starts a new bar.
+ * - each row's `marks`, which are symbols for single events.
+ * - `rules`, which are vertical lines across all rows.
  *
- * Each row has a text that is computed from the run, and every change of that text starts a new bar. A row can also
- * have marks, which are symbols for single events. Vertical lines (`rules` in the lab file) cross all rows, each at a
- * fixed time or at the moment when its condition first holds.
+ * Each of these has a `Recorder`, a function that collects its history from the run's events. The panel's state maps
+ * each recorder to the history collected so far.
  */
 export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesByRecorder> = (
   definition,

@@ -45,8 +45,9 @@ const MIN_PHASE_FRACTION = 0.03
 /** The axis is longer than the longest request by this factor, which leaves a margin to the right of the last bar. */
 const AXIS_MARGIN = 1.05
 /**
- * The axis can skip from the last call that is drawn to the end of the request, with a break (`//`). It does so only if
- * the full axis would be more than this many times as long. The value is a rough choice.
+ * Decides when the time axis gets a break (`//`). The panel draws only a request's first few calls, so the request may
+ * go on long after the last bar. The axis skips that remaining time if the whole request takes more than this many
+ * times as long as the drawn calls. The value is a rough choice.
  */
 const AXIS_BREAK_RATIO = 1.5
 
@@ -91,11 +92,10 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
 }
 
 /**
- * The duration of a call that the client seems to repeat. The first two completed calls serve as the sample, and the
- * result is undefined unless they are equally long. The axis is scaled to this duration (`TimeAxis.unitUs`), so that
- * rounding does not give equal calls bars of different widths.
+ * Returns the duration of the client's first two completed calls if both took equally long, or else undefined. The axis
+ * makes this duration a whole number of screen columns, so that equally long calls get equally wide bars.
  */
-const repeatedCallDurationUs = ({ calls }: TracedRequest): number | undefined => {
+const commonCallDurationUs = ({ calls }: TracedRequest): number | undefined => {
   const [first, second] = calls.flatMap(({ parent, isLost, endedUs, message }) =>
     parent === undefined && !isLost && endedUs !== undefined ? [endedUs - message.sentUs] : [],
   )
@@ -190,13 +190,14 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * How much of a request's duration the axis must show before it may skip ahead with a break (`//`). Normally that is
- * all of it. But of a long sequence of calls, the panel draws only the first few. The time after those may be skipped,
- * because their bars would otherwise be tiny.
+ * Returns how much of a request's duration the axis must draw to scale. Normally that is the whole request. If the
+ * request makes 50 calls in sequence and only the first 10 are drawn, it is just the time of those 10, because their
+ * bars would otherwise be tiny.
  */
 const durationBeforeBreakUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const drawnCallsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
-  const hasOmittedSequentialCalls = omittedCallCount > 0 && calls.at(-1)?.message.sentUs !== calls[0]?.message.sentUs
+  const wereSentAtOnce = calls.at(-1)?.message.sentUs === calls[0]?.message.sentUs
+  const hasOmittedSequentialCalls = omittedCallCount > 0 && !wereSentAtOnce
   return hasOmittedSequentialCalls ? drawnCallsUs : Math.max(drawnCallsUs, endUs - invokedUs)
 }
 
@@ -208,7 +209,7 @@ const durationBeforeBreakUs = ({ operation: { invokedUs }, calls, omittedCallCou
 const axisOf = (requests: readonly TracedRequest[], limitUs: number, minAxisUs: number): TimeAxis => {
   const beforeBreakUs = Math.max(limitUs, ...requests.map(durationBeforeBreakUs))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
-  const unitUs = requests.map(repeatedCallDurationUs).find(Boolean)
+  const unitUs = requests.map(commonCallDurationUs).find(Boolean)
   if (totalUs > Math.max(minAxisUs, AXIS_BREAK_RATIO * beforeBreakUs))
     return { kind: 'time', fromUs: 0, toUs: beforeBreakUs, unitUs, endAfterBreakUs: totalUs }
   return { ...roundedUpTimeAxis(0, Math.max(minAxisUs, AXIS_MARGIN * Math.max(beforeBreakUs, totalUs))), unitUs }
