@@ -1,7 +1,7 @@
 import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
 import { casInput, isCasMismatch, mutexOperationOf } from './model.ts'
-import { transactionAccessesOf } from './transaction.ts'
+import { type TransactionAccess, transactionAccessesOf } from './transaction.ts'
 
 /** How an explanation formats a time. A history file without timestamps uses line or record numbers as times. */
 export interface TimeFormat {
@@ -62,6 +62,11 @@ export const formatNodeId = (id: string): string => {
   return /\d/.test(safe) ? safe : safe.charAt(0).toUpperCase() + safe.slice(1)
 }
 
+const describeAccess = ({ f, key, value, adds }: TransactionAccess): string =>
+  adds === undefined
+    ? `${f === 'w' ? 'write' : 'read'} ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(value)}`
+    : `add ${adds} to ${sanitizeAndElideMiddle(key)}`
+
 /** What an operation did, as the rest of a sentence that starts with the client: `read 1`, `wrote 2`. */
 export const describeOperation = (op: Operation): string => {
   const isIndeterminate = op.outcome === 'unknown'
@@ -88,10 +93,7 @@ export const describeOperation = (op: Operation): string => {
     }
     case 'txn':
       return `${isIndeterminate ? 'asked for' : 'committed'} a transaction (${transactionAccessesOf(op)
-        .map(
-          ({ f, key, value }) =>
-            `${f === 'w' ? 'write' : 'read'} ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(value)}`,
-        )
+        .map(describeAccess)
         .join(', ')})`
   }
 }
