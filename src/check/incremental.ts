@@ -300,7 +300,10 @@ export const verdictOfIncrementalCheck = (
   const answer = linearizabilitySoFar(state)
   if (answer === 'holds') return { answer, consistency, steps }
   if (answer === 'unknown') {
-    return { answer, consistency, steps, why: 'too many operations were open at once to follow every possibility' }
+    const why = history.some(op => op.kind === 'txn')
+      ? 'a transaction can span several keys, and this check follows each key separately'
+      : 'too many operations were open at once to follow every possibility'
+    return { answer, consistency, steps, why }
   }
   const [key = '', check] = [...state.checksByKey].find(([, candidate]) => candidate.answer === 'violated') ?? []
   const cached = check === undefined ? undefined : verdictCache.get(check)

@@ -169,3 +169,9 @@ test('a call that its own busy client takes up later is no second call', () => {
     live,
   )
 })
+
+test('a check that gives up on a transaction says so', () => {
+  const history = [op('a', 'txn', [{ f: 'w', key: 'x', value: 1 }], [0, 10])]
+  const verdict = verdictOfIncrementalCheck(follow(history, objectModels.register), history, objectModels.register)
+  expect(verdict).toMatchObject({ answer: 'unknown', why: expect.stringContaining('transaction') })
+})
