@@ -10,6 +10,7 @@ import {
   currentExerciseTips,
   type ExerciseState,
   hasPassedExercise,
+  isUnedited,
   showsFullWidthText,
   startReplay,
 } from './exercise-state.ts'
@@ -114,9 +115,9 @@ const onReplayKey = (
  * If false, escape leaves the exercise.
  */
 export const exerciseHandlesEscape = (state: ExerciseState): boolean => {
-  // With the starter code, the instructions are the first screen that the learner sees, so escape should leave the
-  // exercise from there.
-  const showsOpeningInstructions = state.mode === 'task' && state.attempt.isStarter
+  // Let escape leave the exercise from the instructions until the learner edits the file, because the instructions are
+  // then the exercise's first screen.
+  const showsOpeningInstructions = state.mode === 'task' && isUnedited(state)
   return showsFullWidthText(state) && !showsOpeningInstructions
 }
 

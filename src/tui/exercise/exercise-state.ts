@@ -65,7 +65,7 @@ export const initialExerciseState = (judgingSetup: JudgingSetup, inheritsPreviou
 })
 
 /** Whether the learner has yet to edit the file for this exercise. */
-const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean => {
+export const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean => {
   const isUnchangedSinceOpening = attempt.version === 1
   return attempt.isStarter || (inheritsPreviousFile && isUnchangedSinceOpening)
 }

@@ -126,3 +126,12 @@ it('the longest recording plays to its end in 20 seconds, and space plays it aga
   expect(trial.press('left up').screen.state.playback).toMatchObject({ step: 2, playing: false })
   expect(trial.press('right down space').screen.state.playback).toMatchObject({ step: 0, playing: true })
 })
+
+it('escape leaves the opening instructions of an exercise that inherits its file', () => {
+  const trial = new Trial(course)
+  const judgingSetup = { exercise: { ...exercise, continues: 'earlier' }, file: source.file, seed: 1, runs: 40 }
+  const attempt = { version: 1, text: source.text, isStarter: false, verdict: failed }
+  trial.send({ type: 'exercise-opened', judgingSetup }).send({ type: 'judging-progress', judgingSetup, attempt })
+  expect(trial.screen.state.mode).toBe('task')
+  expect(trial.press('escape').screen.kind).not.toBe('exercise')
+})
