@@ -1,8 +1,9 @@
-import { realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import { requireRegularFileWithinSize, systemErrorCode } from '../files/read-file.ts'
 
 /**
- * Creates a file and fsyncs its contents, though not its folder. If the write fails, the partial file is removed.
+ * Creates a file and fsyncs its contents and its folder. If the write fails, the partial file is removed.
  *
  * By default, throws EEXIST if `path` already exists. With `mayReplace`, an existing regular file is replaced
  * atomically, by renaming a temporary file over it. Throws if `path` is anything else, such as a folder or a device.
@@ -16,6 +17,17 @@ export const writeFileDurably = async (path: string, text: string, mayReplace = 
   } catch (error) {
     if (systemErrorCode(error) !== 'EEXIST') await rm(newFile, { force: true })
     throw error
+  }
+  await trySyncFolder(dirname(target))
+}
+
+/** Fsyncs a folder where possible, so that the directory entry of a new file survives a power cut. */
+const trySyncFolder = async (path: string): Promise<void> => {
+  try {
+    const folder = await open(path, 'r')
+    await folder.sync().finally(() => folder.close())
+  } catch {
+    // Ignore the failure, because the file is already written. Windows and some file systems cannot fsync a folder.
   }
 }
 
