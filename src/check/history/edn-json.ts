@@ -1,9 +1,22 @@
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { EDN_NIL, type Edn, EdnReader, parseEdnAtom } from './edn.ts'
 
+/**
+ * Parses an arbitrary-precision decimal, so that `1.5M` and `1.50M` both become 1.5. A decimal stays text if a double
+ * would print different digits, because rounding could make two different values equal.
+ */
+const parseBigDecimal = (text: string): Json => {
+  const digits = text
+    .replace(/^\+/, '')
+    .replace(/(?<!0)0*M$/, '')
+    .replace(/\.$/, '')
+  if (!digits.includes('.')) return parseNumber(digits)
+  return String(Number(digits)) === digits ? Number(digits) : `${digits}M`
+}
+
 const parseNumber = (text: string): Json => {
-  // Strip Clojure's arbitrary-precision suffix (N or M) from a whole number, so that `1N` and `1M` both become 1. A
-  // fraction such as `1.5M` keeps its suffix, and is returned as text.
+  if (/^[+-]?\d+\.\d*M$/.test(text)) return parseBigDecimal(text)
+  // Strip Clojure's arbitrary-precision suffix (N or M) from a whole number, so that `1N` and `1M` both become 1.
   const bare = /^[+-]?\d+[NM]$/.test(text) ? text.slice(0, -1) : text
   const value = Number(bare)
   // An integer that a double may not hold exactly is kept as text, and so is anything that is not a finite JavaScript

@@ -181,3 +181,21 @@ describe('a mutex', () => {
     expect(check(edn(map('0 invoke write 1')), { model: 'mutex' })).toMatchObject({ exit: 2, line: 1 })
   })
 })
+
+test.each([
+  ['1.5M', '1.50M', 0],
+  ['1M', '1.0M', 0],
+  ['10M', '10.00M', 0],
+  ['1.5M', '1.5', 0],
+  ['0.10000000000000000001M', '0.100000000000000000010M', 0],
+  ['0.10000000000000000001M', '0.1M', 1],
+  ['1.5M', '1.05M', 1],
+])('decimals are compared by value: a write of %s and a read of %s exit with %i', (written, read, exit) => {
+  const text = edn(
+    `:process 0, :type :invoke, :f :write, :value ${written}`,
+    `:process 0, :type :ok, :f :write, :value ${written}`,
+    ':process 1, :type :invoke, :f :read, :value nil',
+    `:process 1, :type :ok, :f :read, :value ${read}`,
+  )
+  expect(check(text).exit).toBe(exit)
+})
