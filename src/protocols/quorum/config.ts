@@ -38,7 +38,7 @@ export const quorumOptions = defineOptions({
     doc: 'Of two concurrent writes, the one with the later timestamp is kept (last write wins), or both are. With union, readers of two lists get one list with the elements of both.',
   }),
   rejoin: enumOption(['at-once', 'copy-first'], {
-    doc: 'A node that comes back with an empty disk answers reads at once, or first copies what all others hold.',
+    doc: 'A node that comes back with an empty disk answers reads at once, or first copies what all others have stored. The copy can miss a write in progress whose coordinator is not a replica of the key.',
   }),
   minorityAnswer: enumOption(['silent', 'error'], {
     doc: 'What a client gets when too few replicas can be reached: nothing, or a refusal.',

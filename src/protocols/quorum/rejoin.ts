@@ -13,6 +13,10 @@ import type { QuorumOutbox, QuorumState } from './state.ts'
 //
 // The recovery stalls while any other node is unreachable or is itself recovering. If two nodes lose their disks at
 // once, they wait for each other for ever.
+//
+// The recovery can miss a write in progress whose coordinator is not a replica of the key, because a coordinator's
+// pending writes are not copied. The coordinator still counts the acknowledgement from the lost disk, so the write can
+// succeed with fewer than W copies.
 
 const STATE_TRANSFER_RETRY_MS = 200
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { nodeId } from '../../../src/kernel/ids.ts'
 import { quorumStore } from '../../../src/protocols/quorum/quorum.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
@@ -67,6 +68,27 @@ describe('a node without its disk', () => {
     world.crash('n2').cut(['n1'], ['n2', 'n3']).restart('n2', 'lost').run(300)
     const read = world.ask('bob', 'read', 'x')
     expect(world.run(700).result(read)).toBe('unknown')
+  })
+
+  test('misses a write in progress whose coordinator is no replica, which then succeeds with one copy', () => {
+    const servers = ['n1', 'n2', 'n3', 'n4']
+    const holders = (world: Laboratory): string[] => servers.filter(node => world.value(node, 'x') === 1)
+    const probe = lab({}, { servers })
+    probe.ask('alice', 'write', 'x', 1)
+    const replicas = holders(probe.run(50))
+    const [wiped = '', slow = '', apart = ''] = replicas
+    const coordinator = servers.find(node => !replicas.includes(node)) ?? ''
+    const world = lab(
+      { rejoin: 'copy-first', replicaTimeoutMs: 400 },
+      { servers, at: { alice: coordinator, bob: 'n2' } },
+    )
+    world.cut([coordinator], [apart])
+    world.act({ act: 'link', links: [[nodeId(coordinator), nodeId(slow)]], set: { latencyMs: 200 } })
+    const write = world.ask('alice', 'write', 'x', 1)
+    world.run(30).crash(wiped).restart(wiped, 'lost').run(300)
+    expect(world.result(write)).toBe('ok')
+    expect(copies(world, wiped)).toBeUndefined()
+    expect(holders(world)).toEqual([slow])
   })
 
   test('takes writes meanwhile, and keeps them', () => {
