@@ -27,7 +27,10 @@ export type TelemetryEntry = {
   | { readonly kind: 'note'; readonly text: string; readonly peer: string }
 )
 
-/** The times of a log entry that `node` writes at `us`. */
+/**
+ * Converts the simulation time `us` into a log entry's two timestamps: the true time (`atMs`), and the time on `node`'s
+ * own clock, which may be wrong (`clockMs`).
+ */
 const timesOf = (world: World, node: NodeId, us: number): Pick<TelemetryEntry, 'atMs' | 'clockMs'> => {
   const clock = world.nodes[node]?.clock
   return { atMs: us / 1000, clockMs: (clock === undefined ? us : wallClockUs(clock, us)) / 1000 }

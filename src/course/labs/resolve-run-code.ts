@@ -11,9 +11,12 @@ import { findFirstReleaseLab, validateLegacyRunCode } from '../migrations/run-co
 import { loadLabByNameOrPath } from './lab-by-name-or-path.ts'
 
 /**
- * The lab in which to play a run code. This is the current lab of that name if its hash matches the code, or else a
- * matching legacy lab that ships with netsplit. If neither matches, the current lab is used anyway, and may play the
- * run differently.
+ * Chooses the lab in which to replay a run code. In order of preference:
+ * 1. The current lab that the code names, if the lab's hash matches the code.
+ * 2. A matching lab from `course.firstReleaseLabs()`.
+ * 3. The current lab despite its different hash, although the run may then go differently.
+ *
+ * Throws ContentError if none of these labs can be loaded.
  */
 const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> => {
   const current = await loadLabByNameOrPath(course, code.lab).catch((error: unknown) => {

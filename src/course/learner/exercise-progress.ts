@@ -5,8 +5,8 @@ export interface ExerciseProgress {
   /** Stays true after a pass, whatever the learner saves later. */
   readonly passed: boolean
   /**
-   * The id of the last rule that an attempt broke, or `CODE_ERROR_PSEUDO_RULE` if the code threw or did not compile.
-   * Null if no attempt has failed. It describes the latest failure, so it stays set even once `passed` is true.
+   * The id of the rule that stopped the most recent failed attempt, or null if no attempt has ever failed. If that
+   * attempt threw or did not compile, the id is `CODE_ERROR_PSEUDO_RULE`.
    */
   readonly stoppedBy: string | null
 }

@@ -44,7 +44,10 @@ export type NewProgressEvent =
       readonly kind: 'observed'
       readonly lesson: string
       readonly prediction: string
-      /** Unused. Released versions ignore an event that lacks this field, so it is filled with a copy of `truth`. */
+      /**
+       * Kept only for backward compatibility: an older netsplit may read the same journal, and would skip an event
+       * without this field. New events fill it with the same option id as `truth`.
+       */
       readonly option: string
       /** The id of the option that really came true. Absent if the run does not decide between the options. */
       readonly truth?: string

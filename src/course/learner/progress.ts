@@ -11,25 +11,28 @@ import { isSupportedProgressEvent, type JournalRecord, type ProgressEvent } from
  */
 export type LessonStatus = 'new' | 'started' | 'finished'
 
-/**
- * What the learner predicted for one run, and how it turned out. `firstChoice`, `option` and `truth` are ids of the
- * prediction's options. The last two are named after the stored events' fields from which they come.
- */
+/** The learner's answer to a prediction (a multiple-choice question about how a run will go), and the outcome. */
 export interface PredictionProgress {
-  /** Only this choice is scored, because a later one may be made after seeing the run. */
+  /**
+   * The id of the option that the learner chose first. Only the first choice is scored, because the learner may choose
+   * again after seeing the run.
+   */
   readonly firstChoice: string
-  /** The option that the learner chose most recently. */
+  /** The id of the option that the learner chose most recently. */
   readonly option: string
   /**
    * The latest round of a workshop's voting in which the learner voted: 1 before the discussion with a neighbour, 2
    * after it.
    */
   readonly lastVoteRound?: number
-  /** The certainty saved with `firstChoice`. It is usually a filler, because the tutor does not ask for one. */
+  /**
+   * How sure the learner was of `firstChoice`. Only early releases of netsplit asked this question. The tutor now
+   * always saves `CERTAINTY_FAIRLY_SURE`.
+   */
   readonly certainty: Certainty
   /** When the first choice was made, as an ISO 8601 time. */
   readonly at: string
-  /** The option that the run proved right; null while that is unknown. */
+  /** The id of the option that the run proved right; null while the outcome is unknown. */
   readonly truth: string | null
 }
 
@@ -54,7 +57,7 @@ export interface LessonProgress {
    * selected pages, in a short workshop or on a route, does not change it.
    */
   readonly page: string | null
-  /** Like `page`, but for the lesson's excerpt: the few pages of it that a short workshop shows. */
+  /** The id of the page at which to resume the shortened lesson in a short workshop; null if none was opened. */
   readonly excerptPage: string | null
   /** Page ids, in the order in which the pages were first read. */
   readonly pagesRead: readonly string[]
@@ -71,9 +74,8 @@ export interface LessonProgress {
    */
   readonly tipsOpened: ReadonlyMap<string, number>
   /**
-   * The solved incidents, by id, each with the shareable summary of its first solution. Incidents belong to no lesson,
-   * but their events need a lesson id and use the made-up id `incidents`. Only the `LessonProgress` with that id has
-   * entries here.
+   * The shareable summary of each solved incident, by incident id. The journal files incidents as if they were a lesson
+   * with the id `incidents`, so this map is empty for real lessons.
    */
   readonly incidents: ReadonlyMap<string, string>
   /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
@@ -171,20 +173,23 @@ export const toSortedProgressEvents = (events: readonly JournalRecord[], nowMs?:
 }
 
 /**
- * Computes a learner's progress by applying the events in order of time. Pass `nowMs` whenever the events come from a
- * file, because the clock that dated them may have been wrong.
+ * Computes a learner's progress by applying the events in order of time.
+ *
+ * If `nowMs` is given, events dated in the future are first moved back to a plausible time. Pass `nowMs` for events
+ * read from a file, because the computer that wrote the file may have had a wrong clock.
  */
 export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): Progress => {
-  const supported = toSortedProgressEvents(events, nowMs)
+  const sortedEvents = toSortedProgressEvents(events, nowMs)
   const lessons = new Map<string, MutableLessonProgress>()
   let position: Progress['position'] = null
-  for (const event of supported) {
+  for (const event of sortedEvents) {
     if (event.kind === 'exercise-judged') continue
     const draft = lessons.get(event.lesson) ?? emptyLessonProgress(event.lesson)
     lessons.set(event.lesson, draft)
     if (event.kind !== 'position') applyToLesson(draft, event)
     else if (event.route === undefined) {
-      // A route keeps its own place, in `routes` below, so only a page outside a route moves the lesson's place.
+      // Record the page at which to resume the lesson. Pages opened on a route are left out, because each route has its
+      // own resume page in `routes`.
       position = { lesson: event.lesson, page: migratedPageIdOf(event), at: event.at }
       draft[event.excerpt ? 'excerptPage' : 'page'] = position.page
     }
@@ -193,15 +198,15 @@ export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): 
     draft.startedAt ??= event.at
     if (draft.status === 'new') draft.status = 'started'
   }
-  const positions = supported.filter(event => event.kind === 'position')
+  const positions = sortedEvents.filter(event => event.kind === 'position')
   return {
     lessons,
     position,
     routes: new Map(positions.flatMap(({ route, lesson, page }) => (route ? [[route, { lesson, page }]] : []))),
     currentRoute: positions.at(-1)?.route ?? null,
-    exercises: exerciseProgressFromEvents(supported),
-    calibration: calibrationOf(supported),
-    unsupportedEventCount: events.length - supported.length,
+    exercises: exerciseProgressFromEvents(sortedEvents),
+    calibration: calibrationOf(sortedEvents),
+    unsupportedEventCount: events.length - sortedEvents.length,
   }
 }
 
@@ -280,10 +285,11 @@ const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration =
 }
 
 /**
- * What the learner has done in a lesson; an empty record if nothing.
+ * Returns what the learner has done in the lesson with the id `lesson`, or an empty record if there is no activity.
  *
- * Work that belongs to no lesson is saved with a stand-in for the lesson's id, which can be passed here too. The
- * track's id gives the answers to that track's own quiz, and `INCIDENTS_PSEUDO_LESSON_ID` gives the solved incidents.
+ * The journal files answers and incidents under a lesson id, even if they belong to no lesson. So `lesson` may also be
+ * a track id, for the track's own quiz, or `INCIDENTS_PSEUDO_LESSON_ID`. Neither can clash with a real lesson id, which
+ * always contains a slash.
  */
 export const lessonProgress = (progress: Progress, lesson: string): LessonProgress =>
   progress.lessons.get(lesson) ?? emptyLessonProgress(lesson)

@@ -32,10 +32,10 @@ export interface LessonParts {
   /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
   /**
-   * How the lines of `lesson.md` that hold a page's script begin, so that a syntax error can point at its line. If
-   * omitted, they begin with `start:` or `at:`.
+   * The prefix by which to find a page's script in `lesson.md` when reporting the line of a syntax error. Only legacy
+   * lessons set this, to `> lab:`. By default the prefix is the name of the faulty setting, `start:` or `at:`.
    */
-  readonly settingPrefix?: string
+  readonly scriptLinePrefix?: string
 }
 
 /** Checks the references between the parts of a lesson and joins them. Throws ContentError at the first error. */
@@ -54,7 +54,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   validateOptionalPages(pages, file)
   validateCorePages(frontMatter, pages, yaml.frontMatter)
   const labNames = labEvaluator.validate(lab)
-  validatePageScripts(pages, labNames, files.lesson, parts.settingPrefix)
+  validatePageScripts(pages, labNames, files.lesson, parts.scriptLinePrefix)
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',
@@ -113,7 +113,7 @@ const validatePageScripts = (
   pages: readonly Page[],
   names: LabNames,
   { file, text }: TextFile,
-  settingPrefix: string | undefined,
+  scriptLinePrefix: string | undefined,
 ): void => {
   const lines = text.split('\n')
   const validateSetting = ({ line }: Page, setting: string, parse: () => unknown): void => {
@@ -121,7 +121,7 @@ const validatePageScripts = (
       parse()
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error
-      const prefix = settingPrefix ?? `${setting}:`
+      const prefix = scriptLinePrefix ?? `${setting}:`
       const at = lines.findIndex((lineText, index) => index >= line && lineText.startsWith(prefix))
       throw new ContentError({ file, line: at + 1 }, error.message)
     }

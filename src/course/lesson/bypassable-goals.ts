@@ -58,9 +58,8 @@ const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: K
 }
 
 /**
- * How long an imitated learner pauses between key presses, as a fraction of the time that the goal's solution takes.
- * Each value gets a separate run. They are a rough spread from hasty to patient, because timing can decide whether the
- * keys reach the goal.
+ * The pauses between key presses to try when checking whether careless key pressing reaches a goal. Each is a fraction
+ * of the time that the author's solution takes. Several are tried, because timing can decide the outcome.
  */
 const PAUSE_FRACTIONS = [0, 0.02, 0.2, 1]
 
@@ -71,8 +70,9 @@ const runWithKeyPresses = (
   settings: KnobSettings,
 ): ResolvedRunDefinition => {
   const openingUs = lab.openAtMs * 1000
-  // Normally the run is made longer by the pauses. But a workload keeps sending requests, which makes a long run slow
-  // to simulate. With a workload the run therefore keeps its length, and the pauses shrink to fit into it.
+  // Make room for the pauses between key presses by extending the run. If the lab has a workload, shorten the pauses
+  // instead, so that all presses fit into the original duration. A workload keeps sending requests, so an extended run
+  // would be slow to simulate.
   const hasWorkload = lab.workloads.length > 0
   const pauseDivisor = hasWorkload ? keys.length + 1 : 1
   const solutionDurationUs = goal.solution.untilUs - openingUs
@@ -153,18 +153,17 @@ const tradeoffErrors = (target: GoalWithControls): readonly LabError[] => {
 }
 
 /**
- * Reports goals that a learner could reach without grasping their point. It simulates a sample of runs for each goal
- * that has one of these keys in the lab file:
- * - `needs`: the goal must be unreachable without changing the listed knobs.
- * - `tradeoff`: the learner must weigh costs, so simply turning everything on must fail. One attempt sets every knob to
- *   the last value in its list, which is usually the strongest. Another presses every offered key once.
+ * Reports goals that a learner could reach without grasping their point, by simulating some careless attempts:
+ * - A goal that lists knobs under `needs` is reported if a run reaches the goal without changing one of those knobs.
+ * - A goal marked `tradeoff` is reported if setting every knob to its last value (usually the strongest) reaches the
+ *   goal, or if pressing every offered key once does.
  */
 export const bypassableGoalErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
-  pages.flatMap(({ task, offeredKeys: letters }, index) => {
+  pages.flatMap(({ task, offeredKeys }, index) => {
     if (task.kind !== 'goal') return []
     const initialInputs = initialInputsOfLastPage(pages.slice(0, index + 1), lab)
-    const labKeys = letters.filter(letter => lab.keys.some(key => key.letter === letter))
-    const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && letters.includes(key))
+    const labKeys = offeredKeys.filter(letter => lab.keys.some(key => key.letter === letter))
+    const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && offeredKeys.includes(key))
     return lab.goals
       .filter(({ id }) => task.goals.includes(id))
       .map((goal): GoalWithControls => ({ lab, goal, initialInputs, labKeys, offeredKnobs }))

@@ -7,12 +7,12 @@ import type { SelectedPage } from './selected-page.ts'
 
 /**
  * Whether a workshop or route shows the page at index `at`. A prediction page and its answer page go together, so
- * listing either shows both.
+ * selecting either shows both.
  */
-export const isPageShown = ({ task }: Page, at: number, listedIndexes: readonly number[]): boolean =>
-  listedIndexes.includes(at) ||
-  (task.kind === 'predict' && listedIndexes.includes(at + 1)) ||
-  (task.kind === 'answer' && listedIndexes.includes(at - 1))
+export const isPageShown = ({ task }: Page, at: number, selectedIndexes: readonly number[]): boolean =>
+  selectedIndexes.includes(at) ||
+  (task.kind === 'predict' && selectedIndexes.includes(at + 1)) ||
+  (task.kind === 'answer' && selectedIndexes.includes(at - 1))
 
 /**
  * A copy of the lesson in which the `promoted` pages are no longer optional, with a new estimate of `minutes`.
@@ -45,11 +45,11 @@ const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
 export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): Lesson => {
   const entryFor = ({ id }: Page): SelectedPage | undefined => selection.find(({ pageId }) => pageId === id)
   const promoted = promoteToMainPath(lesson, lesson.pages.filter(entryFor))
-  const listedIndexes = promoted.pages.flatMap((page, at) => (entryFor(page) ? at : []))
+  const selectedIndexes = promoted.pages.flatMap((page, at) => (entryFor(page) ? at : []))
   const pages = promoted.pages.map(
     (page, at): Page => ({
       ...page,
-      skipped: !isPageShown(page, at, listedIndexes),
+      skipped: !isPageShown(page, at, selectedIndexes),
       blocks: [
         ...paragraphIfAny(entryFor(page)?.introduction),
         ...page.blocks,
@@ -57,7 +57,8 @@ export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): L
       ],
     }),
   )
-  // A selection that covers the whole main path is as good as the full lesson, so reading it finishes the lesson.
+  // Set `isExcerpt` only if a page of the main path is skipped. Reading an excerpt never marks the lesson as finished,
+  // and a learner who reads the whole main path should get that mark.
   const isExcerpt = mainPath(lesson.pages).some(({ id }) => pages.some(page => page.id === id && page.skipped))
   return { ...promoted, pages: inReadingOrder(pages), isExcerpt, isRenumbered: true }
 }

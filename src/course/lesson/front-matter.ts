@@ -63,9 +63,11 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
       { file, line: 1 },
       'the front matter is missing; begin the file with a line ---, the keys, and another line ---',
     )
-  // The YAML is taken from line 2 on. The opening fence is blanked, because it need not be on line 1.
+  // Take the YAML from line 2 up to the closing fence. If the file begins with blank lines, the opening fence falls in
+  // that range too. Replace the fence with an empty line, because removing it would shift the line numbers in errors.
+  const yamlText = lines.with(start, '').slice(1, end).join('\n')
   return {
-    head: parseYamlFile(file, lines.with(start, '').slice(1, end).join('\n'), 2),
+    head: parseYamlFile(file, yamlText, 2),
     body: lines.slice(end + 1).join('\n'),
     bodyLine: end + 2,
   }

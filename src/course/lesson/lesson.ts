@@ -13,11 +13,8 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizQuestion[]
   /**
-   * Whether this copy shows too few pages to count as the full lesson. Reading an excerpt does not finish the lesson,
-   * and the learner's place in it is saved separately.
-   *
-   * Routes and the workshops that netsplit plans make excerpts. Pages that an instructor lists in a workshop file do
-   * count as the full lesson, so the last of them finishes it.
+   * True for a shortened copy of the lesson, which `excerptOf` makes for a route or a short workshop. Reading a
+   * shortened copy does not mark the lesson as finished, and does not change the page at which the full lesson resumes.
    */
   readonly isExcerpt?: boolean
   /**

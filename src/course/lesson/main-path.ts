@@ -74,17 +74,19 @@ export const pagePosition = (
     : { position: index - main + 1, count: pages.length - main }
 }
 
-/** Whether this is the generated page "More questions". It is not in the file, so it has no neighbours there. */
+/** Whether this is the page "More questions", which `withOptionalQuestionsPage` generates. */
 const isOptionalQuestionsPage = ({ task }: Page): boolean => task.kind === 'questions' && task.optional === true
 
 /**
- * Whether `a` and `b` are both optional, with only optional pages between them in the file. Such pages belong together,
- * because one may continue the run of another. Also true if `a` and `b` are the same page, optional or not.
+ * Whether `a` and `b` belong to the same group of consecutive optional pages in `lesson.md`. The pages of a group must
+ * stay together, because a page may continue the run of the page before it.
  */
-export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page): boolean =>
-  a === b ||
-  ([a, b].every(page => page.optional && !isOptionalQuestionsPage(page)) &&
-    !mainPath(pages).some(({ line }) => line > Math.min(a.line, b.line) && line < Math.max(a.line, b.line)))
+export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page): boolean => {
+  if (!a.optional || !b.optional) return false
+  // Treat the generated page "More questions" as a group by itself, because it has no position in `lesson.md`.
+  if (isOptionalQuestionsPage(a) || isOptionalQuestionsPage(b)) return a === b
+  return !mainPath(pages).some(({ line }) => line > Math.min(a.line, b.line) && line < Math.max(a.line, b.line))
+}
 
 /**
  * The questions that a page asks. The "More questions" page asks the quiz's optional questions, and the regular quiz

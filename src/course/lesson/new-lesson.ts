@@ -6,7 +6,10 @@ import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 
 const DEFAULT_TRACK = 'my-lessons'
 
-/** The `lineWidth` of biome.json. Biome formats netsplit's own course.yaml, and `lesson new` should not upset it. */
+/**
+ * The line length at which `netsplit lesson new` wraps a list in course.yaml. Keep it equal to `lineWidth` in
+ * biome.json. Otherwise adding a lesson to netsplit's own course could make the formatting check fail.
+ */
 const MAX_LINE_LENGTH = 120
 
 const COURSE_FILE_HEADER =
@@ -90,7 +93,8 @@ export const addLessonToCourseYaml = (course: TextFile | null, name: string): Co
   const lessonId = name.includes('/') ? name : `${tracks.at(-1)?.id ?? DEFAULT_TRACK}/${name}`
   const [track = '', lesson = ''] = lessonId.split('/')
   if (course === null || tracks.length === 0) {
-    // There is no list of tracks to append to, so the file is written afresh, with its comments and its gallery.
+    // Write the whole file afresh, because there is no track to append to. Carry over any comments, and the `gallery`
+    // section (the course's list of example runs).
     const comments = course?.text.match(/^#.*\n/gm)?.join('') ?? ''
     const galleryYaml = gallery.length === 0 ? '' : stringify({ gallery })
     return {

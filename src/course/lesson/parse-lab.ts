@@ -12,7 +12,8 @@ export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
  * Builds a lab's definition from YAML in the current format. Throws ContentError if the lab is invalid or cannot be
  * run.
  *
- * It also fills in the lab's bar charts. A bar may take its height from a claim, and simulating that claim is slow.
+ * This call can be slow: if a bar in a chart shows a figure from a claim, `labEvaluator` simulates the claim's runs to
+ * compute the bar's height.
  */
 export const labDefinitionFromYaml = (
   yaml: YamlFile,

@@ -11,7 +11,10 @@ export type LabDefinedShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
 export const isLabDefinedShowEntry = (showEntry: string): showEntry is LabDefinedShowEntry =>
   /^(cards|chart|panel)=/.test(showEntry)
 
-/** The names after `kind=`. For example, the list `map panel=queue` and the kind `panel` yield `['queue']`. */
+/**
+ * Returns the names of the panels, charts or card sets that a page's `show:` list asks for. For example, given
+ * `show: map panel=queue` and the kind `'panel'`, the result is `['queue']`.
+ */
 export const shownNamesOfKind = (showList: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
   showList.filter(entry => entry.startsWith(`${kind}=`)).map(entry => entry.slice(kind.length + 1))
 

@@ -7,15 +7,12 @@ export const isToRememberPage = ({ id, title }: Page): boolean => id === 'to-rem
 const showsNothing = ({ showList, lineOfShowSetting }: Page): boolean =>
   showList.length === 0 && lineOfShowSetting !== undefined
 
-/**
- * Whether the page's prose fills the whole width of the screen, leaving no stage. The page must not use the lab: it has
- * no task, offers no keys, and neither starts nor advances a run. It must also either say `show: nothing`, or be the
- * page titled "To remember" and contain code or a table.
- */
-export const takesWholeWidth = (page: Page): boolean =>
-  page.task.kind === 'read' &&
-  page.offeredKeys.length === 0 &&
-  page.startScript === null &&
-  page.jumpToCondition === null &&
-  (showsNothing(page) ||
-    (isToRememberPage(page) && page.blocks.some(({ kind }) => kind === 'code' || kind === 'table')))
+/** Whether the page is drawn without a stage, so that its prose fills the whole width of the screen. */
+export const takesWholeWidth = (page: Page): boolean => {
+  const { task, offeredKeys, startScript, jumpToCondition, blocks } = page
+  const needsStage = task.kind !== 'read' || offeredKeys.length > 0 || startScript !== null || jumpToCondition !== null
+  if (needsStage) return false
+  if (showsNothing(page)) return true
+  // Give the lesson's summary page the whole width if it has code or a table, which need more room than plain text.
+  return isToRememberPage(page) && blocks.some(({ kind }) => kind === 'code' || kind === 'table')
+}

@@ -40,10 +40,12 @@ export const createCourseFolderWatcher =
       watchers = [...paths].flatMap(path => tryWatchFolder(path, (_event, name) => onEvent(path, name)))
       for (const watcher of before) watcher.close()
     }
-    const onEvent = (path: string, name: string | null): void => {
-      // A TypeScript file outside the course's `exercises/ID/` may be a learner's solution, and triggers no reload.
-      const isExercise = dirname(path) === join(folder, 'exercises')
-      if (name !== null && !CONTENT_FILE_NAME.test(name) && !(isExercise && TYPESCRIPT_FILE_NAME.test(name))) return
+    const onEvent = (watchedFolder: string, name: string | null): void => {
+      // Reload for a TypeScript file only in a folder that defines an exercise, `exercises/ID/`. Any other TypeScript
+      // file is not course content: it may be the solution of a learner who works inside the course folder.
+      const isExerciseFolder = dirname(watchedFolder) === join(folder, 'exercises')
+      const isExerciseCode = isExerciseFolder && TYPESCRIPT_FILE_NAME.test(name ?? '')
+      if (name !== null && !CONTENT_FILE_NAME.test(name) && !isExerciseCode) return
       clearTimeout(debounceTimer)
       debounceTimer = setTimeout(reload, DEBOUNCE_MS).unref()
     }

@@ -11,12 +11,15 @@ import { createInMemoryMemoizer } from './memoize.ts'
 export const resolveLabWithBuiltIns = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
 /**
- * Does the checks of a lab that take more than reading its file: whether it can be run, and what its claims come to. A
- * claim is a statement about many simulated runs, such as "this setting loses a write in most runs".
+ * Validates labs and simulates their claims, for the code that loads and checks a course. A claim is a statement about
+ * many simulated runs, such as "this setting loses a write in most runs".
  */
 export interface LabEvaluator {
-  /** Throws LabError if the lab cannot be run. Returns the names that its scripts may use, such as its nodes'. */
-  validate(lab: LabDefinition): LabNames
+  /**
+   * Checks that the lab can be run, and throws LabError if not. Returns the names that the lab defines, such as its
+   * node ids, which are needed to parse commands and conditions.
+   */
+  validate(definition: LabDefinition): LabNames
   /** Simulates the claim's runs, and says whether the claim holds. */
   checkClaim(lab: Lab, claim: Claim): ClaimResult
   /**
@@ -24,7 +27,7 @@ export interface LabEvaluator {
    * figure, such as `percent`. If the claim compares several settings, `percent:LABEL` picks the one with that label.
    * Throws if the claim is unknown, is false or lacks that figure.
    */
-  measureFigure(lab: LabDefinition, claimId: string, selector: string): number
+  measureFigure(definition: LabDefinition, claimId: string, selector: string): number
 }
 
 /**

@@ -29,10 +29,7 @@ import { type Memoizer, passThroughMemoizer } from './memoize.ts'
 import { readContentFile, type TextFile } from './read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from './yaml-file.ts'
 
-/**
- * The lesson's entry in the course index. The lesson may be an excerpt for a route or workshop, which marks the pages
- * that it leaves out as `skipped`, and may number the rest 1, 2, 3 (`isRenumbered`).
- */
+/** Builds the lesson's entry in the course index. */
 export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   id: lesson.id,
   track: lesson.track,
@@ -44,6 +41,8 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   optionalPages: lesson.pages.flatMap(({ id, title, task, optional, skipped }, index): OptionalPageSummary | [] =>
     optional && !skipped ? { id, title, position: index + 1, revealsPredictionAnswer: task.kind === 'answer' } : [],
   ),
+  // If the screen numbers only the shown pages, as 1, 2, 3, record their positions in the full lesson. The positions
+  // are needed to find the page when a user types its number.
   ...(lesson.isRenumbered && {
     shownPagePositions: lesson.pages.flatMap(({ skipped }, index) => (skipped ? [] : index + 1)),
   }),
@@ -124,7 +123,10 @@ export const readLessonFiles = (id: string, folder: string): LessonFiles => ({
 export interface LoadCourseOptions {
   /** Caches the parsed lessons, labs, glossary and atlas. By default nothing is cached. */
   readonly memoize?: Memoizer
-  /** The course that ships with netsplit, whose glossary, misconceptions, atlas and sandbox labs are inherited. */
+  /**
+   * The course that ships with netsplit. Pass it when loading a user's course, which inherits its glossary,
+   * misconceptions, atlas and sandbox labs. Omit it when loading the bundled course itself.
+   */
   readonly bundled?: Course
 }
 
@@ -139,7 +141,8 @@ export const loadCourseFolder = (
 ): Course => {
   const courseFile = readCourseFile(folder)
   const shared = readCourseWideContent(folder, bundled, memoize)
-  // Only the course that ships with netsplit (`bundled`) has an atlas. A user's course shares it.
+  // Reuse the bundled course's atlas, because a user's course cannot have its own. If `bundled` is undefined, we are
+  // loading the bundled course itself, so read the atlas from `folder`.
   const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), labEvaluator, memoize)
   const lessons = new Map<string, Lesson>()
   const quizzes = readTrackQuizzes(folder, courseFile, shared)

@@ -40,9 +40,9 @@ export interface Course {
   trackQuizzes(): TrackQuizzes
   glossary(): readonly GlossaryEntry[]
   atlas(): readonly AtlasSystem[]
-  /** The labs of an earlier release. They appear in no menu, and are kept so that old run codes still work. */
+  /** The labs of netsplit's first release. They appear in no menu, and are kept so that old run codes still work. */
   firstReleaseLabs(): readonly FirstReleaseLab[]
-  /** The sandbox labs: one for each protocol worth playing with. */
+  /** The labs for playing freely with a protocol, outside any lesson. */
   readonly labs: readonly SandboxLab[]
 }
 
@@ -81,7 +81,7 @@ export const openCompiledCourse = (folder: string): Course => {
     trackQuizzes: () => read(COMPILED_COURSE_FILES.trackQuizzes) as TrackQuizzes,
     atlas: () => read(COMPILED_COURSE_FILES.atlas) as readonly AtlasSystem[],
     firstReleaseLabs: () => read(COMPILED_COURSE_FILES.firstReleaseLabs) as readonly FirstReleaseLab[],
-    // `Course.labs` is a property, so it takes a getter to put off reading the file until it is needed.
+    // Use a getter, so that the file is not read until the sandbox labs are needed.
     get labs() {
       return read(COMPILED_COURSE_FILES.labs) as readonly SandboxLab[]
     },

@@ -1,6 +1,8 @@
 /**
- * Returns the cached result for `key`, and calls `compute` on a miss. The result must be plain JSON. Different kinds of
- * result share one cache, so a key starts with its kind, such as `lesson`, followed by all that the result depends on.
+ * Returns the cached result for `key`, and calls `compute` on a miss. The result must be plain JSON.
+ *
+ * @param key The kind of result, such as `lesson`, followed by everything that the result depends on.
+ * @param progressMessage A status line that may be shown to the user while `compute` runs, such as "Reading the atlas".
  */
 export type Memoizer = <T>(key: readonly string[], progressMessage: string, compute: () => T) => T
 

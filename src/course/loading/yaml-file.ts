@@ -73,15 +73,16 @@ const withPlainSpaces = (text: string): string =>
   text.replace(/^[ \u00a0]*(?:-[ \u00a0]+)*(?:[\w-]+:[ \u00a0]+)?/gm, syntax => syntax.replaceAll('\u00a0', ' '))
 
 /**
- * Converts a document to a plain value. Calls `fail` if the document uses YAML aliases: content files do not need them,
- * and even a few aliases can expand to gigabytes.
+ * Converts a document to a plain value. YAML aliases (`*name`) are rejected, because even a few aliases can expand to
+ * gigabytes and content files do not need them.
  */
-const toValue = (document: ReturnType<typeof parseDocument>, fail: () => never): unknown => {
+const toValue = (document: ReturnType<typeof parseDocument>, rejectAlias: () => never): unknown => {
   try {
     return document.toJS({ maxAliasCount: 0 })
   } catch {
-    // The document has parsed without errors, so any failure here is taken to be an alias.
-    return fail()
+    // Assume that `toJS` threw because it met a YAML alias, which `maxAliasCount: 0` forbids. Syntax errors have
+    // already been reported during parsing.
+    return rejectAlias()
   }
 }
 

@@ -6,31 +6,34 @@ import { whyLegacyRunIsUnsupported } from './lab/unsupported-inputs.ts'
 import type { LoadedLabDefinition } from './notices.ts'
 
 /**
- * When this release makes a run code in a lab of the first release, the code carries two hashes: `ORIGINAL.CURRENT`.
- * The lab's original hash identifies it, and the current hash reveals later changes to it. A code that the first
- * release made itself has only `ORIGINAL`.
+ * Separates the two parts of a lab hash of the form `OLD_HASH.NEW_HASH`. The labs kept from netsplit's first release
+ * use this form: the parts are the lab's hashes before and after its migration to the current file format.
  */
 const HASH_SEPARATOR = '.'
 
 /**
- * Finds the lab of netsplit's first release in which a run code was made. Those labs still ship, migrated to the
- * current format, so that their run codes keep working.
+ * Finds the lab that a run code refers to among `labs`, the old labs that still ship so that their run codes keep
+ * working. Returns undefined if no lab matches the code's lab id and hash.
  */
 export const findFirstReleaseLab = (code: ParsedRunCode, labs: readonly FirstReleaseLab[]): Lab | undefined => {
+  // Match on the start of `labHash`, which is either `OLD_HASH` alone or `OLD_HASH.NEW_HASH`.
   const found = labs.find(({ hash, lab }) => lab.id === code.lab && code.labHash.startsWith(hash))
   if (found === undefined) return undefined
   const lab = resolveLabWithBuiltIns(found.lab)
+  // Put both hashes into any new run code for this lab. The old hash lets this function find the lab again, and the new
+  // hash reveals whether the migrated lab has changed since the code was made.
   return { ...lab, hash: () => `${found.hash}${HASH_SEPARATOR}${lab.hash()}` }
 }
 
 /**
- * Throws InvalidRunCodeError if a run code from the first release uses a knob value or key binding that was dropped
- * when its lab was migrated to the current format. Any other run code passes.
+ * Checks that an old run code can still be replayed. Throws InvalidRunCodeError if the code uses a knob value or key
+ * binding that was dropped when its lab was migrated to the current format.
  */
 export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLabDefinition): void => {
-  // A code with two hashes was made in the migrated lab, so it cannot use anything that was dropped.
-  const hasTwoHashes = code.labHash.includes(HASH_SEPARATOR)
-  if (migration === undefined || hasTwoHashes) return
+  // Skip codes that were made after the migration, because the dropped values were no longer on offer by then. Those
+  // codes have a `labHash` of the form `OLD_HASH.NEW_HASH`, whereas older codes have only `OLD_HASH`.
+  const wasMadeAfterMigration = code.labHash.includes(HASH_SEPARATOR)
+  if (migration === undefined || wasMadeAfterMigration) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)
   if (why !== undefined)
     throw new InvalidRunCodeError(`this run code cannot be run: ${why}; use the netsplit that made it.`)

@@ -21,20 +21,21 @@ export const answersTo = (
     .sort(compareProgressEventsByTime)
 
 /**
- * The learner's answers in their latest pass through a quiz, oldest first. No event records that a quiz was started
- * over. A pass asks each question once, so a second answer to any question is taken as the start of a new pass.
+ * Returns the learner's answers from their latest pass through a quiz, oldest first.
  *
- * Only answers that were saved with the id `quiz` count, which leaves out retries of mistakes. `quiz` is the id of a
- * topic, or undefined for the questions within a lesson.
+ * `quizId` is the id of the quiz's topic, or undefined for the questions within a lesson. Retries of mistakes are left
+ * out, because they are saved under the separate quiz id `'retry'`.
  */
 export const answersSinceQuizRestart = (
   sets: readonly Pick<QuestionSet, 'id' | 'questionIds'>[],
-  quiz: string | undefined,
+  quizId: string | undefined,
   progress: Progress,
 ): readonly AnswerEvent[] => {
   const sinceRestart = new Map<string, AnswerEvent>()
-  for (const answer of answersTo(sets, progress).filter(event => event.quiz === quiz)) {
+  for (const answer of answersTo(sets, progress).filter(event => event.quiz === quizId)) {
     const question = `${answer.lesson} ${answer.item}`
+    // Treat a second answer to the same question as the start of a new pass. No event records a restart, but a pass
+    // asks each question only once.
     if (sinceRestart.has(question)) sinceRestart.clear()
     sinceRestart.set(question, answer)
   }

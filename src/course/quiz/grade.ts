@@ -23,7 +23,7 @@ export type QuizAnswer =
 
 /** One option of a graded question, as the feedback shows it. */
 export interface OptionFeedback {
-  /** The option's text. */
+  /** What the option says, as shown to the learner. YAML: `say`. */
   readonly say: string
   /** Whether the option is part of the right answer, as every step of an `order` question is. */
   readonly right: boolean

@@ -148,20 +148,25 @@ export const remainingTopicQuestions = (
     .map(({ ref }) => ref)
 
 /**
- * The stand-in lesson id under which answers to one kind of generated question are saved. Answers are saved by lesson
- * id, but these questions belong to no lesson, so they use the id of their quiz topic.
+ * Returns the made-up lesson id under which answers to one kind of generated question are saved, such as
+ * `runs/linearizable`. The journal requires a lesson id for every answer, but these questions are generated from
+ * simulator runs and belong to no lesson.
  */
 export const pseudoLessonIdFor = (kind: GeneratedQuestionKind): string => `runs/${kind}`
 
 /**
- * Identifies the generated question to ask now, at position `at` of the quiz. The position only picks the kind of
- * question, by cycling through `topic.generatedKinds`. Undefined if that list is empty.
- *
- * The seed counts the learner's saved answers of that kind, so the same question comes up until they have answered it.
+ * Chooses the next generated question of a quiz. The kinds in `topic.generatedKinds` take turns as `questionIndex`
+ * increases. Returns undefined if the topic has no generated questions.
  */
-export const generatedQuestionRefAt = (topic: QuizTopic, at: number, progress: Progress): QuestionRef | undefined => {
-  const generatedKind = topic.generatedKinds[at % Math.max(1, topic.generatedKinds.length)]
+export const generatedQuestionRefAt = (
+  topic: QuizTopic,
+  questionIndex: number,
+  progress: Progress,
+): QuestionRef | undefined => {
+  const generatedKind = topic.generatedKinds[questionIndex % Math.max(1, topic.generatedKinds.length)]
   if (generatedKind === undefined) return undefined
+  // Derive the seed from how many questions of this kind the learner has answered, so that each answer leads to a new
+  // question. Those answers are saved under a made-up lesson id.
   const answeredOfKind = lessonProgress(progress, pseudoLessonIdFor(generatedKind)).answers.size
   return { kind: 'generated', generatedKind, seed: answeredOfKind + 1 }
 }

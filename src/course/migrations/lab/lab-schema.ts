@@ -62,11 +62,14 @@ export const legacyLabSchema = labSchema
       .partial()
       .optional(),
     knobs: byName(knob).default({}),
-    /** The pictures that the lab offered, such as `cluster` or `numbers`. Only the first one still has an effect. */
+    /**
+     * The displays that the legacy lab offered, such as `cluster` or `numbers`. The migration reads only `views[0]`: if
+     * that is `numbers`, the lesson's pages show the lab's charts by default.
+     */
     views: names.optional(),
-    /** Whether a card showed facts in place of a value that its node did not hold. It no longer has an effect. */
+    /** A legacy option for the layout of cards. It is accepted so that old files still load, but has no effect. */
     factsFirst: z.boolean().optional(),
-    /** Indicator lights, each labelled `say`, that went out when the condition `out` held. They are no longer drawn. */
+    /** Legacy indicator lights, which are no longer drawn. `say` is the label, and `out` is the off condition. */
     lamps: z.array(z.strictObject({ say: z.string(), out: z.json() })).default([]),
     /** The facts on a node's card, by role. */
     show: byName(names).default({}),

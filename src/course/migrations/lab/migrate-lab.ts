@@ -15,13 +15,12 @@ import type { UnsupportedInputs } from './unsupported-inputs.ts'
 /**
  * What was lost or changed when a legacy lab was migrated.
  *
- * The field names also appear in `lessons/first-labs/*.yaml`. Those labs ship already migrated, and each keeps its
- * report to explain why an old run code no longer works.
+ * Do not rename these fields, because the files `lessons/first-labs/*.yaml` contain saved reports.
  */
 export interface LabMigrationReport {
   /** The knob values and key bindings that need a removed feature, and are therefore missing from the migrated lab. */
   readonly unsupportedInputs: UnsupportedInputs
-  /** The notices that tell the lab's author what was dropped or changed. YAML: `notes`. */
+  /** Messages for the lab's author, each describing something that the migration dropped or changed. */
   readonly notes: readonly MigrationNotice[]
 }
 
@@ -58,9 +57,9 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
   const placed = Object.values(nodesByPlace).flat()
   const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // A new link lists the nodes of each place, such as the region `eu`, except for clients that sit next to one of those
-  // nodes (`at: n1`). Such a client reaches the others over n1's links anyway. Listing it would let a link from `eu` to
-  // `eu` replace its fast connection to n1.
+  // Work out which nodes to list for each place in the migrated `links`. Leave out a client that sits next to a node of
+  // the same place (`at: n1`), because the client already uses n1's links. Otherwise a link within the place, such as
+  // `eu` to `eu`, would override the client's fast connection to n1.
   const endpoints = new Map(
     Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
@@ -152,7 +151,8 @@ const reportLostDisplays = ({ lamps, cards }: LegacyLabDefinition, log: Migratio
 export const migrateLab = (original: YamlFile): MigratedLab => {
   const lab = parseYamlWithSchema(original, legacyLabSchema)
   const log = new MigrationLog(original)
-  // The current format lacks these fields. `migrateCards` reads `show`, and the lesson's pages read `views`.
+  // Keep the fields that exist only in the legacy format out of the migrated YAML. Later steps can still read them from
+  // the original `lab`, which is returned as `legacyLab`.
   const { id: _id, views: _views, factsFirst: _factsFirst, show: _show, lamps: _lamps, ...rest } = lab
   reportLostDisplays(lab, log)
   const { sections, unsupportedInputs } = migrateNodesKnobsAndKeys(lab, log)

@@ -18,9 +18,9 @@ interface Context {
   readonly lab: LegacyLabDefinition
   readonly log: MigrationLog
   /**
-   * Called when the YAML at `path` needs a removed feature. Normally it throws, because the lab cannot start. For the
-   * YAML of a knob value other than the initial one, `migrateKnobs` passes a version that marks the value to be
-   * dropped.
+   * Called when the YAML at `path` uses a feature that netsplit no longer has. The default handler throws, which
+   * rejects the whole lab. `migrateKnobs` substitutes its own handler, which drops only the affected knob value unless
+   * that is the knob's initial value.
    */
   readonly onRemovedFeature: (path: YamlKeyPath, feature: string) => void
 }
@@ -121,7 +121,10 @@ const migrateKnobOverrides = (
   }
 }
 
-/** The removed feature that each dropped knob value or key binding needs, keyed as in `pool=kept` or `k`. */
+/**
+ * Why the migration dropped each knob value or keyboard shortcut. Maps `KNOB=VALUE`, or the shortcut's letter, to a
+ * required feature that netsplit no longer has, as in `{ 'finds=dns': 'the protocol resolver' }`.
+ */
 type RemovedFeatures = UnsupportedInputs['removedFeatureByInput']
 
 /**

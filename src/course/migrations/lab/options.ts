@@ -10,8 +10,8 @@ interface RemovedOptions {
    */
   readonly nowConstant?: ProtocolConfig
   /**
-   * Options that chose between today's behaviour and a removed feature, each with the value that means today's
-   * behaviour. A config with any other value cannot be run.
+   * Removed options, each with the only value that netsplit still supports. For example, `{ failover: true }` means
+   * that failover is now always on: a legacy `failover: true` is simply dropped, but `failover: false` cannot be run.
    */
   readonly onlySupportedValues?: ProtocolConfig
   /** Options that had no effect unless a removed feature was enabled. They are dropped silently. */
@@ -127,12 +127,14 @@ const migrateRemovedOption = (protocol: string, option: string, value: Json): Mi
 }
 
 /**
- * Migrates one protocol option from the config of a role (a kind of node in the lab file). `protocolNames` can hold
- * several protocols, because a knob may change which protocol the role runs. An unknown option is kept, so that
- * validating the migrated lab reports it.
+ * Migrates one protocol option from a legacy lab's config. The result says whether the option is kept, is dropped, or
+ * needs a feature that netsplit no longer has. An unknown option is kept, for the later validation to report.
+ *
+ * `protocolNames` lists every protocol that the config may apply to, because a knob can switch a node's protocol.
  */
 export const migrateOption = (protocolNames: readonly string[], option: string, value: Json): MigratedOption => {
-  // The option `backoff` still exists and has only lost this value, so `REMOVED_OPTIONS` cannot list it.
+  // Reject `backoff: fixed`, which is no longer supported. This needs a special case, because the option `backoff`
+  // itself still exists and would be kept below.
   if (option === 'backoff' && value === 'fixed') return { missingFeature: 'fixed backoff' }
   const kept: MigratedOption = { entry: [option, value] }
   if (protocolNames.some(name => Object.hasOwn(protocolsByName.get(name)?.options.declared ?? {}, option))) return kept

@@ -32,16 +32,19 @@ const whyUnsupported = (
 }
 
 /**
- * A claim's `over` repeats its run with several values of `name`, which is a knob or a `$name` in the script. This is
- * the part of the run that one such value affects.
+ * Returns the inputs to check for removed features in one variant of a claim. A claim's `over` repeats `run` once for
+ * each `value` of `name`, which is either a knob or a `$name` placeholder in the script.
  */
-const runWithValue = (
+const inputsOfClaimVariant = (
   lab: LegacyLabDefinition,
   run: LegacyRunDefinition,
   name: string,
   value: string,
-): LegacyRunDefinition =>
-  Object.hasOwn(lab.knobs, name) ? { knobs: { [name]: value } } : { ...run, do: run.do?.replaceAll(`$${name}`, value) }
+): LegacyRunDefinition => {
+  // For a knob, return only the new value, because the caller has already checked the rest of `run`.
+  if (Object.hasOwn(lab.knobs, name)) return { knobs: { [name]: value } }
+  return { ...run, do: run.do?.replaceAll(`$${name}`, value) }
+}
 
 /**
  * Builds the `predictions`, `goals` and `claims` of the new lab file. One that uses an unsupported knob value or key
@@ -99,7 +102,11 @@ export const migratePredictionsGoalsAndClaims = (
     const over = mapValues(run.over ?? {}, (values, name) =>
       values.filter(
         value =>
-          !reportIfUnsupported(`claim ${claim.id} with ${name}=${value}`, path, runWithValue(lab, run, name, value)),
+          !reportIfUnsupported(
+            `claim ${claim.id} with ${name}=${value}`,
+            path,
+            inputsOfClaimVariant(lab, run, name, value),
+          ),
       ),
     )
     if (Object.values(over).some(values => values.length === 0)) return []

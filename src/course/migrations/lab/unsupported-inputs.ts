@@ -11,11 +11,14 @@ export interface KnobBeforeMigration {
 }
 
 /**
- * The inputs of a legacy lab that need a removed feature, and that the migration therefore dropped. An input is
- * something that a learner can choose: a knob value, such as `pool=kept`, or a keyboard key, such as `k`.
+ * The knob values and keyboard shortcuts that were dropped from a legacy lab, because they need features that netsplit
+ * no longer has. Used to detect old runs that can no longer be replayed.
  */
 export interface UnsupportedInputs {
-  /** The removed feature that each input needs, keyed as in `pool=kept` or `k`. */
+  /**
+   * Maps each dropped knob value (written `KNOB=VALUE`) or keyboard shortcut (its letter) to the feature that it needs.
+   * For example: `{ 'finds=dns': 'the protocol resolver' }`.
+   */
   readonly removedFeatureByInput: Readonly<Record<string, string>>
   /**
    * The knobs that lost values in the migration, each with its full original list of values. Pressing a knob's key
@@ -32,9 +35,8 @@ const timeOf = ({ when }: ScheduledCommand): number =>
   when.type === 'at' ? when.atUs : when.type === 'soon' ? 0 : Number.MAX_SAFE_INTEGER
 
 /**
- * Explains why a run of a legacy lab no longer works, or returns undefined if it uses no knob value or key binding that
- * the migration dropped. Pressing a knob's key selects its next value, so a run can reach a dropped value without
- * naming it.
+ * Returns an error message if a run of a legacy lab uses a knob value or keyboard shortcut that the migration dropped.
+ * Returns undefined if the run is still supported.
  */
 export const whyLegacyRunIsUnsupported = (
   { removedFeatureByInput, originalKnobs }: UnsupportedInputs,
@@ -51,6 +53,8 @@ export const whyLegacyRunIsUnsupported = (
     if (command.verb === 'set') setKnob(command.knob, command.value)
     if (command.verb !== 'key') continue
     usedInputs.push(command.key)
+    // Pressing a knob's key selects the knob's next value. Replay that step on the knob's original list of values, to
+    // find out whether the press selected a dropped value.
     for (const { name, initial, values } of originalKnobs.filter(({ key }) => key === command.key))
       setKnob(name, values[(values.indexOf(current.get(name) ?? initial) + 1) % values.length] ?? initial)
   }

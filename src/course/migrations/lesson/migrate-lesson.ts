@@ -26,7 +26,8 @@ import { migratePages } from './pages.ts'
 
 const legacyFrontMatterSchema = frontMatterSchema
   .omit({ teaches: true })
-  // `covers` gives line ranges, such as `L85-119`, of the text on which the first release's course was based.
+  // Accept the legacy field `covers`, in which authors cited line ranges (`L85-119`) of their own source material. The
+  // migration only quotes the ranges on the lesson's first page.
   .extend({ covers: z.array(z.string()).default([]) })
 
 const legacyQuestionSchema = z.looseObject({
@@ -114,7 +115,7 @@ const markUnmeasuredFigures = (
 }
 
 /** Turns a file's migration notices into remarks: sentences for the learner to read on the lesson's first page. */
-const remarksOn = (file: string, notices: readonly MigrationNotice[]): readonly string[] =>
+const noticesToRemarks = (file: string, notices: readonly MigrationNotice[]): readonly string[] =>
   notices.map(({ line, message }) => `${file}:${line}: ${message}.`)
 
 /** Adds the remarks, each one once, to the "More" section of the lesson's first page. */
@@ -152,11 +153,13 @@ export const loadLegacyLesson = (files: LessonFiles, labEvaluator: LabEvaluator)
   const pages = migratePages(prose, file, bodyLine, migratedLab)
 
   const yaml = { frontMatter: head, quiz: migratedQuiz }
-  const parts = { frontMatter, pages, lab, puzzleLab, quiz, yaml, settingPrefix: '> lab:' }
+  // Legacy pages put their scripts on lines that start with `> lab:`. Pass that prefix, so that a syntax error in a
+  // script is reported at the right line.
+  const parts = { frontMatter, pages, lab, puzzleLab, quiz, yaml, scriptLinePrefix: '> lab:' }
   const remarks = [
     ...(covers.length === 0 ? [] : [`It covers ${covers.join(', ')} of its source text.`]),
-    ...remarksOn('lab.yaml', migratedLab.migration.notes),
-    ...remarksOn('quiz.yaml', quizLog.notices),
+    ...noticesToRemarks('lab.yaml', migratedLab.migration.notes),
+    ...noticesToRemarks('quiz.yaml', quizLog.notices),
     ...marked.remarks,
   ]
   return migratePredictionTexts(withRemarks(assembleLesson(parts, files, labEvaluator), remarks), questions)

@@ -164,6 +164,9 @@ const migrateTask = (page: LegacyPage, lab: MigratedLab): MigratedTask => {
   return { task: page.kind === 'quiz' ? { kind: 'questions' } : READ }
 }
 
+/** The most keys to offer on a goal page that mentions none. Pages in the current format offer at most five keys. */
+const MAX_FALLBACK_KEYS = 5
+
 /**
  * Chooses which of the lab's keys a migrated page offers in its footer. Legacy pages did not list their keys, so this
  * picks the keys that the page's prose mentions or that its task uses.
@@ -180,8 +183,9 @@ const keyboardKeysToOffer = (
   const letters = [...Object.keys(legacyLab.keys ?? {}).filter(works), ...knobKeys]
   const mentioned = page.text.match(/(?<=\*\*|`)\w(?=\*\*|`)/g) ?? []
   const wanted = [...new Set([...keyboardKeyCandidates, ...mentioned])].filter(key => letters.includes(key))
-  // A goal needs some keys to try. If nothing points to any, offer the first five, the usual limit for a page.
-  return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, 5) : wanted
+  // Fall back to the lab's first few keys if a goal page would otherwise offer none, because the learner needs keys to
+  // attempt the goal.
+  return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, MAX_FALLBACK_KEYS) : wanted
 }
 
 const showListOf = (

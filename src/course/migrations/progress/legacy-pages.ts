@@ -1,12 +1,10 @@
 /**
- * The pages of the first release that each current page replaces, by lesson id and then by current page id. A learner
- * who stopped on one of those legacy pages resumes on the current one.
+ * Tells where to resume a lesson if the saved position names a page of netsplit's first release. The shape is
+ * `{ lessonId: { currentPageId: 'space-separated prefixes of legacy page ids' } }`.
  *
- * To keep the table short, a value is one string of space-separated prefixes. For example, `'recap reflect'` stands for
- * every legacy page whose id starts with the word `recap` or `reflect`.
- *
- * A legacy page without a counterpart resumes at the same place as the page before it. Pages that resume at the start
- * of the lesson are not listed.
+ * For example, `'to-remember': 'recap reflect'` means that a learner who stopped on a page whose id starts with the
+ * word `recap` or `reflect` resumes on `to-remember`. For an unlisted legacy page, the lesson starts from the
+ * beginning.
  */
 export const LEGACY_PAGES_BY_CURRENT_PAGE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'cap/availability': {
