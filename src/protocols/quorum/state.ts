@@ -86,10 +86,7 @@ export type QuorumMemory = {
   isHandoffTimerSet: boolean
 }
 
-/**
- * Starts a round of pings, which probe whether peers are up. The value must stay, because users' scripts see it in
- * traces.
- */
+/** The name of the timer that makes a node ping its peers, to find out which of them are up. */
 export const PING_TIMER = 'probe'
 
 /**
@@ -111,21 +108,26 @@ export type QuorumTimer =
 export type QuorumState = ProtocolState<QuorumDisk, QuorumMemory>
 export type QuorumOutbox = Outbox<QuorumMessage, QuorumTimer>
 
-/** Creates the state of a starting node. `disk` is undefined at the first start and after a disk loss. */
+const createEmptyDisk = (self: NodeId): QuorumDisk => ({
+  actor: self,
+  hasStarted: false,
+  writeCounters: {},
+  items: {},
+  hints: [],
+  admissions: emptyAdmissionRecord,
+})
+
+/**
+ * Creates the state of one node of a quorum store when that node starts. `disk` holds the data that survived the last
+ * crash, and is undefined at the first start and after a disk loss.
+ */
 export const bootQuorum = (
   self: NodeId,
   peers: readonly NodeId[],
   disk: QuorumDisk | undefined,
   config: QuorumConfig,
 ): QuorumState => ({
-  disk: disk ?? {
-    actor: self,
-    hasStarted: false,
-    writeCounters: {},
-    items: {},
-    hints: [],
-    admissions: emptyAdmissionRecord,
-  },
+  disk: disk ?? createEmptyDisk(self),
   memory: {
     self,
     nodes: [self, ...peers].sort(),

@@ -54,10 +54,10 @@ export const raftOptions = defineOptions({
   }),
   checkQuorum: booleanOption({
     default: false,
-    doc: 'A leader that hears from no majority for an election timeout steps down, and a server that has heard from a leader within the minimum election timeout refuses to vote (dissertation, sections 6.2 and 4.2.3).',
+    doc: 'Turns on two rules (dissertation, sections 6.2 and 4.2.3). Step-down: a leader steps down if it has not heard from a majority for an election timeout. Leader stickiness: a server refuses to vote if it has heard from a leader within the minimum election timeout.',
   }),
   reads: enumOption(['read-index', 'lease', 'local', 'connected', 'uncommitted', 'nearest', 'read-only'], {
-    doc: 'Who answers a read. Raft has three modes (dissertation, section 6.4). With read-index, the leader answers once a majority has confirmed that it leads. With lease, the leader answers alone while its lease lasts. With local, any server answers at once, and may be stale. Four more modes imitate other systems. With connected, any server that is connected to a leader answers (ZooKeeper). With read-only, a server without a leader answers too, from its whole log, committed or not (ZooKeeper in read-only mode). With uncommitted, the leader answers from its whole log (MongoDB). With nearest, whichever server the client asks answers from its whole log (the MongoDB read preference of that name).',
+    doc: "Which server answers a read, and from what data. The first three modes are Raft's (dissertation, section 6.4), and the rest imitate other systems. `read-index`: the leader, once a majority has confirmed that it still leads. `lease`: the leader alone, while its lease lasts. `local`: any server, from its committed entries, which may be stale. `connected`: like `local`, but only a server that knows a leader (ZooKeeper). `read-only`: like `connected`, but a server without a leader also answers, from its whole log (ZooKeeper's read-only mode). `uncommitted`: the leader, from its whole log, committed or not (MongoDB). `nearest`: any server, from its whole log (MongoDB's read preference of that name).",
   }),
   writes: enumOption(['committed', 'uncommitted'], {
     doc: 'When the leader confirms a write: once it is committed, or at once, so that a failover can lose it (not Raft, but MongoDB with w:1).',
@@ -99,8 +99,8 @@ export type RaftConfig = ConfigOf<typeof raftOptions>
 export const minElectionTimeoutUs = (config: RaftConfig): number => msToUs(config.electionTimeoutMs[0])
 
 /**
- * Whether vote requests are ignored by a leader, and by a server that has recently heard from one (dissertation,
- * section 4.2.3). Lease reads would be unsafe without this rule. `checkQuorum` includes it, as in etcd: a leader that
- * loses its majority then steps down by itself, so its followers can afford to stay loyal.
+ * Whether a server ignores vote requests while it is the leader or has recently heard from the leader (dissertation,
+ * section 4.2.3). This rule stops a server that has lost contact from deposing a working leader. Lease reads need the
+ * rule too, because otherwise a new leader could be elected while the old leader's lease is still valid.
  */
 export const hasLeaderStickiness = ({ checkQuorum, reads }: RaftConfig): boolean => checkQuorum || reads === 'lease'

@@ -252,9 +252,9 @@ export const receiveFollowerReply = (
   out: RaftOutbox,
 ): void => {
   const progress = state.memory.progress[from]
-  // This server may have led an earlier term too. A follower rejects a delayed message from that term with the
-  // follower's own term, which is the current one. So only the follower's mark, `STALE_TERM_ROUND`, shows that such a
-  // reply is out of date.
+  // Ignore a reply to a message that this server sent as the leader of an earlier term. The reply's `term` does not
+  // reveal this case, because a follower always replies with its own, newer term. Instead, the follower sets `round` to
+  // the sentinel `STALE_TERM_REJECTION_ROUND`.
   const answersEarlierTerm = reply.round === STALE_TERM_ROUND
   if (progress === undefined || answersEarlierTerm) return
   recordFollowerContact(progress, reply, now)

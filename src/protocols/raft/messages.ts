@@ -19,8 +19,8 @@ export type RaftEntry = { readonly term: number; readonly command: KvCommand | n
 type EchoedHeartbeatFields = { readonly round: number; readonly sentUs: number }
 
 /**
- * The `round` with which a follower rejects a leader's message from an earlier term. Real heartbeat rounds start at 1,
- * so the leader cannot mistake this reply for an acknowledgement.
+ * A sentinel that a follower puts in its reply's `round` field to say "I rejected your message because its term is out
+ * of date". A normal reply echoes the number of the leader's heartbeat round, which is always at least 1.
  */
 export const STALE_TERM_ROUND = 0
 

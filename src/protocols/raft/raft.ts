@@ -219,7 +219,10 @@ const view = ({ disk, memory }: RaftState): NodeView => {
   return authority === undefined ? common : { authority, ...common }
 }
 
-/** The model checker explores only short runs. No log is assumed to reach this length in one of them. */
+/**
+ * A log length that the model checker's short runs are assumed never to reach. If `compactAfter` is at least this
+ * large, `ignoresClock` can treat snapshots as turned off.
+ */
 const UNREACHABLE_LOG_LENGTH = 1000
 
 /**
@@ -232,7 +235,10 @@ const ignoresClock = ({ preVote, checkQuorum, reads, compactAfter }: RaftConfig)
   return !preVote && !checkQuorum && reads !== 'lease' && !mayTakeSnapshot
 }
 
-/** A server of a key-value store whose log is replicated by Raft. The top of this file has the rules. */
+/**
+ * The Raft protocol: one server of a replicated key-value store. See the top of this file for an overview of the
+ * algorithm.
+ */
 export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, RaftConfig> = {
   name: 'raft',
   revision: 3,
@@ -254,6 +260,8 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, RaftCo
   authority: leadershipClaim,
   describe: describeRaftMessage,
   ignoresClock,
+  // Templates for the story; `lab/story/sentence.ts` defines the syntax. `{asks|ask}` picks the plural when one
+  // sentence covers several nodes, and `{#missing}` spells out the number `missing` as a word.
   noteSentences: {
     'starts an election': '{node} {asks|ask} for votes',
     [NOTE_TEXTS.becomesLeader]: '{node} {leads|lead}',

@@ -68,13 +68,11 @@ type Interception = {
    */
   encryptReplyFor: NodeId | null
 }
-/**
- * An intercepted or forged request that waits until the attacker, acting as a client, has connected to the service.
- * `nonce` is the one in the attacker's hello, which the service's certificate repeats.
- */
+/** A request that the attacker will send to the service as soon as its own handshake with the service is complete. */
 type PendingRequest = {
   readonly conn: RequestId
   readonly request: PlainRequest | Signed<PlainRequest>
+  /** The nonce in the attacker's hello. The service echoes it, so the attacker can match the reply to this request. */
   readonly nonce: number
 }
 type Memory = {
@@ -224,19 +222,21 @@ const forge = (memory: Memory, op: RequestId, amount: number, now: number, out: 
 }
 
 /**
- * Starts the attack that the learner has requested: `change`, `forge` or `replay`. The learner's command is an ordinary
- * client request, which has no field for an attack, so the name comes in `key`.
+ * Starts the attack that the learner has requested. The learner's command arrives as an ordinary `ClientRequest`, with
+ * the attack's name in `key` and a number N in `input`:
+ * - `change` sets the amount in the next intercepted request, such as the sum of a payment, to N.
+ * - `forge` sends a forged request that adds N to an account.
+ * - `replay` resends the last intercepted request N times.
  */
 const startAttack = (memory: Memory, { id, key: attack, input }: ClientRequest, now: number, out: Out): void => {
-  // The input of the changed or forged request, or the number of replays. The learner may give it as text. A missing,
-  // zero or invalid number counts as 1.
-  const amount = Number(input ?? 1) || 1
+  // Default to 1 unless the learner gave a non-zero number.
+  const n = Number(input ?? 1) || 1
   let error: string | null = null
-  if (attack === 'change') memory.nextAmount = amount
-  else if (attack === 'forge') forge(memory, id, amount, now, out)
+  if (attack === 'change') memory.nextAmount = n
+  else if (attack === 'forge') forge(memory, id, n, now, out)
   else if (attack !== 'replay') error = 'it knows add change, add replay and add forge'
   else if (memory.lastRequest === null) error = 'nothing has passed yet'
-  else replay(memory, id, amount, out)
+  else replay(memory, id, n, out)
   out.complete(id, error === null ? { outcome: 'ok', output: null } : { outcome: 'fail', reason: error })
 }
 

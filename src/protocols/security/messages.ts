@@ -21,7 +21,10 @@ import type { IdentityProofPayload } from '../shared/service-identity.ts'
 export type SecurityMessage = HelloMessage | CertificateMessage | RequestMessage | ReplyMessage | TokenMessage
 
 type ForOperation = {
-  /** The id of the client's operation, which ties a request to its handshake and its reply. It is not secret. */
+  /**
+   * The id of the connection that this message belongs to, sent in plaintext. A client uses a separate connection for
+   * each operation, so the operation's id doubles as the connection's id.
+   */
   readonly conn: RequestId
 }
 
@@ -74,8 +77,7 @@ export type PlainRequest = {
 }
 
 /**
- * The body of a `RequestMessage`, before any encryption: the request, and the fields that the encryption layer adds.
- * `session` and `record` are named after TLS's sessions and records.
+ * The body of a `RequestMessage` before encryption: the request itself, plus the fields that the encryption layer adds.
  */
 export type RequestBody = {
   readonly request: PlainRequest | Signed<PlainRequest>
@@ -87,8 +89,8 @@ export type RequestBody = {
   /** The id of the TLS session (the connection), assigned by the server in the handshake. Null without a connection. */
   readonly session: string | null
   /**
-   * The number of this record (message) within the session. It is always 1, because each request opens a new session.
-   * It still stops a replay, because the server accepts each number only once per session.
+   * The message's sequence number within `session`, like a TLS record number. The server accepts each number only once
+   * per session, so it refuses a replayed copy. Senders always use 1, because they send only one request per session.
    */
   readonly record: number
 }

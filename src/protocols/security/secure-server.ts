@@ -58,7 +58,7 @@ import {
 export const secureServerOptions = defineOptions({
   name: textOption({ default: '', doc: "The name of the service; empty for the node's own name." }),
   encryption: enumOption(encryptionModes, {
-    doc: 'The minimum encryption that the server requires. With none, plaintext will do. With box, a request must be encrypted with the public key of the server. With connection, it must arrive over a TLS-like connection.',
+    doc: "The minimum encryption that the server requires. `none`: plaintext is accepted. `box`: each request must be encrypted with the server's public key, without a handshake. `connection`: each request must arrive over a TLS-like connection.",
   }),
   signatures: booleanOption({
     default: false,
@@ -72,7 +72,7 @@ export const secureServerOptions = defineOptions({
   rememberMs: numberOption({ min: 0, default: 2000, doc: 'How long the server remembers a nonce.' }),
   policy: textListOption({
     default: ['*:*'],
-    doc: 'Who may do what, as who:kind, with * for any. All else is refused.',
+    doc: 'The access rules, each as `user:operation`, such as `alice:read`; `*` matches any user or operation. A request that matches no rule is refused.',
   }),
   issuesFor: textOption({
     default: '',
@@ -107,7 +107,7 @@ type Refusal = {
   /** The label under which the server's card counts the refusal. */
   readonly kind:
     | 'unreadable'
-    /** The sequence number is wrong, or the connection is unknown. */
+    /** The request is not the next message expected on any open connection, for example because it is a replay. */
     | 'out of place'
     | 'forged'
     /** The timestamp is outside `windowMs`. A timestamp from the future gets this label too. */

@@ -200,8 +200,8 @@ const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCal
 const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): void => {
   const { disk, memory } = state
   const { config, pool, pendingCalls } = memory
-  // Ignore a duplicate made by the network, so that a refusal always means that the call has no effect. Refusing the
-  // duplicate of an accepted call would break that promise, and so would forwarding the duplicate of a refused one.
+  // Ignore a network duplicate of an attempt that was already accepted or refused. Otherwise the balancer could refuse
+  // one copy and forward the other, and the client would be told that an attempt had failed when it took effect.
   if (wasAttemptAccepted(disk.admissions, call) || wasAttemptRefused(disk.admissions, call)) {
     out.note('copy ignored', { op: call.op })
     return

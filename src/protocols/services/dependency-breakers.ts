@@ -8,6 +8,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import type { Fact } from '../../kernel/view.ts'
 import {
+  abandonProbe,
   createRetryState,
   type RetryPolicy,
   type RetryState,
@@ -16,15 +17,16 @@ import {
 } from '../shared/retry-policy.ts'
 
 /**
- * One dependency's circuit breaker. It is a `RetryState` because the breaker's functions, which clients use too, take
- * that type. Only the field `circuit` is used.
- *
- * Keep the wrapper around `circuit`: a user's lab can corrupt a field of a node's state by naming its path, and a path
- * such as `dependencyBreakers/ads/circuit` must stay valid.
+ * The circuit breaker for one dependency. The type is `RetryState` so that the breaker functions in `retry-policy.ts`
+ * can be reused. Only the `circuit` field is used.
  */
 type Breaker = RetryState
 
-/** A service's circuit breakers. A dependency has no entry until a call to it has ended, and counts as closed. */
+/**
+ * A service's circuit breakers. A dependency has no entry until a call to it has ended, and counts as closed.
+ *
+ * Do not change this structure, because users' labs can inject faults by path, as in `dependencyBreakers/ads/circuit`.
+ */
 export type BreakersByDependency = { [dependency: string]: Breaker }
 
 type Service = {
@@ -51,9 +53,8 @@ export const tryAcquireDependencyPermit = (
 }
 
 /**
- * Updates a dependency's circuit breaker with the outcome of a call. A call is `abandoned` if the client's request
- * ended before the dependency replied. An abandoned call is no evidence of failure, and is normally ignored. But if it
- * was the probe of a half-open circuit, it reopens the circuit, which would otherwise stay half-open for ever.
+ * Updates a dependency's circuit breaker with the outcome of a call to that dependency. The outcome is `abandoned` if
+ * the service stopped waiting early because the client's request had already ended.
  */
 export const recordDependencyOutcome = (
   { config, dependencyBreakers }: Service,
@@ -68,10 +69,11 @@ export const recordDependencyOutcome = (
   const previousState = breaker.circuit.is
   // An open circuit lets no calls through, so this call was sent before it opened. Ignore the outcome.
   if (previousState === 'open') return
+  const caller = { config, retry: breaker }
   if (outcome === 'replied') breaker.circuit = { is: 'closed', failures: 0 }
-  else if (outcome === 'timed-out' || previousState === 'half-open')
-    recordFailureInBreaker({ config, retry: breaker }, now)
-  // Labs call a dependency an extra, because it supplies an extra part of the answer.
+  else if (outcome === 'timed-out') recordFailureInBreaker(caller, now)
+  else abandonProbe(caller, now)
+  // Record a change of state in the trace. The story's templates refer to the dependency as `{extra}`.
   if (breaker.circuit.is !== previousState) out.note(`circuit ${breaker.circuit.is}`, { extra: dependency })
 }
 
@@ -88,8 +90,8 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
 }
 
 /**
- * The sentences that tell the learner when a dependency's circuit opens or closes, keyed by the note in the trace.
- * `{node}` stands for the service, and `{extra}` for the dependency.
+ * The story's templates for when a dependency's circuit breaker opens or closes, keyed by the text of the note.
+ * `{node}` is the service's name. `{extra}` is the dependency's name, one of those in the service's `extras` option.
  */
 export const breakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',

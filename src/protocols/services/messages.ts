@@ -13,13 +13,13 @@ type HealthCheck = { readonly t: 'check'; readonly round: number } | { readonly 
 export type ServiceMessage = Call | CallReply | HealthCheck
 
 /**
- * Appends a call's sequence number, if it has one, to the short text that stands for the call on the map (`word`), so
- * that a retry can be told from a new call. For example, a client's first call, with the input 30, shows as `30 #1`.
+ * Adds the client's sequence number to the text that the map shows for a call, so that the learner can tell a retry
+ * from a new call. For example, `30` becomes `30 #1` for every attempt of a client's first operation.
  */
 const withSequenceNumber = (info: MessageInfo, message: Call | CallReply): MessageInfo => {
-  const idempotencyKey = message.t === 'call' ? message.session : null
-  if (idempotencyKey === null || info.word === undefined) return info
-  return { ...info, word: `${info.word} #${idempotencyKey.seq}` }
+  const { word: textOnMap } = info
+  if (message.t !== 'call' || message.session === null || textOnMap === undefined) return info
+  return { ...info, word: `${textOnMap} #${message.session.seq}` }
 }
 
 /** Describes a message for the simulated network and the screen: its label, category of traffic and size. */

@@ -3,9 +3,11 @@ import { retryOptions } from '../shared/retry-policy.ts'
 import { queueOptions } from '../shared/work-queue.ts'
 
 /**
- * The options of a middle-tier service. It passes each request on to one of its backends (`downstream`), which produces
- * the result. For a read it also calls all its dependencies (`extras`), which add extra parts to the reply. Lab files
- * use these keys, so they cannot be renamed.
+ * The options of a middle-tier service, which calls two kinds of node:
+ * - `downstream` lists the backends, such as the replicas of a database. Each request goes to one backend, which
+ *   produces the result.
+ * - `extras` lists the dependencies: side services that each add an extra part to a reply, such as recommendations or
+ *   ads. Each read goes to all of them.
  */
 export const serviceOptions = defineOptions({
   downstream: nodeListOption({ doc: "The service's backends, in the order in which it asks them." }),

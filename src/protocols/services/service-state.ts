@@ -20,19 +20,18 @@ import type { ServiceConfig } from './service-options.ts'
 export type JobInProgress = {
   readonly job: WorkQueueJob
   /**
-   * The attempt number in this job's first request to a backend. The service's own retries count up from it.
+   * The attempt number of this job's first request to a backend. The service's own retries count up from here.
    *
-   * When the caller retries, the same operation arrives again and becomes another job. So that a backend's reply
-   * matches only one of these jobs, each gets its own block of numbers, which follows from the caller's attempt number.
-   * If the service makes up to three attempts, the caller's attempt 1 gets the numbers 1 to 3, and its attempt 2 gets 4
-   * to 6.
+   * For example, with three attempts per job, the job for the caller's attempt 1 uses the numbers 1 to 3, and the job
+   * for the caller's attempt 2 uses 4 to 6. The ranges must not overlap, because the number in a backend's reply
+   * identifies the job.
    */
   readonly firstAttemptNumber: number
   /** How many requests this job has sent to backends. */
   downstreamAttemptCount: number
   /**
-   * The request to a backend that the worker waits for. Null while the worker is processing or backing off. The reply
-   * does not clear it, so check `downstreamResult` too.
+   * The job's latest request to a backend, or null if none has been sent or the latest has timed out. The worker is
+   * waiting for a backend only if this field is set and `downstreamResult` is still null.
    */
   inFlight: InFlightAttempt | null
   /** The dependencies that have been called and have not replied yet. */
@@ -142,13 +141,15 @@ const workerPoolOf = ({ config, queue }: ServiceMemory): WorkerPoolDetails => {
   }
 }
 
-/** A service's worker pool and circuit breakers, for the panels that draw them. */
+/**
+ * Collects the data for the panels that show a service's worker pool and circuit breakers. All backends share one
+ * breaker, whereas each dependency (a side service in the `extras` option) has its own.
+ */
 export const serviceDetails = ({ memory }: ServiceState): NodeDetails => {
   const { config, retry, dependencyBreakers } = memory
-  const { downstream: backends, extras: dependencies } = config
   const breakers = [
-    { targets: backends, circuit: retry.circuit },
-    ...dependencies.map(dependency => ({
+    { targets: config.downstream, circuit: retry.circuit },
+    ...config.extras.map(dependency => ({
       targets: [dependency],
       circuit: (lookup(dependencyBreakers, dependency) ?? createRetryState(config)).circuit,
     })),

@@ -151,8 +151,8 @@ const receiveDependencyReply = (
 }
 
 /**
- * Finishes the job if the backend's result has arrived and no dependency's reply is pending. As soon as that result is
- * there, the backend needs no retry, so its timers are cancelled even if the job has to wait on.
+ * Finishes the job if all its replies are in: the main result from the backend, and the extra parts from the
+ * dependencies (side services, such as recommendations).
  */
 const finishIfComplete = (
   memory: ServiceMemory,
@@ -162,9 +162,12 @@ const finishIfComplete = (
   out: Out,
 ): void => {
   if (progress.downstreamResult === null) return
-  if (progress.pendingDependencies.length === 0)
+  if (progress.pendingDependencies.length === 0) {
     finishJob(memory, worker, progress, progress.downstreamResult, now, out)
-  else cancelRetryTimers(worker, out)
+  } else {
+    // The backend has already answered, so do not retry it while the job waits for the dependencies.
+    cancelRetryTimers(worker, out)
+  }
 }
 
 const handleDependencyTimeout = (
@@ -256,9 +259,10 @@ const finishProcessing = (
 ): void => {
   creditRetryBudget(memory)
   callDependencies(memory, worker, progress, now, out)
-  // `callDependencies` skips a dependency whose circuit is open or for which too many workers wait. Without
-  // `partialAnswers`, that fails the job and frees its worker.
-  if (memory.queue.working[worker] === progress) callBackend(memory, worker, progress, now, out)
+  // Skip the backend if `callDependencies` has already failed the job. That happens when a circuit breaker or the
+  // bulkhead blocks the call to a dependency, and the `partialAnswers` option is off.
+  const isJobStillRunning = memory.queue.working[worker] === progress
+  if (isJobStillRunning) callBackend(memory, worker, progress, now, out)
 }
 
 const startWork = (memory: ServiceMemory, now: number, out: Out): void => {

@@ -30,7 +30,7 @@ export type AntiEntropyExchange = {
 export const digestsOf = (items: ItemsByKey): DigestsByKey =>
   Object.fromEntries(Object.entries(items).map(([key, item]) => [key, itemDigest(item)]))
 
-/** Pairs each key with its item, which holds all the versions of that key. Keys without an item are skipped. */
+/** Looks up each of `keys` in `items`, and returns the `{ key, item }` pairs. Keys without an item are skipped. */
 export const versionsOfKeys = (items: ItemsByKey, keys: readonly string[]): KeyedVersionedItems =>
   keys.flatMap(key => {
     const item = Object.hasOwn(items, key) ? items[key] : undefined

@@ -62,22 +62,23 @@ export const describeCallOrReply = (message: Call | CallReply): MessageInfo =>
   message.t === 'call' ? describeCall(message) : describeReply(message)
 
 /**
- * Builds a message's description for the simulated network and the screen. `label` is the full text, such as
- * `RequestVote t3`, and `word` is the short text on the map, such as `vote?`. `op` is the client operation to which the
- * message belongs, if any.
+ * Creates a `MessageInfo`, which describes a message to the simulated network and the screen.
  *
- * Nearly every message passes through here. Absent fields are set to `undefined` so that all results have the same
- * hidden class in V8, which makes runs a third faster.
+ * - `label`: the full text, such as `RequestVote t3`.
+ * - `op`: the id of the client operation that the message serves, if any.
+ * - `textOnMap`: the short text that the map shows, such as `vote?`.
  */
 export const messageInfo = (
   label: string,
   purpose: MessageInfo['purpose'],
   payloadBytes = 0,
-  op: RequestId | null | undefined = null,
-  word?: string,
+  op?: RequestId | null,
+  textOnMap?: string,
 ): MessageInfo => ({
+  // Set every field, even to undefined, so that all results share one hidden class in V8. Nearly every message passes
+  // through here, so this makes runs a third faster.
   label,
-  word,
+  word: textOnMap,
   purpose,
   bytes: MESSAGE_HEADER_BYTES + payloadBytes,
   costUs: 0,

@@ -6,14 +6,15 @@ import type { ClientRequest, OperationKind } from '../../kernel/operation.ts'
 export type IdempotencyKey = { readonly client: NodeId; readonly seq: number }
 
 /**
- * The message that carries one attempt of a client's operation to a store. Every store accepts it, so that a lab can
- * swap the store and keep the clients (`protocols/clients/client.ts`).
+ * The message that carries one attempt of a client's operation to a store. Every store accepts this message, so a lab
+ * can swap the store and keep the same clients.
  *
- * Nodes keep calls in their state, and users' scripts can name any field of that state, so these fields keep their
- * names.
+ * Do not rename the fields. Nodes keep calls in their state, and a lab's `corrupt` fault addresses that state by field
+ * name.
  */
 export interface Call {
   readonly t: 'call'
+  /** The id of the operation, shared by all its attempts. */
   readonly op: RequestId
   /** 1 for the first attempt; retries count up. */
   readonly attempt: number
@@ -21,8 +22,8 @@ export interface Call {
   readonly key: string
   readonly input: Json
   /**
-   * The client's session, as in Raft: who the client is, and which of its operations this is. A store uses the pair as
-   * the idempotency key. Null if the client does not number its operations.
+   * The client's id and the operation's sequence number, by which a store recognises a retry (Raft's "client session").
+   * Null if the client does not number its operations.
    */
   readonly session: IdempotencyKey | null
   /**
@@ -38,8 +39,9 @@ export interface Call {
 }
 
 /**
- * Wraps a request in a `Call`, as a first attempt that belongs to no client session. A lab can start an operation on a
- * server itself, with no client in between. The server uses this to handle that request like any other call.
+ * Converts a request into a `Call`, as a first attempt without an idempotency key. A lab can hand a request directly to
+ * a server instead of to a client. The server then uses this function to handle the request like a call from the
+ * network.
  */
 export const clientRequestToCall = ({ id, kind, key, input }: ClientRequest): Call => ({
   t: 'call',

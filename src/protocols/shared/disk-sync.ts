@@ -3,15 +3,14 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import { booleanOption } from '../options.ts'
 
 /**
- * The option `awaitSync`: whether a node syncs its disk and waits for that before it answers.
- *
- * The default declared here suits a disk without latency, on which every write is durable at once. For a node with a
- * slow disk (`syncMs`), `lab-spec.ts` changes the default to true. A lab's author can still turn it off, to show what a
- * crash does to data that was never synced.
+ * The `awaitSync` option. When it is on, a node syncs its disk (fsync) before it answers. When it is off, the node
+ * never syncs at all, which lets a lab show how a crash loses unsynced data.
  */
 export const awaitSyncOption = booleanOption({
+  // This default applies to a disk without latency, where every write is durable at once. For a slow disk,
+  // `lab-spec.ts` makes the default true.
   default: false,
-  doc: 'The node syncs its disk before it answers. On a slow disk (`syncMs`) this is on by default; if it is turned off there, nothing is ever synced, and a crash empties the disk.',
+  doc: 'The node syncs its disk before it answers; if off, the node never syncs. This matters only on a slow disk (`syncMs`), where the default changes to true, because a crash loses all unsynced data.',
 })
 
 /**
@@ -59,10 +58,8 @@ export const createDiskSyncState = <Message, LogPosition>(
 })
 
 /**
- * Sends a message once the disk's current contents are durable. If the `awaitSync` option is off, sends it at once.
- *
- * A held message always waits for the next sync, even if the running one covers every change so far. When the running
- * sync ends, `handleSyncCompleted` sees the waiting message and asks for that next sync.
+ * Sends a message once everything that the node has written to disk is durable. If some writes are not durable yet, the
+ * message is held until the next sync has finished. With the `awaitSync` option off, messages are never held.
  */
 export const sendWhenDurable = <Message>(
   { config, diskSync }: SyncingNode<Message, unknown>,
@@ -75,11 +72,8 @@ export const sendWhenDurable = <Message>(
 }
 
 /**
- * Starts a sync that makes the log durable up to `logEnd`, if the disk has changed and no sync is running. Call it at
- * the end of every event.
- *
- * A node with the `awaitSync` option off skips the sync itself, not just the wait. That is harmless on a disk without
- * latency, where every write is durable at once. On a slow disk, a crash then loses everything.
+ * Starts a sync that makes the log durable up to `logEnd`, if the disk has changed and no sync is running. Call this
+ * function at the end of every event. Syncing is enabled by the `awaitSync` option.
  */
 export const syncIfDirty = <Message, LogPosition>(
   { config, diskSync }: SyncingNode<Message, LogPosition>,

@@ -46,15 +46,17 @@ export const redirectOrForward = (server: Server, leader: NodeId | null, from: N
 }
 
 /**
- * Sends `leader` the queued calls that are not yet on their way. Does nothing if the leader is unknown or is this
- * server. A call whose reply is lost is not sent again, just as if the client had called the leader directly.
+ * Sends the leader every call that this server has accepted for forwarding but not yet sent. Does nothing if the leader
+ * is unknown or is this server.
  */
-export const forwardCalls = ({ self, forwarded: queuedCalls }: Server, leader: NodeId | null, out: Out): void => {
-  if (leader === null || leader === self) return
-  for (const waiting of queuedCalls) {
-    if (waiting.sentTo !== null) continue
-    out.send(leader, waiting.call)
-    waiting.sentTo = leader
+export const forwardCalls = (server: Server, leader: NodeId | null, out: Out): void => {
+  if (leader === null || leader === server.self) return
+  for (const entry of server.forwarded) {
+    // Do not resend a call that awaits the leader's reply. If the reply is lost, retrying is up to the client.
+    const isAlreadySent = entry.sentTo !== null
+    if (isAlreadySent) continue
+    out.send(leader, entry.call)
+    entry.sentTo = leader
   }
 }
 

@@ -33,8 +33,8 @@ export type ValueWithOrigin = {
  */
 export type ResponseCache = {
   /**
-   * The responses from `seq` 1 through this `seq` count as evicted; 0 if none has been. Users' scripts can name the
-   * field, as any part of a node's state, so it keeps this short name.
+   * The highest `seq` whose response has been evicted, or 0 if none has. Any command with a `seq` up to and including
+   * this number is treated as `expired`.
    */
   through: number
   responses: Response[]
@@ -80,6 +80,11 @@ const storedAt = (machine: Pick<KvMachineState, 'values'>, key: string): ValueWi
 const responseCacheOf = (machine: KvMachineState, client: NodeId): ResponseCache | undefined =>
   Object.hasOwn(machine.sessions, client) ? machine.sessions[client] : undefined
 
+const getOrCreateResponseCache = (machine: KvMachineState, client: NodeId): ResponseCache => {
+  if (responseCacheOf(machine, client) === undefined) machine.sessions[client] = { through: 0, responses: [] }
+  return machine.sessions[client] as ResponseCache
+}
+
 /** The value of a key, or null if it has never been written. */
 export const readValue = (machine: Pick<KvMachineState, 'values'>, key: string): Json =>
   storedAt(machine, key)?.value ?? null
@@ -114,15 +119,12 @@ export const cacheResponse = (
   output: Json,
   maxResponses = DEFAULT_MAX_CACHED_RESPONSES,
 ): void => {
-  let cache = responseCacheOf(machine, client)
-  if (cache === undefined) {
-    machine.sessions[client] = { through: 0, responses: [] }
-    cache = machine.sessions[client] as ResponseCache
-  }
+  const cache = getOrCreateResponseCache(machine, client)
   cache.responses.push({ seq, output })
   while (cache.responses.length > maxResponses) {
     const evicted = cache.responses.shift() as Response
-    // `through` is the highest evicted `seq`. Operations can run out of order, so this one may be lower.
+    // Track the highest `seq` evicted so far. Take the maximum because operations can run out of order, so response 5
+    // may be evicted before response 4.
     cache.through = Math.max(cache.through, evicted.seq)
   }
 }
@@ -194,11 +196,11 @@ export const executeKvCommandWithoutDedup = (
 }
 
 /**
- * Executes a command and caches its output, so that a retry does not run again but gets that output (`repeated`). A
- * command that is too old for the cache to tell whether it has run is not executed either (`expired`).
- *
- * A retry is recognised by `command.session`, the client's id and sequence number. If that is null, the command always
- * runs.
+ * Executes a command unless it may have run before. A retry is recognised by its idempotency key, so a command without
+ * an idempotency key always runs. The result is:
+ * - `executed`: the command ran now.
+ * - `repeated`: the command ran earlier, and the output comes from the response cache.
+ * - `expired`: the command is too old for the cache to tell whether it has run, so it was not executed.
  */
 export const executeAtMostOnce = (
   machine: KvMachineState,
@@ -207,8 +209,8 @@ export const executeAtMostOnce = (
   onWrite: WriteListener,
 ): AtMostOnceResult => {
   const { session: idempotencyKey } = command
-  const cached = findCachedResult(machine, idempotencyKey)
-  if (cached !== undefined) return cached
+  const repeatedOrExpired = findCachedResult(machine, idempotencyKey)
+  if (repeatedOrExpired !== undefined) return repeatedOrExpired
   const output = executeKvCommandWithoutDedup(machine, command, position, onWrite)
   if (idempotencyKey !== null) cacheResponse(machine, idempotencyKey, output)
   return { is: 'executed', output }

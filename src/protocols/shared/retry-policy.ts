@@ -166,16 +166,19 @@ export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAtte
 }
 
 /**
- * Tells the circuit breaker that the outcome of the attempt in flight may never be recorded. A half-open circuit blocks
- * all calls until it learns the outcome of its probe, and would wait for ever. So it opens again, and probes later.
+ * Reopens the circuit if it is half-open. Call this function when the caller stops waiting for an attempt that has
+ * neither been answered nor timed out, for example because the operation has ended. That attempt may be the breaker's
+ * probe (its one trial call), and without the probe's outcome the circuit would stay half-open and block all calls for
+ * ever.
  */
 export const abandonProbe = (caller: Caller, now: number): void => {
   if (caller.retry.circuit.is === 'half-open') recordFailureInBreaker(caller, now)
 }
 
 /**
- * Updates the circuit breaker and the adaptive timeout after a reply. A reply to the attempt in flight closes the
- * circuit whatever its result, because the other side is alive and answers in time.
+ * Updates the circuit breaker and the adaptive timeout after a reply. Any reply to the attempt in flight, even a
+ * refusal, closes the circuit, because it shows that the other side answers in time. A late reply to an earlier attempt
+ * does not close the circuit.
  */
 export const recordAttemptReply = (
   caller: Caller,
@@ -184,9 +187,11 @@ export const recordAttemptReply = (
   now: number,
 ): void => {
   const { config, retry } = caller
-  if (attemptNumberInReply !== inFlight.number) {
-    // A late reply to an earlier attempt does not show that the other side answers in time, so the circuit does not
-    // close. But the reply may end the operation, and then nobody waits for the attempt in flight.
+  const isLateReply = attemptNumberInReply !== inFlight.number
+  if (isLateReply) {
+    // Give up on the circuit breaker's probe (its trial call), if one is in flight. This late reply to an earlier
+    // attempt may end the operation, and then the probe's outcome would never be recorded and the circuit would stay
+    // half-open for ever.
     abandonProbe(caller, now)
     return
   }
@@ -212,8 +217,9 @@ export const scheduleRetry = (
     retry.budgetMillitokens -= RETRY_COST_MILLITOKENS
   }
   if (config.backoff === 'none') return 'now'
-  // A shift overflows after 30 doublings, and five already exceed the maximum backoff.
-  const backoffUs = Math.min(MAX_BACKOFF_US, BASE_BACKOFF_US * (1 << Math.min(retriesSoFar, 5)))
+  // Stop at 30 doublings, because `1 << 31` overflows to a negative number.
+  const doublings = Math.min(retriesSoFar, 30)
+  const backoffUs = Math.min(MAX_BACKOFF_US, BASE_BACKOFF_US * (1 << doublings))
   out.setTimer(`pause:${requestId}`, { minUs: config.jitter === 'full' ? 0 : backoffUs, maxUs: backoffUs })
   return 'after a pause'
 }

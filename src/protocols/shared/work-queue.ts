@@ -126,9 +126,10 @@ export const findIdleWorker = (
 }
 
 /**
- * Removes the next job from the queue, and returns it with an idle worker. Returns undefined if no job is waiting or no
- * worker is idle. Jobs that have waited longer than `expireMs` are dropped. This function does not mark the worker as
- * busy in `working`.
+ * Removes the next job from the queue, and returns the job together with an idle worker. Returns undefined if no job is
+ * waiting or no worker is idle. Jobs that have waited longer than `expireMs` are dropped, unless `expireMs` is 0.
+ *
+ * To mark the worker as busy, the caller must store its own state for the job in `working[worker]`.
  */
 export const takeNextJob = (
   { waiting, working }: WorkQueue<unknown>,

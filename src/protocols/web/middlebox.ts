@@ -32,7 +32,7 @@ export const middleboxOptions = defineOptions({
   }),
   tells: booleanOption({
     default: false,
-    doc: 'The middlebox tells the sender of a packet that its flow is unknown, with a reset, instead of dropping the packet silently.',
+    doc: 'Whether the middlebox answers a packet of an unknown flow with a TCP reset, which tells the sender that the connection is gone. Otherwise the packet is dropped silently.',
   }),
   filtersTooBig: booleanOption({
     default: false,
@@ -40,7 +40,7 @@ export const middleboxOptions = defineOptions({
   }),
   narrowTo: nodeOption({
     default: '',
-    doc: 'The neighbour to which the link is narrow, with a small MTU; empty for none. The middlebox only reports oversized packets and the link drops them, so the lab must also set the `mtu` of that link to `linkMtu`.',
+    doc: 'The name of the neighbouring node that is reached over a link with a small MTU (`linkMtu`); empty for none. The middlebox sends an ICMP error for each packet that is too big for that link. To have those packets dropped as well, give the link itself the same `mtu` in the lab file.',
   }),
   linkMtu: numberOption({
     integer: true,

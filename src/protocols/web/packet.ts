@@ -21,8 +21,8 @@ export type HttpRequest = {
    */
   readonly accepts: readonly TextEncoding[] | null
   /**
-   * Whether the request carries the field that is new in version 2 of the API, and that old servers do not know. The
-   * client's option `newField` sets it. The lessons present the field as a wish for gift wrapping.
+   * True if the request includes an optional field that only servers with `version` 2 or later understand. Labs use
+   * this flag to show what happens when a new client talks to an old server.
    */
   readonly newField: boolean
 }
@@ -37,22 +37,22 @@ export type HttpResponse = {
   readonly body: readonly number[] | null
   readonly charset: TextEncoding | null
   /**
-   * The encodings that the server can read, as listed in its option `reads`. It sends them with status 415, which
-   * rejects the request's encoding (RFC 9110, section 12.5.1), so that the client can choose another. Otherwise null.
+   * In a 415 (Unsupported Media Type) response, the encodings that the server can read, so that the client can retry
+   * with one of them (RFC 9110, section 12.5.1). Null in every other response.
    */
   readonly reads: readonly TextEncoding[] | null
   /** The simulated size of the body in bytes. A large response may have a size but no `body`. */
   readonly size: number
 }
 
-/** Travels in the `data` segments of packets. To the simulator, only an `IpPacket` is a message. */
+/** An HTTP request or response. Send it over a TCP connection with `sendHttpMessage`, which splits it into packets. */
 export type HttpMessage = HttpRequest | HttpResponse
 
 /**
- * What a packet carries: a TCP segment (RFC 9293) or an ICMP message (RFC 792, 1191). `k` is its kind.
+ * The contents of an IP packet: a TCP segment (RFC 9293) or an ICMP message (RFC 792, 1191). `k` stands for kind.
  *
- * Real TCP numbers the bytes of one endless stream. Here a position in the stream has two parts: the number of an HTTP
- * message, `m`, and a byte offset within that message.
+ * Instead of TCP's sequence numbers, a position in the stream is given by the number of an HTTP message (`m`) and a
+ * byte offset within that message (`from` or `next`).
  */
 export type IpPayload =
   | { readonly k: 'syn'; readonly mss: number }
@@ -83,20 +83,21 @@ export type IpPayload =
   | { readonly k: 'too-big'; readonly mtu: number }
 
 /**
- * A source-routed packet. Its path leads from the client through the middleboxes in `via` to a server. The last
- * middlebox chooses the server, and `server` is null until then. A packet is never fragmented, as if IP's "don't
- * fragment" flag were set.
+ * An IP packet, which carries its own route: from `client` through the middleboxes in `via` to `server`, or back. A
+ * packet is never fragmented, as if IP's "don't fragment" flag were set.
  */
 export type IpPacket = {
   readonly t: 'packet'
   /** The id of the connection. It stands in for the addresses and ports that identify a real one. */
   readonly flow: string
   readonly client: NodeId
+  /** The middleboxes on the path, starting at the client. A client needs at least one in order to reach a server. */
   readonly via: readonly NodeId[]
+  /** Null until the last middlebox in `via` has chosen a server, as a load balancer does. */
   readonly server: NodeId | null
-  /** True if the packet travels up the path, from the client towards the server, and false on the way back. */
+  /** The direction of travel: true for upstream (client to server), false for downstream (server to client). */
   readonly up: boolean
-  /** What the packet carries. Most packets carry a TCP segment, but pings and `too-big` reports are ICMP messages. */
+  /** The packet's payload, which is either a TCP segment or an ICMP message such as a ping. */
   readonly segment: IpPayload
 }
 

@@ -108,18 +108,23 @@ export const createTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpC
 })
 
 /**
- * The neighbour to which this end hands its packets. A client's is the first middlebox. Only middleboxes know the
- * servers, so a client without any has no next hop.
+ * The node to which this end of a connection sends its packets: the nearest middlebox in `via`. If `via` is empty, a
+ * server sends straight to the client. A client then has no next hop, because clients are never told a server's
+ * address.
  */
 const nextHopOf = ({ client, via, isClientSide }: Endpoint): NodeId | undefined =>
   isClientSide ? via[0] : (via.at(-1) ?? client)
 
-/** Wraps a segment in a packet, and sends it on its way to the other end of the connection. */
-export const sendSegment = (endpoint: Endpoint, segment: IpPayload, out: Out): void => {
+/**
+ * Wraps a TCP segment or an ICMP message in an `IpPacket`, and sends the packet towards the other end of the
+ * connection. Sends nothing from a client whose path (`via`) has no middlebox, because only a middlebox can pick a
+ * server.
+ */
+export const sendSegment = (endpoint: Endpoint, payload: IpPayload, out: Out): void => {
   const { flow, client, via, server, isClientSide: isTowardsServer } = endpoint
   const nextHop = nextHopOf(endpoint)
   if (nextHop === undefined) return
-  out.send(nextHop, { t: 'packet', flow, client, via: [...via], server, up: isTowardsServer, segment })
+  out.send(nextHop, { t: 'packet', flow, client, via: [...via], server, up: isTowardsServer, segment: payload })
 }
 
 /** The largest payload that this end sends in one packet, in bytes. */

@@ -48,15 +48,18 @@ export const webClientOptions = defineOptions({
     doc: 'The client reuses a connection that has been idle for less than this; 0 for a new connection each time.',
   }),
   charset: enumOption(TEXT_ENCODINGS, { doc: 'The encoding that the client writes and reads.' }),
-  /** Short for "declares its charset", as with HTTP's `Content-Type` and `Accept-Charset` headers. */
-  declares: booleanOption({ default: false, doc: 'The client declares which encoding it uses.' }),
-  /** Short for "negotiates the charset". */
+  declares: booleanOption({
+    default: false,
+    doc: "The client declares its encoding in each request, as with HTTP's `Content-Type` and `Accept-Charset` headers.",
+  }),
   negotiates: booleanOption({
     default: false,
-    doc: 'The client changes to an encoding that the server supports, when the server names one.',
+    doc: 'The client negotiates the encoding: if a server rejects a request with status 415, the client retries in an encoding that the server lists.',
   }),
-  /** A PUT stands for an order in a shop, and the new field asks for gift wrapping. */
-  newField: booleanOption({ default: false, doc: 'The client sends the field that version 2 of the API has added.' }),
+  newField: booleanOption({
+    default: false,
+    doc: 'The client includes an optional field in each PUT. Only servers with `version` 2 or later understand the field.',
+  }),
   ...tcpOptions.declared,
 })
 
@@ -81,8 +84,8 @@ type PendingRequest = { readonly request: ClientRequest; charset: TextEncoding; 
 
 type WebClientDisk = {
   /**
-   * How many TCP connections (flows, to a middlebox) the client has opened. The count gives each connection its id. It
-   * is kept on disk so that no id is reused after a crash.
+   * The number of TCP connections that the client has opened so far, used to give each connection a unique `flow` id.
+   * The count is kept on disk so that no id is reused after a crash.
    */
   flows: number
 }
