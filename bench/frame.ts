@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util'
 import { allLessons } from '../src/course/catalogue/course.ts'
 import { loadLabByName } from '../src/course/labs/labs.ts'
 import type { Page } from '../src/course/lesson/page.ts'
-import { shownNamesOfKind } from '../src/course/lesson/show-list.ts'
+import { namesInShowList } from '../src/course/lesson/show-list.ts'
 import { openCompiledCourse } from '../src/course/loading/load.ts'
 import { PROGRAM, type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
 
@@ -161,7 +161,7 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
       .pages.toSorted((a, b) => a.number - b.number)
       .find(({ id, number, task, showList }) =>
         wanted === undefined
-          ? task.kind === 'goal' && shownNamesOfKind(showList, 'panel').length > 0
+          ? task.kind === 'goal' && namesInShowList(showList, 'panel').length > 0
           : [id, `${number}`].includes(wanted),
       )
     if (page === undefined) {

@@ -113,7 +113,7 @@ const explainPattern = ({ name, accesses }: BadPattern): string => {
  * Builds the evidence that a `violated` verdict shows to the user, from a bad pattern: a group of reads and writes that
  * together violate causal consistency.
  */
-export const evidenceOfPattern = (
+export const evidenceOfBadPattern = (
   pattern: BadPattern,
   explanation: string = explainPattern(pattern),
 ): ViolationEvidence => {
@@ -132,7 +132,10 @@ const evidenceNamingFailedWrite = (history: History, pattern: BadPattern): Viola
   const [read] = pattern.accesses
   const abortedRead =
     pattern.name === 'ThinAirRead' && read !== undefined ? explainAbortedRead(read.op, history) : undefined
-  return evidenceOfPattern(pattern, abortedRead === undefined ? undefined : `${explainPattern(pattern)} ${abortedRead}`)
+  return evidenceOfBadPattern(
+    pattern,
+    abortedRead === undefined ? undefined : `${explainPattern(pattern)} ${abortedRead}`,
+  )
 }
 
 function* findBadPattern(variant: CausalVariant, causality: Causality): BadPatternSearch {

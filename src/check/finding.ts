@@ -68,5 +68,5 @@ export interface Detector<State = unknown> {
    * For example, a detector that must inspect the replicas at 5 s returns 5,000,000. Return Infinity to skip
    * indefinitely, or 0 (the default) to receive every event.
    */
-  allowsSkippingUntilUs?(state: State): number
+  eventSkippingDeadlineUs?(state: State): number
 }

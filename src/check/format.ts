@@ -62,10 +62,10 @@ export const formatNodeId = (id: string): string => {
   return /\d/.test(safe) ? safe : safe.charAt(0).toUpperCase() + safe.slice(1)
 }
 
-const describeAccess = ({ f, key, value, adds }: TransactionAccess): string =>
-  adds === undefined
+const describeAccess = ({ f, key, value, incrementBy }: TransactionAccess): string =>
+  incrementBy === undefined
     ? `${f === 'w' ? 'write' : 'read'} ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(value)}`
-    : `add ${adds} to ${sanitizeAndElideMiddle(key)}`
+    : `add ${incrementBy} to ${sanitizeAndElideMiddle(key)}`
 
 /** What an operation did, as the rest of a sentence that starts with the client: `read 1`, `wrote 2`. */
 export const describeOperation = (op: Operation): string => {

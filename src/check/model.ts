@@ -1,5 +1,5 @@
 import type { JsonObject } from '../kernel/json.ts'
-import { canonicalJson, type Json, toKvString } from '../kernel/json.ts'
+import { canonicalJson, type Json, toAppendableString } from '../kernel/json.ts'
 import type { Operation, OperationKind } from '../kernel/operation.ts'
 
 /**
@@ -163,13 +163,13 @@ const kvTransition = (op: Operation): ObjectTransition | undefined => {
   switch (op.kind) {
     case 'get': {
       if (op.outcome !== 'ok') return undefined
-      const observedState = toKvString(op.output)
+      const observedState = toAppendableString(op.output)
       return readOnlyTransition(state => state === observedState, `r${observedState}`, observedState)
     }
     case 'put':
-      return blindWrite(toKvString(op.input))
+      return blindWrite(toAppendableString(op.input))
     case 'append': {
-      const tail = toKvString(op.input)
+      const tail = toAppendableString(op.input)
       return { apply: state => state + tail, isReadOnly: tail === '', isWriteOnly: true, effectId: `a${tail}` }
     }
     default:
@@ -243,7 +243,7 @@ export const objectModels: { readonly [name in ObjectModelName]: ObjectModel } =
   kv: {
     name: 'kv',
     kinds: ['get', 'put', 'append'],
-    init: (initial = '') => toKvString(initial),
+    init: (initial = '') => toAppendableString(initial),
     transitionOf: kvTransition,
     canGrowInto: (state, target) => target.startsWith(state),
   },

@@ -11,12 +11,12 @@ export type OverlapGroup = readonly Operation[]
 export interface IndeterminateOperation {
   readonly op: Operation
   /** The index of the operation's client in `ProgramOrder.programs`. */
-  readonly client: number
+  readonly clientIndex: number
   /**
    * The position of `op` in program order: `op` comes after the first `precedingGroupCount` entries of
    * `ProgramOrder.programs[clientIndex]`.
    */
-  readonly precedingOverlapGroups: number
+  readonly precedingGroupCount: number
 }
 
 /**
@@ -58,8 +58,8 @@ export const programOrderOf = (history: History): ProgramOrder => {
       if (op.outcome === 'unknown') {
         indeterminate.push({
           op,
-          client,
-          precedingOverlapGroups: isIdle ? overlapGroups.length : overlapGroups.length - 1,
+          clientIndex: client,
+          precedingGroupCount: isIdle ? overlapGroups.length : overlapGroups.length - 1,
         })
         continue
       }

@@ -187,10 +187,10 @@ export class SequentialOrderSearch {
   }
 
   #expand(current: SearchState): void {
-    for (const [at, { transition, client, precedingOverlapGroups, key }] of this.#indeterminate.entries()) {
+    for (const [at, { transition, clientIndex, precedingGroupCount, key }] of this.#indeterminate.entries()) {
       if (
         (current.placedIndeterminateMask & (1n << BigInt(at))) !== 0n ||
-        (current.overlapGroupIndexes[client] as number) < precedingOverlapGroups
+        (current.overlapGroupIndexes[clientIndex] as number) < precedingGroupCount
       )
         continue
       const before = this.#state(current, key)

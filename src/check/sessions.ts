@@ -1,7 +1,7 @@
 import { groupBy } from '../kernel/group-by.ts'
 import type { Json } from '../kernel/json.ts'
 import type { History } from '../kernel/operation.ts'
-import { deriveCausality, evidenceOfPattern } from './causal.ts'
+import { deriveCausality, evidenceOfBadPattern } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
 import { formatHistoryValue, formatNodeId, sanitizeAndElideMiddle } from './format.ts'
@@ -145,7 +145,7 @@ export function* checkSessionGuaranteeInterruptibly(
   const violation = yield* runInnerComputation(findViolation(guarantee, causality), why => unknown(why, steps))
   if (violation === undefined) return { answer: 'holds', consistency: guarantee, steps }
   const { read, missedWrite, requiredBy } = violation
-  const evidence = evidenceOfPattern(
+  const evidence = evidenceOfBadPattern(
     { name: 'WriteCORead', accesses: [read, missedWrite, requiredBy] },
     explainViolation(guarantee, violation),
   )

@@ -12,7 +12,7 @@ export interface TransactionAccess {
    * The amount of an increment whose result was not recorded, for example because the transaction timed out. `value` is
    * then null, and a checker computes the new value from this amount.
    */
-  readonly adds?: number
+  readonly incrementBy?: number
 }
 
 /**
@@ -34,7 +34,7 @@ export const transactionAccessesOf = (op: Operation): readonly TransactionAccess
     const { from = null, value = null } = resultFields as { readonly from?: Json; readonly value?: Json }
     if (access.f === 'w') return [{ f: 'w', key, value: access.value ?? null }]
     if (access.f !== 'add') return [{ f: 'r', key, value }]
-    if (result === undefined) return [{ f: 'w', key, value: null, adds: Number(access.value) }]
+    if (result === undefined) return [{ f: 'w', key, value: null, incrementBy: Number(access.value) }]
     return [
       { f: 'r', key, value: from },
       { f: 'w', key, value },
@@ -56,8 +56,9 @@ const txnTransition = (op: Operation, start: ObjectState): ObjectTransition | un
   if (op.outcome === 'fail' || (op.outcome !== 'ok' && accesses.every(access => access.f === 'r'))) return undefined
   const apply = (state: ObjectState): ObjectState | undefined => {
     const registers = decode(state)
-    for (const { f, key, value, adds } of accesses) {
-      if (adds !== undefined) registers.set(key, canonicalJson(Number(JSON.parse(registers.get(key) ?? start)) + adds))
+    for (const { f, key, value, incrementBy } of accesses) {
+      if (incrementBy !== undefined)
+        registers.set(key, canonicalJson(Number(JSON.parse(registers.get(key) ?? start)) + incrementBy))
       else if (f === 'w') registers.set(key, canonicalJson(value))
       else if (op.outcome === 'ok' && (registers.get(key) ?? start) !== canonicalJson(value)) return undefined
     }

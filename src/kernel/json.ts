@@ -52,5 +52,5 @@ export const copyJson = <T>(value: T): T => {
  * Converts a value to a string that can be appended to; null becomes `''`. The key-value store and the checker both use
  * this function, so that they agree on the result of an `append`.
  */
-export const toKvString = (value: Json): string =>
+export const toAppendableString = (value: Json): string =>
   typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)

@@ -22,7 +22,7 @@ export const NOTE_TEXTS = {
   /** The node won an election. */
   becomesLeader: 'becomes leader',
   /** A merchant on a blockchain handed over the goods for a confirmed payment. */
-  delivers: 'delivers',
+  deliversGoods: 'delivers',
   /** A server stopped waiting for the nodes that it had called on a client's behalf. */
   gaveUp: 'gave up',
   /** A server received a reply that it was no longer waiting for. */

@@ -26,7 +26,7 @@ export interface OptionDeclaration<Value extends Json> {
    * Which links the map draws for this option (default: none). With `each`, the node is linked to each node that the
    * value names. With `path`, it is linked to the first, and each of them to the next.
    */
-  readonly links?: 'each' | 'path'
+  readonly mapLinks?: 'each' | 'path'
 }
 
 type OptionTable = { readonly [name: string]: OptionDeclaration<Json> }
@@ -208,7 +208,7 @@ export const nodeOption = <Name extends string = NodeId | ''>(spec: {
 }): OptionDeclaration<NoInfer<Name>> => ({
   ...textOption<Name>(spec),
   extractNodeName: name => name,
-  links: 'each',
+  mapLinks: 'each',
 })
 
 /**
@@ -219,11 +219,11 @@ export const nodeOption = <Name extends string = NodeId | ''>(spec: {
  */
 export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly doc: string
-  readonly links?: 'path'
+  readonly mapLinks?: 'path'
 }): OptionDeclaration<readonly NoInfer<Name>[]> => ({
   ...textListOption<Name>(spec),
   extractNodeName: name => name,
-  links: spec.links ?? 'each',
+  mapLinks: spec.mapLinks ?? 'each',
 })
 
 /** Declares an option that maps names to nodes or addresses, as a list of strings such as `pay=n1`. */

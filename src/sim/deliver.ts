@@ -5,7 +5,7 @@ import type { TraceCause } from '../kernel/trace.ts'
 import { sampleBernoulli } from './network.ts'
 import { handleNodeEvent, mustWaitInInbox, resumeNode, scheduleWake, startNode } from './node.ts'
 import { recordCompletion } from './operations.ts'
-import { RANDOM_STREAMS, randomSubstreamIdOf } from './random.ts'
+import { RANDOM_STREAM_IDS, randomSubstreamIdOf } from './random.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { Envelope, InboxItem, NodeState, ScheduledEvent } from './world.ts'
 
@@ -63,7 +63,7 @@ const lossAtReceiver = (step: StepContext, node: NodeState, { record }: Envelope
   if (node.status === 'down') return 'receiver-down'
   const probability = node.receiveOmissionProbability
   if (probability > 0 && record.from !== record.to) {
-    if (sampleBernoulli(step, RANDOM_STREAMS.receiveOmission, randomSubstreamIdOf(record.id), 0, probability))
+    if (sampleBernoulli(step, RANDOM_STREAM_IDS.receiveOmission, randomSubstreamIdOf(record.id), 0, probability))
       return 'receive-omission'
   }
   if (!mustWaitInInbox(step.world, node)) return undefined

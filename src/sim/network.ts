@@ -6,7 +6,7 @@ import { msToUs } from '../kernel/time.ts'
 import type { LossReason, MessageRecord } from '../kernel/trace.ts'
 import { sampleDurationUs } from './distribution.ts'
 import type { Word64 } from './fnv.ts'
-import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from './random.ts'
+import { RANDOM_STREAM_IDS, randomSubstreamIdOf, sampleUniform } from './random.ts'
 import type { LinkSpec } from './spec.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 import type { Envelope, LinkState, World } from './world.ts'
@@ -89,8 +89,8 @@ const enterLink = (
   if (reason !== undefined) return reason
   const transmittedUs = queueForLine(step.world, link, properties, record.info.bytes, departsUs)
   if (transmittedUs === undefined) return 'queue-full'
-  if (sampleBernoulli(step, RANDOM_STREAMS.loss, substream, link.sent, properties.loss)) return 'lost'
-  const isDuplicated = sampleBernoulli(step, RANDOM_STREAMS.duplicate, substream, link.sent, properties.duplicate)
+  if (sampleBernoulli(step, RANDOM_STREAM_IDS.loss, substream, link.sent, properties.loss)) return 'lost'
+  const isDuplicated = sampleBernoulli(step, RANDOM_STREAM_IDS.duplicate, substream, link.sent, properties.duplicate)
   scheduleArrival(
     step,
     link,
@@ -119,7 +119,7 @@ const lossAtSender = (
   if (
     sampleBernoulli(
       step,
-      RANDOM_STREAMS.sendOmission,
+      RANDOM_STREAM_IDS.sendOmission,
       substream,
       link.sent,
       nodeStateOf(step, from).sendOmissionProbability,
@@ -184,10 +184,10 @@ const scheduleArrival = (
   let arrivesUs =
     transmittedUs +
     sampleDurationUs(properties.latencyMs, properties.minMs, () =>
-      sampleUniform(seed, RANDOM_STREAMS.latency, substream, ordinal),
+      sampleUniform(seed, RANDOM_STREAM_IDS.latency, substream, ordinal),
     )
-  if (sampleBernoulli(step, RANDOM_STREAMS.reorder, substream, ordinal, properties.reorder)) {
-    arrivesUs += msToUs(properties.reorderMs * sampleUniform(seed, RANDOM_STREAMS.reorderDelay, substream, ordinal))
+  if (sampleBernoulli(step, RANDOM_STREAM_IDS.reorder, substream, ordinal, properties.reorder)) {
+    arrivesUs += msToUs(properties.reorderMs * sampleUniform(seed, RANDOM_STREAM_IDS.reorderDelay, substream, ordinal))
   }
   if (properties.fifo) {
     arrivesUs = Math.max(arrivesUs, link.lastArrivalUs)

@@ -6,7 +6,7 @@ import { wallClockUs } from './clock.ts'
 import { sampleDurationUs } from './distribution.ts'
 import { NodeOutbox } from './outbox.ts'
 import { heapRemoveAll } from './queue.ts'
-import { RANDOM_STREAMS, sampleUniform } from './random.ts'
+import { RANDOM_STREAM_IDS, sampleUniform } from './random.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 import type { ByzantineContext, MutableJsonObject, OutgoingMessage } from './strategy.ts'
 import { resumeTimers, suspendTimers } from './timers.ts'
@@ -69,7 +69,7 @@ const runStrategy = (
     strategyState: byzantine.strategyState as MutableJsonObject,
     sharedState: world.sharedStateByStrategy[byzantine.strategy] as MutableJsonObject,
     out,
-    random: () => sampleUniform(step.spec.seed, RANDOM_STREAMS.strategy, randomSubstream, ++byzantine.samples),
+    random: () => sampleUniform(step.spec.seed, RANDOM_STREAM_IDS.strategy, randomSubstream, ++byzantine.samples),
     runHonestly(honestEvent = event): OutgoingMessage[] {
       out.intercepted = []
       protocol.on(state, honestEvent, out)
@@ -92,7 +92,7 @@ const startSync = (step: StepContext, id: NodeId): void => {
   const node = nodeStateOf(step, id)
   const ordinal = ++node.syncCount
   const durationUs = sampleDurationUs(spec.syncMs, 0, () =>
-    sampleUniform(step.spec.seed, RANDOM_STREAMS.sync, randomSubstream, ordinal),
+    sampleUniform(step.spec.seed, RANDOM_STREAM_IDS.sync, randomSubstream, ordinal),
   )
   node.syncDoneUs = Math.max(node.syncDoneUs, world.nowUs + durationUs)
   const disk = instantDisk || node.state === null ? null : copyJson(node.state.disk)

@@ -8,7 +8,7 @@ import { philox4x32 } from './philox.ts'
  * Never change or reuse an id. The ids are inputs of the random generator, so a change would make saved run codes
  * replay differently.
  */
-export const RANDOM_STREAMS = {
+export const RANDOM_STREAM_IDS = {
   latency: 1,
   loss: 2,
   duplicate: 3,

@@ -2,7 +2,7 @@ import type { NodeId } from '../kernel/ids.ts'
 import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Sealed, Signed } from '../kernel/signature.ts'
 import { type Word64, word64ToHex } from './fnv.ts'
-import { RANDOM_STREAMS, randomSubstreamIdOf, sampleRandomBits } from './random.ts'
+import { RANDOM_STREAM_IDS, randomSubstreamIdOf, sampleRandomBits } from './random.ts'
 import { sipHash } from './siphash.ts'
 
 /**
@@ -11,7 +11,7 @@ import { sipHash } from './siphash.ts'
  */
 const secretOf = (seed: number, purpose: string): [Word64, Word64] => {
   const words = new Uint32Array(4)
-  sampleRandomBits(seed, RANDOM_STREAMS.secret, randomSubstreamIdOf(purpose), 0, words)
+  sampleRandomBits(seed, RANDOM_STREAM_IDS.secret, randomSubstreamIdOf(purpose), 0, words)
   const [a = 0, b = 0, c = 0, d = 0] = words
   return [
     { hi: a, lo: b },
@@ -60,7 +60,7 @@ const xorKeystream = (seed: number, nonce: string, units: readonly number[]): nu
     if (at % 8 === 0)
       sampleRandomBits(
         encryptionKey.lo,
-        RANDOM_STREAMS.keystream,
+        RANDOM_STREAM_IDS.keystream,
         { hi: substream.hi ^ encryptionKey.hi, lo: substream.lo },
         at / 8,
         words,

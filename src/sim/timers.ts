@@ -2,7 +2,7 @@ import type { NodeId } from '../kernel/ids.ts'
 import type { TimerRange } from '../kernel/protocol.ts'
 import { monotonicClockUs, monotonicToSimulationUs } from './clock.ts'
 import { heapPush, heapRemoveAll, heapRemoveAt } from './queue.ts'
-import { RANDOM_STREAMS, sampleUniform } from './random.ts'
+import { RANDOM_STREAM_IDS, sampleUniform } from './random.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { NodeState, TimerState } from './world.ts'
 
@@ -82,7 +82,7 @@ const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: st
   const bucket = substream.lo % TIMER_SAMPLE_COUNTERS_PER_NODE
   const counter = (node.timerSampleCounts[bucket] ?? 0) + 1
   node.timerSampleCounts[bucket] = counter
-  return sampleUniform(step.spec.seed, RANDOM_STREAMS.timer, substream, counter)
+  return sampleUniform(step.spec.seed, RANDOM_STREAM_IDS.timer, substream, counter)
 }
 
 /** Removes a timer from its node and from the queue. It does nothing if the timer is not set. */

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import type { FindingName } from '../check/finding.ts'
 import { formatWithCommas } from '../kernel/format-number.ts'
 import type { Lab } from '../lab/definition/lab.ts'
-import { explore } from '../lab/explore/explore.ts'
+import { exploreInterruptibly } from '../lab/explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../lab/explore/requests.ts'
 import type { ScheduledCommand } from '../lab/language/command.ts'
 import { createRun } from '../lab/run/create-run.ts'
@@ -114,7 +114,7 @@ async function* searchExhaustively(
   signal: AbortSignal,
   searchMs: number,
 ): AsyncGenerator<FindingSearchProgress, void, void> {
-  const work = explore({
+  const work = exploreInterruptibly({
     lab,
     inputs: { seed: inputs.seed, settings },
     atUs: explorationStartUs(lab),
@@ -129,7 +129,7 @@ async function* searchExhaustively(
   let [lastYieldMs, lastProgressMs] = [performance.now(), performance.now()]
   for (let next = work.next(); !signal.aborted; next = work.next()) {
     if (next.done) {
-      const { found: run, complete } = next.value
+      const { counterexample: run, complete } = next.value
       if (run !== null) yield found(run)
       else
         yield notFound(

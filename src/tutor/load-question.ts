@@ -28,8 +28,14 @@ const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion
     showList: ['map', 'story'],
   }
   const pages = [...lesson.pages, page]
-  const predictionPage = initialLessonStateAt({ ...lesson, pages }, lab, pages.indexOf(page), foldProgress([]), null)
-  return { ...toGradableQuestion(lesson, lab, question), isCompact: true, predictionPage }
+  const predictionLessonState = initialLessonStateAt(
+    { ...lesson, pages },
+    lab,
+    pages.indexOf(page),
+    foldProgress([]),
+    null,
+  )
+  return { ...toGradableQuestion(lesson, lab, question), isCompact: true, predictionLessonState }
 }
 
 /**

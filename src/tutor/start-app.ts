@@ -13,7 +13,7 @@ import { loadJournal } from '../progress/load-journal.ts'
 import type { ProgressStore } from '../progress/progress-store.ts'
 import { readUserSettings } from '../progress/settings.ts'
 import type { AppMessage, AppUpdateResult } from '../tui/app/app-message.ts'
-import { defaultStartup } from '../tui/app/default-startup.ts'
+import { openDefaultStartScreen } from '../tui/app/default-startup.ts'
 import { type AppModel, createAppModel, withWorkshopRole } from '../tui/app/model.ts'
 import { openIncident } from '../tui/app/open.ts'
 import { openRoute } from '../tui/app/route-transitions.ts'
@@ -173,12 +173,12 @@ const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResul
       return start.name === null ? [list, []] : updateApp(list, { type: 'chosen', value: start.name })
     }
     case 'home':
-      return defaultStartup(home)
+      return openDefaultStartScreen(home)
   }
 }
 
-const sandboxLabSummariesOf = ({ labs }: Course): readonly SandboxMenuLab[] =>
-  labs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
+const sandboxLabSummariesOf = ({ sandboxLabs }: Course): readonly SandboxMenuLab[] =>
+  sandboxLabs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
 
 /**
  * Creates two functions that share the current version of the course:

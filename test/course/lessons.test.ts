@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { coursePartsWithUiChecks } from '../../src/cli/commands/lesson/check-lessons.ts'
+import { prepareCourseChecks } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { inlinesOfBlock } from '../../src/course/lesson/prose.ts'
-import { shownNamesOfKind } from '../../src/course/lesson/show-list.ts'
+import { namesInShowList } from '../../src/course/lesson/show-list.ts'
 import { takesWholeWidth } from '../../src/course/lesson/to-remember-page.ts'
 import { misconceptionReferences } from '../../src/course/quiz/misconceptions.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -40,14 +40,14 @@ const missing = ({ track, lab, quiz, pages, puzzle }: Lesson): readonly string[]
   ]
 }
 
-it.each(coursePartsWithUiChecks('lessons'))('$name is complete, and its runs prove it', part => {
+it.each(prepareCourseChecks('lessons'))('$name is complete, and its runs prove it', part => {
   const { lesson, errors, warnings } = part.check()
   expect([...errors, ...warnings].map(({ message }) => message)).toEqual([])
   expect(lesson === null ? [] : missing(lesson)).toEqual([])
 })
 
 it('the lesson that others begin with is proved by its runs, too', () => {
-  const checks = coursePartsWithUiChecks('lessons/template', bundledCourse).map(part => part.check())
+  const checks = prepareCourseChecks('lessons/template', bundledCourse).map(part => part.check())
   expect(checks).toMatchObject([{ lesson: { id: 'my-lessons/first-steps' }, errors: [], warnings: [] }])
 })
 
@@ -79,7 +79,7 @@ describe('the course', () => {
   it('draws the idea of at least 35 lessons in a panel that follows the run', () => {
     const drawn = lessons.filter(({ pages, lab }) =>
       mainPath(pages).some(({ showList }) =>
-        shownNamesOfKind(showList, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
+        namesInShowList(showList, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
       ),
     )
     expect(drawn.length).toBeGreaterThanOrEqual(35)

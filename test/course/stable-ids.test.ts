@@ -128,5 +128,5 @@ it('a folder of lessons reads the same with capitals, hidden files and spaces af
   cpSync('lessons/labs/raft.yaml', join(folder, 'labs', 'mine.YML'))
   writeFileSync(join(folder, 'labs', '._mine.yaml'), '\0\x05\x16\x07')
   expect(read(folder).lesson(name)).toEqual(clean)
-  expect(read(folder).labs[0].name).toBe('mine')
+  expect(read(folder).sandboxLabs[0].name).toBe('mine')
 })

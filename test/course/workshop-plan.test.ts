@@ -4,7 +4,7 @@ import { corePagesOf } from '../../src/course/lesson/core-pages.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { candidateActivitiesOf, totalMinutes } from '../../src/course/workshop/activities.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
-import { timedPagesOf } from '../../src/course/workshop/page-times.ts'
+import { pagesWithDurationsOf } from '../../src/course/workshop/page-times.ts'
 import { planWorkshop } from '../../src/course/workshop/plan.ts'
 import { applyLessonSelection } from '../../src/course/workshop/selection.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -16,7 +16,7 @@ const plan = (name, minutes) => planWorkshop(resolveChosenCourse(name, bundledCo
 const LENGTHS = [30, 45, 60, 90, 120, 240, ...Array.from({ length: 36 }, (_, at) => 20 + 13 * at)]
 const ofKind = (activities, kind) => activities.filter(one => one.kind === kind)
 const idsOf = ({ pages }) => pages.map(({ page }) => page.id)
-const coreTimes = lesson => timedPagesOf(applyLessonSelection(lesson, { number: 1, withCorePages: true }), [])
+const coreTimes = lesson => pagesWithDurationsOf(applyLessonSelection(lesson, { number: 1, withCorePages: true }), [])
 
 describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   const main = lessons.map(one => bundledCourse.lesson(one.id)).filter(({ supplementary }) => !supplementary)
@@ -54,9 +54,9 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   })
 
   it('have every core before anything else, or say how long that takes', () => {
-    for (const { schedule, minutesToCoverAllLessons } of plans) {
+    for (const { schedule, workshopMinutesToCoverCorePages } of plans) {
       const taken = ofKind(schedule, 'lesson')
-      if (minutesToCoverAllLessons === undefined) {
+      if (workshopMinutesToCoverCorePages === undefined) {
         for (const lesson of main)
           expect(idsOf(taken.find(one => one.lesson.id === lesson.id))).toEqual(
             expect.arrayContaining(corePagesOf(lesson).map(({ pageId }) => pageId)),
@@ -66,8 +66,10 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
       expect(schedule.filter(({ kind }) => kind !== 'break').map(({ pages }) => pages)).toEqual(
         main.slice(0, taken.length).map(coreTimes),
       )
-      expect(plan(id, minutesToCoverAllLessons).minutesToCoverAllLessons).toBeUndefined()
-      expect(plan(id, minutesToCoverAllLessons - 1).minutesToCoverAllLessons).toBe(minutesToCoverAllLessons)
+      expect(plan(id, workshopMinutesToCoverCorePages).workshopMinutesToCoverCorePages).toBeUndefined()
+      expect(plan(id, workshopMinutesToCoverCorePages - 1).workshopMinutesToCoverCorePages).toBe(
+        workshopMinutesToCoverCorePages,
+      )
     }
   })
 

@@ -142,7 +142,7 @@ it('a disk shows its values, what is not synced, and what a crash has wiped', as
   expect(stateAt(replay, 'has synced').disk).toEqual([{ key: 'a', value: [1] }])
   expect(stateAt(replay, 'sets "b"').disk[0]).toEqual({ key: 'a', value: [2], unsynced: { durable: [1] } })
   expect(stateAt(replay, 'crashes')).toMatchObject({
-    hasLostVariables: true,
+    hasStaleVariables: true,
     variables: { n: 1 },
     disk: [
       { key: 'a', value: [1], lost: { value: [2] } },
@@ -189,7 +189,7 @@ describe('the summary', () => {
       replay.steps.at(-1).text,
     ])
     expect(replay.steps.filter(({ kind }) => kind !== 'gap').length).toBeLessThan(4100)
-    expect(replay.messages.length).toBeLessThan(4100)
+    expect(replay.packetFlights.length).toBeLessThan(4100)
     expect(replay.steps.filter(({ kind }) => kind === 'gap').at(-1).text).toMatch(/^\d+,\d{3} steps are left out$/)
     expect(replay.steps.filter(({ atUs }) => atUs >= 244e6 && atUs < 245e6)).toHaveLength(60)
   })
@@ -242,7 +242,7 @@ it.each([
   ['{ ids: [], more: false }', 'reply'],
 ])('the answer %s is labelled %s', async (answer, word) => {
   const { replay } = await recorded(`m.on('vote', () => (${answer})); if (id === 'n1') await m.call('n2', 'vote')`)
-  expect(replay.messages.map(trip => trip.label)).toEqual(['vote', word])
+  expect(replay.packetFlights.map(trip => trip.label)).toEqual(['vote', word])
 })
 
 it('a long string in a message does not hide the fields after it', async () => {

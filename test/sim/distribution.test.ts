@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { distributionQuantileMs, sampleDistributionMs, sampleDurationUs } from '../../src/sim/distribution.ts'
-import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from '../../src/sim/random.ts'
+import { RANDOM_STREAM_IDS, randomSubstreamIdOf, sampleUniform } from '../../src/sim/random.ts'
 import type { DurationDistributionMs } from '../../src/sim/spec.ts'
 
 const samples = (distribution: DurationDistributionMs, count = 40_000): number[] => {
   const subject = randomSubstreamIdOf('n1>n2')
   const drawn: number[] = []
   for (let k = 1; k <= count; k++)
-    drawn.push(sampleDistributionMs(distribution, sampleUniform(11, RANDOM_STREAMS.latency, subject, k)))
+    drawn.push(sampleDistributionMs(distribution, sampleUniform(11, RANDOM_STREAM_IDS.latency, subject, k)))
   return drawn.sort((a, b) => a - b)
 }
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { fnv1a64, word64ToHex } from '../../src/sim/fnv.ts'
 import { normalQuantile } from '../../src/sim/normal.ts'
 import { philox4x32 } from '../../src/sim/philox.ts'
-import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from '../../src/sim/random.ts'
+import { RANDOM_STREAM_IDS, randomSubstreamIdOf, sampleUniform } from '../../src/sim/random.ts'
 import { sipHash } from '../../src/sim/siphash.ts'
 
 const philox = (counter: readonly number[], key: readonly number[]): string[] => {
@@ -105,15 +105,15 @@ describe('the normal quantile', () => {
 describe('a draw', () => {
   it('is a pure function of seed, stream, subject and ordinal, and of each of them', () => {
     const subject = randomSubstreamIdOf('n1>n2')
-    const drawn = sampleUniform(1, RANDOM_STREAMS.latency, subject, 1)
-    sampleUniform(9, RANDOM_STREAMS.loss, randomSubstreamIdOf('n2>n1'), 4)
-    expect(sampleUniform(1, RANDOM_STREAMS.latency, subject, 1)).toBe(drawn)
+    const drawn = sampleUniform(1, RANDOM_STREAM_IDS.latency, subject, 1)
+    sampleUniform(9, RANDOM_STREAM_IDS.loss, randomSubstreamIdOf('n2>n1'), 4)
+    expect(sampleUniform(1, RANDOM_STREAM_IDS.latency, subject, 1)).toBe(drawn)
     const others = [
-      sampleUniform(2, RANDOM_STREAMS.latency, subject, 1),
-      sampleUniform(1 + 2 ** 32, RANDOM_STREAMS.latency, subject, 1),
-      sampleUniform(1, RANDOM_STREAMS.loss, subject, 1),
-      sampleUniform(1, RANDOM_STREAMS.latency, randomSubstreamIdOf('n2>n1'), 1),
-      sampleUniform(1, RANDOM_STREAMS.latency, subject, 2),
+      sampleUniform(2, RANDOM_STREAM_IDS.latency, subject, 1),
+      sampleUniform(1 + 2 ** 32, RANDOM_STREAM_IDS.latency, subject, 1),
+      sampleUniform(1, RANDOM_STREAM_IDS.loss, subject, 1),
+      sampleUniform(1, RANDOM_STREAM_IDS.latency, randomSubstreamIdOf('n2>n1'), 1),
+      sampleUniform(1, RANDOM_STREAM_IDS.latency, subject, 2),
     ]
     expect(new Set([drawn, ...others]).size).toBe(6)
   })
@@ -122,7 +122,7 @@ describe('a draw', () => {
     const subject = randomSubstreamIdOf('n1')
     const counts = new Array(10).fill(0)
     for (let ordinal = 0; ordinal < 100_000; ordinal++) {
-      const drawn = sampleUniform(5, RANDOM_STREAMS.timer, subject, ordinal)
+      const drawn = sampleUniform(5, RANDOM_STREAM_IDS.timer, subject, ordinal)
       if (!(drawn > 0 && drawn < 1)) expect.unreachable(`${drawn} is not between 0 and 1`)
       counts[Math.floor(drawn * 10)]++
     }

@@ -39,8 +39,8 @@ const partsOf = (op: Operation): readonly Pick<Access, 'type' | 'key' | 'value'>
       return isOk ? [part('read', from), part('write', to)] : [part('write', to)]
     }
     case 'txn':
-      return transactionAccessesOf(op).flatMap(({ f, key, value, adds }) =>
-        adds === undefined && (f === 'w' || isOk)
+      return transactionAccessesOf(op).flatMap(({ f, key, value, incrementBy }) =>
+        incrementBy === undefined && (f === 'w' || isOk)
           ? [{ type: f === 'w' ? ('write' as const) : ('read' as const), key, value: canonicalJson(value) }]
           : [],
       )
@@ -92,7 +92,7 @@ export const accessesOf = (history: History): readonly Access[] => {
     })
   })
   // A write without a response may take effect at any later time, so nothing follows it in program order.
-  for (const { op, client, precedingOverlapGroups } of indeterminate)
-    addOperation(op, client, predecessorsAfterGroup[client]?.[precedingOverlapGroups - 1] ?? [])
+  for (const { op, clientIndex, precedingGroupCount } of indeterminate)
+    addOperation(op, clientIndex, predecessorsAfterGroup[clientIndex]?.[precedingGroupCount - 1] ?? [])
   return accesses
 }

@@ -4,10 +4,10 @@ import { jsonTextWrittenBy, succeededBeforeInvocationOf } from './written-values
 
 /** The amounts by which `op` increments `key`. An amount may be negative. */
 const incrementsOf = (op: Operation, key: string): readonly number[] => {
-  // `transactionAccessesOf` sets `adds` only for an increment whose result is unknown. An increment with a known result
-  // is treated as a plain write of that result.
+  // `transactionAccessesOf` sets `incrementBy` only for an increment whose result is unknown. An increment with a known
+  // result is treated as a plain write of that result.
   if (op.kind === 'txn')
-    return transactionAccessesOf(op).flatMap(access => (access.key === key ? (access.adds ?? []) : []))
+    return transactionAccessesOf(op).flatMap(access => (access.key === key ? (access.incrementBy ?? []) : []))
   return op.kind === 'add' && op.key === key ? [Number(op.input)] : []
 }
 

@@ -4,7 +4,7 @@ import { dirtyReadDetector } from './dirty-read.ts'
 import { disagreementDetector } from './disagreement.ts'
 import { convergedDetector, divergedDetector } from './diverged.ts'
 import { duplicateAppliedDetector } from './duplicate-applied.ts'
-import { withSkippingAllowed } from './event-skipping.ts'
+import { withEventSkipping } from './event-skipping.ts'
 import { falseSuspicionDetector } from './false-suspicion.ts'
 import { invariantBrokenDetector } from './invariant-broken.ts'
 import { lostUpdateDetector } from './lost-update.ts'
@@ -17,22 +17,22 @@ import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
 const detectorsByName: { readonly [name in FindingName]: Detector } = {
-  'stale-read': withSkippingAllowed(staleReadDetector),
-  'new-then-old': withSkippingAllowed(newThenOldDetector),
+  'stale-read': withEventSkipping(staleReadDetector),
+  'new-then-old': withEventSkipping(newThenOldDetector),
   'acked-write-lost': ackedWriteLostDetector,
   'unacked-but-kept': unackedButKeptDetector,
   'dirty-read': dirtyReadDetector,
-  'lost-update': withSkippingAllowed(lostUpdateDetector),
-  'invariant-broken': withSkippingAllowed(invariantBrokenDetector),
+  'lost-update': withEventSkipping(lostUpdateDetector),
+  'invariant-broken': withEventSkipping(invariantBrokenDetector),
   'split-brain': splitBrainDetector,
   'two-leaders': twoLeadersDetector,
   diverged: divergedDetector,
   converged: convergedDetector,
   'refused-at-live-node': refusedAtLiveNodeDetector,
-  'duplicate-applied': withSkippingAllowed(duplicateAppliedDetector),
-  'out-of-order': withSkippingAllowed(outOfOrderDetector),
-  'false-suspicion': withSkippingAllowed(falseSuspicionDetector),
-  disagreement: withSkippingAllowed(disagreementDetector),
+  'duplicate-applied': withEventSkipping(duplicateAppliedDetector),
+  'out-of-order': withEventSkipping(outOfOrderDetector),
+  'false-suspicion': withEventSkipping(falseSuspicionDetector),
+  disagreement: withEventSkipping(disagreementDetector),
 }
 
 /**

@@ -219,7 +219,7 @@ export const divergedDetector: Detector<DivergenceState> = {
     'Live servers hold different values for a key, and not just because an update is in flight: they accepted concurrent writes, or one stayed behind for the whole settling time, with no faults and no messages in flight.',
   initial,
   observe,
-  allowsSkippingUntilUs: skipEventsWhileReplicasAgree,
+  eventSkippingDeadlineUs: skipEventsWhileReplicasAgree,
   report: state => findingsToArray(state.diverged),
 }
 
@@ -233,6 +233,6 @@ export const convergedDetector: Detector<DivergenceState> = {
     'After a divergence, all live servers hold the same values again, no fault is active and no message in flight could change them.',
   initial,
   observe,
-  allowsSkippingUntilUs: skipEventsWhileReplicasAgree,
+  eventSkippingDeadlineUs: skipEventsWhileReplicasAgree,
   report: state => findingsToArray(state.converged),
 }

@@ -13,8 +13,8 @@ export const onlySendsAndSetsTimers = ({ cause, effects }: TraceEvent): boolean 
  * Returns a copy of `detector` that skips the events in which a node only sends messages and sets timers, to speed up
  * the run. Use this for a detector that looks only at operations, faults and notes.
  */
-export const withSkippingAllowed = (detector: Detector): Detector => ({
+export const withEventSkipping = (detector: Detector): Detector => ({
   ...detector,
   // Keep skipping these events for the whole run.
-  allowsSkippingUntilUs: () => Infinity,
+  eventSkippingDeadlineUs: () => Infinity,
 })

@@ -191,6 +191,6 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
     return same ? state : { openRequests, statusChangedUs, hasSeenEndOfRun, findings }
   },
   // While a request is open, the detector follows its messages, so no event may be skipped.
-  allowsSkippingUntilUs: ({ openRequests }) => (openRequests.size === 0 ? Infinity : 0),
+  eventSkippingDeadlineUs: ({ openRequests }) => (openRequests.size === 0 ? Infinity : 0),
   report: state => findingsToArray(state.findings),
 }

@@ -250,7 +250,7 @@ export const createWriteSurvivalDetector = (
       (context.nowUs >= next.nextCheckUs || hasJustEnded || copiesMayHaveChanged || canFinalize)
     return isDue ? checkTrackedWrites(options, next, context, event.index) : next
   },
-  allowsSkippingUntilUs: ({ tentativeFindings, nextCheckUs }) => (tentativeFindings.length === 0 ? nextCheckUs : 0),
+  eventSkippingDeadlineUs: ({ tentativeFindings, nextCheckUs }) => (tentativeFindings.length === 0 ? nextCheckUs : 0),
   report: state =>
     state.tentativeFindings.length === 0
       ? findingsToArray(state.finalFindings)

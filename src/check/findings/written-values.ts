@@ -11,7 +11,7 @@ export const jsonTextWrittenBy = (op: Operation, key = op.key): string | undefin
   if (op.outcome === 'fail') return undefined
   if (op.kind === 'txn') {
     const last = transactionAccessesOf(op).findLast(
-      access => access.f === 'w' && access.key === key && access.adds === undefined,
+      access => access.f === 'w' && access.key === key && access.incrementBy === undefined,
     )
     return last && canonicalJson(last.value)
   }

@@ -1,4 +1,4 @@
-import { canonicalJson, type Json, toKvString } from '../../kernel/json.ts'
+import { canonicalJson, type Json, toAppendableString } from '../../kernel/json.ts'
 import { type History, isRead, type Operation, type OperationKind } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { explainAbortedRead } from '../aborted-read.ts'
@@ -39,7 +39,7 @@ const formatResult = (read: Operation): string =>
  * so 1 and "1" are the same there. Other objects hold JSON, which tells them apart.
  */
 const toObjectState = (value: Json, readKind: OperationKind): ObjectState =>
-  readKind === 'get' ? toKvString(value) : canonicalJson(value)
+  readKind === 'get' ? toAppendableString(value) : canonicalJson(value)
 
 const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean =>
   toObjectState(read.output, read.kind) === initial

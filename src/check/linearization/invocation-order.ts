@@ -23,10 +23,10 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
     const transition = objectModels.register.transitionOf(op)
     return transition === undefined ? [] : [{ key: op.key, isWrite: !transition.isReadOnly, apply: transition.apply }]
   }
-  return transactionAccessesOf(op).flatMap(({ f, key, value, adds }): readonly RegisterAccess[] => {
+  return transactionAccessesOf(op).flatMap(({ f, key, value, incrementBy }): readonly RegisterAccess[] => {
     const text = canonicalJson(value)
-    if (adds !== undefined)
-      return [{ key, isWrite: true, apply: state => canonicalJson(Number(JSON.parse(state)) + adds) }]
+    if (incrementBy !== undefined)
+      return [{ key, isWrite: true, apply: state => canonicalJson(Number(JSON.parse(state)) + incrementBy) }]
     if (f === 'w') return [{ key, isWrite: true, apply: () => text }]
     return op.outcome === 'ok' ? [{ key, isWrite: false, apply: state => (state === text ? state : undefined) }] : []
   })

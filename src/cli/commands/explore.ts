@@ -68,9 +68,11 @@ export const exploreCommand = defineCommand({
         context.warn(`--${name} is ignored, because a run code has its own seed, switches and commands`)
     const run = await resolveRunArguments({ ...(options.isRunCodeGiven ? {} : args), labOrRunCode: args.what }, context)
     const report = await runWithTimeLimit(exploreLabInterruptibly(run, options), seconds, context)
-    const { TIME_OVERFLOWED } = await import('../../lab/explore/explore.ts')
-    if (report.kind === 'searched' && report.incompleteReason === TIME_OVERFLOWED)
-      throw new UsageError(`in ${quotedPath(args.what)}, ${TIME_OVERFLOWED}; shorten the lab's timers and its untilMs`)
+    const { TIME_OVERFLOW_REASON } = await import('../../lab/explore/explore.ts')
+    if (report.kind === 'searched' && report.incompleteReason === TIME_OVERFLOW_REASON)
+      throw new UsageError(
+        `in ${quotedPath(args.what)}, ${TIME_OVERFLOW_REASON}; shorten the lab's timers and its untilMs`,
+      )
     context.stdout.write(
       args.format === 'json'
         ? formatExploreJson(report, options)

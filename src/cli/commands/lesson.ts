@@ -83,11 +83,11 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     await setImmediate()
   }
   const { findExerciseProblems } = await import('../../exercise/exercise-problems.ts')
-  const { checkPrecedingLesson: unknownPrecedingLessonErrors } = await import('../../course/loading/check-course.ts')
+  const { checkPrecedingLesson } = await import('../../course/loading/check-course.ts')
   for (const path of exercises) {
     const name = `exercises/${basename(resolve(path))}`
     show(`Judging the solutions of ${name}. Press ctrl+c to stop.`)
-    const orderProblems = unknownPrecedingLessonErrors(path, openCompiledCourse(compiledCourseFolder)).map(
+    const orderProblems = checkPrecedingLesson(path, openCompiledCourse(compiledCourseFolder)).map(
       ({ message }) => message,
     )
     // Both checks read exercise.yaml, so both report it if it is unreadable. The set removes that duplicate.
@@ -106,8 +106,8 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
  */
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
-    const { coursePartsWithUiChecks: listCheckableCourseParts } = await import('./lesson/check-lessons.ts')
-    return listCheckableCourseParts(folder, openCompiledCourse(compiledCourseFolder))
+    const { prepareCourseChecks } = await import('./lesson/check-lessons.ts')
+    return prepareCourseChecks(folder, openCompiledCourse(compiledCourseFolder))
   } catch (error) {
     if (error instanceof ContentError) return error
     throw error

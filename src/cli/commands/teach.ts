@@ -52,7 +52,7 @@ export const teachCommand = defineCommand({
     if (plan.schedule.length === 0) {
       const minMinutes = Math.min(
         WORKSHOP_PLANNING_MINUTES.welcome + (plan.leftOut[0]?.minutes ?? 0) + WORKSHOP_PLANNING_MINUTES.closing,
-        plan.minutesToCoverAllLessons ?? Infinity,
+        plan.workshopMinutesToCoverCorePages ?? Infinity,
       )
       throw new UsageError(
         `the first ${plan.leftOut[0]?.kind ?? 'lesson'} does not fit between the welcome and the closing; give at least --minutes ${minMinutes}`,

@@ -16,7 +16,7 @@ import { effectiveProgressEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'
 import {
-  listProgressExportFiles,
+  expandProgressFolderOrGlob,
   PROGRESS_EXPORT_EXTENSIONS,
   type ProgressExport,
   readProgressExports,
@@ -62,7 +62,7 @@ const mayBeExport = (file: string): boolean =>
  * files in the subfolders are listed too, as when each person has a subfolder.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
-  const direct = listProgressExportFiles(path)
+  const direct = expandProgressFolderOrGlob(path)
   if (direct === null || !isFolder(path)) return direct
   if (unreadableFolders(path, 0).length > 0)
     throw new UsageError(`the folder ${describeInputFile(path)} ${UNREADABLE_FOLDER_MESSAGE}`)

@@ -68,7 +68,7 @@ export interface TrackQuizSummary {
    * The questions that describe a failure and ask which of the track's lessons covers it, such as "Which fallacy is
    * behind it?"
    */
-  readonly diagnosisQuestionIds: readonly string[]
+  readonly lessonTitleQuestionIds: readonly string[]
   readonly teachingPageByQuestion: TeachingPageByQuestion
 }
 

@@ -1,8 +1,8 @@
 import { randomSubstreamIdOf, sampleUniform } from '../../sim/random.ts'
 
 /**
- * The id of the stream of random numbers that `SeededRandom` uses. It is not among the simulator's `RANDOM_STREAMS`, so
- * its numbers are independent of the simulator's.
+ * The id of the stream of random numbers that `SeededRandom` uses. It is not among the simulator's `RANDOM_STREAM_IDS`,
+ * so its numbers are independent of the simulator's.
  */
 const RANDOM_STREAM = 1000
 

@@ -4,7 +4,7 @@ import { createRun } from '../../lab/run/create-run.ts'
 import { scheduleCommand } from '../../lab/run/run-commands.ts'
 import { copyRun, type RunState } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
-import { advanceRunByOneEvent, idleRunUntil } from '../../lab/run/scheduler.ts'
+import { advanceRunByOneEvent, letTimePassUntil } from '../../lab/run/scheduler.ts'
 import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { Incident } from './incident.ts'
 import {
@@ -112,7 +112,7 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
     event = advanceRunByOneEvent(run, nowMs * 1000)
   )
     collector.record(event, run.world)
-  idleRunUntil(run, nowMs * 1000)
+  letTimePassUntil(run, nowMs * 1000)
   const telemetry = [...simulation.telemetry, ...collector.entries]
   return { ...simulation, run, nowMs, telemetry, requests: completedRequestsOf(new RunView(run).history, telemetry) }
 }
@@ -164,7 +164,7 @@ const undrainActions = ({ drainedDb }: IncidentSimulation): readonly OperatorAct
  * The action to take when the learner chooses this remedy. It is the remedy itself, or the remedy's `undo` if the
  * remedy is already in force.
  */
-export const actionForRemedy = ({ activeRemedies }: IncidentSimulation, name: RemedyName): OperatorAction => {
+export const remedyOrUndoAction = ({ activeRemedies }: IncidentSimulation, name: RemedyName): OperatorAction => {
   const remedy: OperatorAction = REMEDIES[name]
   return (activeRemedies.includes(name) && remedy.undo) || remedy
 }
@@ -181,7 +181,11 @@ export const applyOrUndoRemedy = (
   name: RemedyName,
   targetDb: string,
 ): IncidentSimulation => {
-  const remedyOrUndo = fillDbPlaceholdersInAction(actionForRemedy(simulation, name), targetDb, simulation.incident.dbs)
+  const remedyOrUndo = fillDbPlaceholdersInAction(
+    remedyOrUndoAction(simulation, name),
+    targetDb,
+    simulation.incident.dbs,
+  )
   const isUndoing = simulation.activeRemedies.includes(name)
   const canBeUndoneLater = !isUndoing && 'undo' in REMEDIES[name]
   const otherActive = simulation.activeRemedies.filter(active => active !== name)

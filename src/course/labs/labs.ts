@@ -20,7 +20,7 @@ export interface LabListing {
 /** The labs of the lessons (but not of their puzzles), then the protocols' sandboxes, then the atlas's labs. */
 export const listLabs = (course: Course): readonly LabListing[] => [
   ...allLessons(course.index).map((lesson): LabListing => ({ name: lesson.id, kind: 'lesson', title: lesson.title })),
-  ...course.labs.map(({ name, lab }): LabListing => ({ name, kind: 'protocol', title: lab.title })),
+  ...course.sandboxLabs.map(({ name, lab }): LabListing => ({ name, kind: 'protocol', title: lab.title })),
   ...presetsOf(course.atlas()).map(({ lab }): LabListing => ({ name: lab.id, kind: 'system', title: lab.title })),
 ]
 
@@ -30,7 +30,7 @@ export const listLabs = (course: Course): readonly LabListing[] => [
  * suggestion, if there is no such lab.
  */
 export const loadLabByName = (course: Course, name: string): Lab => {
-  const sandbox = course.labs.find(lab => lab.name === name)
+  const sandbox = course.sandboxLabs.find(lab => lab.name === name)
   if (sandbox) return resolveLabWithBuiltIns(sandbox.lab)
   if (allLessons(course.index).some(lesson => lesson.id === name))
     return resolveLabWithBuiltIns(course.lesson(name).lab)

@@ -16,7 +16,7 @@ import type { LessonFiles } from './lesson-files.ts'
 import { inReadingOrder, validateOptionalPages, withOptionalQuestionsPage } from './main-path.ts'
 import type { Page } from './page.ts'
 import { validatePuzzlePage, withDefaultPuzzleKeys } from './puzzle-page.ts'
-import { shownNamesOfKind } from './show-list.ts'
+import { namesInShowList } from './show-list.ts'
 import { validateShownPanels } from './shown-panels.ts'
 import { validateAndColourStageLinks } from './stage-links.ts'
 import { notInLabMessage } from './unknown-name.ts'
@@ -86,7 +86,7 @@ const validatePage = (page: Page, lab: LabDefinition, file: string): void => {
     ['cards', 'card set'],
     ['chart', 'chart'],
   ] as const) {
-    const name = shownNamesOfKind(page.showList, kind).find(chosen => !choices[kind].includes(chosen))
+    const name = namesInShowList(page.showList, kind).find(chosen => !choices[kind].includes(chosen))
     if (name !== undefined)
       throw new ContentError({ file, line: page.line }, notInLabMessage(what, name, choices[kind]))
   }

@@ -5,7 +5,7 @@ import { valueCombinations } from '../../lab/definition/resolve-tasks.ts'
 import type { Goal, ResolvedRunDefinition } from '../../lab/definition/tasks.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { formatScript, parseKnobsAndScript } from '../../lab/language/script-text.ts'
-import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from '../../lab/tasks/knob-settings.ts'
+import { settingsAfterPressingEachKnob, settingsUsingLastValueOfEachKnob } from '../../lab/tasks/knob-settings.ts'
 import { commandsOfKeyPresses } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
 import { shuffle } from '../quiz/shuffle.ts'
@@ -134,10 +134,10 @@ const requiredKnobErrors = (target: GoalWithControls): readonly LabError[] => {
 
 const tradeoffErrors = (target: GoalWithControls): readonly LabError[] => {
   const { lab, goal, initialInputs, labKeys, offeredKnobs } = target
-  if (!goal.requiresTradeoff) return []
+  if (!goal.naiveAttemptsMustFail) return []
   const thoughtlessRuns = {
     'setting every switch to its last value':
-      offeredKnobs.length === 0 ? [] : [solutionWith(target, settingsAtLastListedValues(offeredKnobs))],
+      offeredKnobs.length === 0 ? [] : [solutionWith(target, settingsUsingLastValueOfEachKnob(offeredKnobs))],
     'pressing each key once': PAUSE_FRACTIONS.map(pause =>
       runWithKeyPresses(target, labKeys, pause, settingsAfterPressingEachKnob(offeredKnobs, initialInputs.settings)),
     ),

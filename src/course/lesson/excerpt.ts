@@ -40,7 +40,7 @@ const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
  * in `selection`. A selected optional page joins the main path.
  *
  * The other pages stay in the copy, marked `skipped`, because a shown page may go on with a simulation that one of them
- * starts. The copy's `minutes` still includes them; `timedPagesOf` times only the selected pages.
+ * starts. The copy's `minutes` still includes them; `pagesWithDurationsOf` times only the selected pages.
  */
 export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): Lesson => {
   const entryFor = ({ id }: Page): SelectedPage | undefined => selection.find(({ pageId }) => pageId === id)

@@ -3,7 +3,7 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { parseMarkdown } from './markdown.ts'
 import type { ProseBlock } from './prose.ts'
-import { DEFAULT_SHOW_LIST, isLabDefinedShowEntry, type LabDefinedShowEntry, shownNamesOfKind } from './show-list.ts'
+import { DEFAULT_SHOW_LIST, isLabDefinedShowEntry, type LabDefinedShowEntry, namesInShowList } from './show-list.ts'
 
 /** What a page asks of the learner. */
 export type PageTask =
@@ -270,7 +270,7 @@ const showListOf = (settings: PageSettings, file: string, previous: PageDraft | 
         )
       return entry
     })
-  const hasPanel = shownNamesOfKind(splitWords(value), 'panel').length > 0
+  const hasPanel = namesInShowList(splitWords(value), 'panel').length > 0
   const baseEntries: readonly ShowEntry[] =
     builtInEntries.length > 0 || hasPanel
       ? builtInEntries

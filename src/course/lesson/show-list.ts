@@ -15,7 +15,7 @@ export const isLabDefinedShowEntry = (showEntry: string): showEntry is LabDefine
  * Returns the names of the panels, charts or card sets that a page's `show:` list asks for. For example, given
  * `show: map panel=queue` and the kind `'panel'`, the result is `['queue']`.
  */
-export const shownNamesOfKind = (showList: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
+export const namesInShowList = (showList: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
   showList.filter(entry => entry.startsWith(`${kind}=`)).map(entry => entry.slice(kind.length + 1))
 
 /**

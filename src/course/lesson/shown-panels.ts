@@ -2,12 +2,12 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { panelDefinitionsOf } from '../../lab/panels/resolve-panels.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Page } from './page.ts'
-import { shownNamesOfKind } from './show-list.ts'
+import { namesInShowList } from './show-list.ts'
 
 /** Throws ContentError if the page's `show:` names a panel that the lab does not have. */
 export const validateShownPanels = (page: Page, lab: LabDefinition, file: string): void => {
   const panels = Object.keys(panelDefinitionsOf(lab))
-  const unknown = shownNamesOfKind(page.showList, 'panel').find(name => !panels.includes(name))
+  const unknown = namesInShowList(page.showList, 'panel').find(name => !panels.includes(name))
   if (unknown === undefined) return
   const owner = page.task.kind === 'puzzle' ? 'puzzle' : 'lab'
   const remedy = panels.length === 0 ? `declare it under "panels:" in ${owner}.yaml` : `it has ${panels.join(', ')}`

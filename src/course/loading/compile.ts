@@ -40,7 +40,7 @@ export const compileCourse = (from: string, to: string): void => {
   write(COMPILED_COURSE_FILES.exercises, course.exercises())
   write(COMPILED_COURSE_FILES.atlas, course.atlas())
   write(COMPILED_COURSE_FILES.trackQuizzes, course.trackQuizzes())
-  write(COMPILED_COURSE_FILES.labs, course.labs)
+  write(COMPILED_COURSE_FILES.labs, course.sandboxLabs)
   write(COMPILED_COURSE_FILES.firstReleaseLabs, course.firstReleaseLabs())
   for (const { id } of allLessons(course.index)) write(COMPILED_COURSE_FILES.lesson(id), course.lesson(id))
   for (const [name, schema] of Object.entries(schemas))

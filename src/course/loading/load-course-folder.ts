@@ -188,7 +188,7 @@ export const loadCourseFolder = (
     atlas: () => atlas,
     firstReleaseLabs: () =>
       bundled?.firstReleaseLabs() ?? readFirstReleaseLabs(join(folder, 'first-labs'), labEvaluator),
-    labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(lab => lab.name === name))],
+    sandboxLabs: [...labs, ...(bundled?.sandboxLabs ?? []).filter(({ name }) => !labs.some(lab => lab.name === name))],
   }
 }
 

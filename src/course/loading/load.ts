@@ -43,7 +43,7 @@ export interface Course {
   /** The labs of netsplit's first release. They appear in no menu, and are kept so that old run codes still work. */
   firstReleaseLabs(): readonly FirstReleaseLab[]
   /** The labs for playing freely with a protocol, outside any lesson. */
-  readonly labs: readonly SandboxLab[]
+  readonly sandboxLabs: readonly SandboxLab[]
 }
 
 /** The JSON files into which the build compiles a course. The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
@@ -82,7 +82,7 @@ export const openCompiledCourse = (folder: string): Course => {
     atlas: () => read(COMPILED_COURSE_FILES.atlas) as readonly AtlasSystem[],
     firstReleaseLabs: () => read(COMPILED_COURSE_FILES.firstReleaseLabs) as readonly FirstReleaseLab[],
     // Use a getter, so that the file is not read until the sandbox labs are needed.
-    get labs() {
+    get sandboxLabs() {
       return read(COMPILED_COURSE_FILES.labs) as readonly SandboxLab[]
     },
   }

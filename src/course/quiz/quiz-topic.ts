@@ -152,13 +152,13 @@ export const remainingTopicQuestions = (
  * `runs/linearizable`. The journal requires a lesson id for every answer, but these questions are generated from
  * simulator runs and belong to no lesson.
  */
-export const pseudoLessonIdFor = (kind: GeneratedQuestionKind): string => `runs/${kind}`
+export const pseudoLessonIdForGeneratedKind = (kind: GeneratedQuestionKind): string => `runs/${kind}`
 
 /**
  * Chooses the next generated question of a quiz. The kinds in `topic.generatedKinds` take turns as `questionIndex`
  * increases. Returns undefined if the topic has no generated questions.
  */
-export const generatedQuestionRefAt = (
+export const nextGeneratedQuestionRef = (
   topic: QuizTopic,
   questionIndex: number,
   progress: Progress,
@@ -167,6 +167,6 @@ export const generatedQuestionRefAt = (
   if (generatedKind === undefined) return undefined
   // Derive the seed from how many questions of this kind the learner has answered, so that each answer leads to a new
   // question. Those answers are saved under a made-up lesson id.
-  const answeredOfKind = lessonProgress(progress, pseudoLessonIdFor(generatedKind)).answers.size
+  const answeredOfKind = lessonProgress(progress, pseudoLessonIdForGeneratedKind(generatedKind)).answers.size
   return { kind: 'generated', generatedKind, seed: answeredOfKind + 1 }
 }

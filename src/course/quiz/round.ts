@@ -26,7 +26,7 @@ interface Candidate {
 const HALF_ROUND = QUESTIONS_PER_ROUND / 2
 
 const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly AnswerEvent[]): readonly Candidate[] => {
-  const lessonTitleQuestionIds = course.tracks.find(({ id }) => id === topic.id)?.diagnosisQuestionIds ?? []
+  const lessonTitleQuestionIds = course.tracks.find(({ id }) => id === topic.id)?.lessonTitleQuestionIds ?? []
   return topic.handWrittenSets.flatMap(({ id, questionIds }) =>
     questionIds.map((questionId): Candidate => {
       const ref: HandWrittenQuestionRef = { kind: 'hand-written', ownerId: id, questionId }

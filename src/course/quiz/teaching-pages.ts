@@ -63,7 +63,7 @@ export const summariseTrackQuiz = (
   const lessonTitleQuestions = withLesson.filter(({ question, lesson }) => isLessonTitleQuestion(question, lesson))
   return {
     questionIds: questions.map(({ id }) => id),
-    diagnosisQuestionIds: lessonTitleQuestions.map(({ question }) => question.id),
+    lessonTitleQuestionIds: lessonTitleQuestions.map(({ question }) => question.id),
     teachingPageByQuestion: Object.fromEntries(
       withLesson.map(({ question, lesson }) => [
         question.id,

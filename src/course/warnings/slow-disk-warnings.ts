@@ -1,7 +1,7 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
-import { parseStaticNodeIds } from '../../lab/definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../lab/definition/resolve-nodes.ts'
 import type { NodeSpec } from '../../sim/spec.ts'
 
 /**
@@ -18,7 +18,7 @@ export const slowDiskWarnings = (lab: Lab): readonly LabError[] => {
   const nodes = settings.flatMap(chosen => buildSimSpec(lab, chosen, lab.seed).nodes)
   return slowEntries.flatMap(([pattern]) => {
     const path = ['nodes', pattern, 'syncMs']
-    const ids = parseStaticNodeIds(pattern, lab.names, path)
+    const ids = parseStaticNodeSet(pattern, lab.names, path)
     const node = nodes.find(candidate => ids.includes(candidate.id) && answersBeforeSync(candidate))
     if (node === undefined) return []
     const remedy = awaitSyncOf(node) === false ? 'remove "awaitSync: false"' : 'remove syncMs'

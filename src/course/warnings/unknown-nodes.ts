@@ -4,7 +4,7 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { Lab, ProtocolConfig } from '../../lab/definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../lab/definition/lab-error.ts'
 import type { KnobValueDefinition } from '../../lab/definition/lab-schema.ts'
-import { parseStaticNodeIds } from '../../lab/definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../lab/definition/resolve-nodes.ts'
 import { protocolsOfLabRole, resolveProtocolOption } from '../../lab/definition/resolve-roles.ts'
 import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
@@ -38,7 +38,7 @@ const knobValueSettings = (lab: Lab, { roles, set }: KnobValueDefinition, path: 
     const target = text.slice(0, dot)
     const targetRoles = Object.hasOwn(lab.roles, target)
       ? [target]
-      : parseStaticNodeIds(target, lab.names, path).flatMap(node => lab.nodes.find(({ id }) => id === node)?.role ?? [])
+      : parseStaticNodeSet(target, lab.names, path).flatMap(node => lab.nodes.find(({ id }) => id === node)?.role ?? [])
     return { roles: targetRoles, option: text.slice(dot + 1), value, path: [...path, 'set', text] }
   }),
 ]

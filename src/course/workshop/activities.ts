@@ -4,7 +4,7 @@ import type { Exercise, ExerciseSummary } from '../exercises/exercise.ts'
 import { INCIDENT_CAUSES } from '../incidents/causes.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { ChosenCourse } from './chosen-course.ts'
-import { type PastWorkshopEvents, type TimedPage, timedPagesOf } from './page-times.ts'
+import { type PageWithDuration, type PastWorkshopEvents, pagesWithDurationsOf } from './page-times.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
 /** The part of a workshop that is spent on a lesson's pages, or on the puzzle that ends the lesson. */
@@ -13,7 +13,7 @@ export interface LessonOrPuzzleActivity {
   readonly lesson: Lesson
   /** The lesson's 1-based position in the workshop. */
   readonly number: number
-  readonly pages: readonly TimedPage[]
+  readonly pages: readonly PageWithDuration[]
   /**
    * True if the lesson was split in two because the workshop runs out of time. Set on both parts: the first is in
    * `WorkshopPlan.schedule`, and the second in `WorkshopPlan.leftOut`.
@@ -74,7 +74,7 @@ export const candidateActivitiesOf = (
   const exercises = course.listedExercises ?? nonProjectExercises(course)
   const lessons = allLessons(course.index).flatMap(({ id }, at) => {
     const lesson = course.lesson(id)
-    const timed = timedPagesOf(lesson, pastWorkshop)
+    const timed = pagesWithDurationsOf(lesson, pastWorkshop)
     const parts = (['lesson', 'puzzle'] as const).flatMap(kind => {
       const pages = timed.filter(({ page }) => (page.task.kind === 'puzzle') === (kind === 'puzzle'))
       return pages.length === 0 ? [] : { kind, lesson, number: at + 1, pages, minutes: totalMinutes(pages) }

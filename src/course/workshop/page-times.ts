@@ -7,7 +7,7 @@ import { displayedPageNumber } from './counted-pages.ts'
 import { median, minutesOnPages, WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
 /** A page, with the time that a workshop allows for it. */
-export interface TimedPage {
+export interface PageWithDuration {
   readonly page: Page
   /**
    * The page's number on the participants' screens. It can differ from `page.number`, for example because a shortened
@@ -52,7 +52,7 @@ export const selfStudyMinutes = (lesson: Lesson): number => {
  * left out. The duration is the median time that the participants of `pastWorkshop` took, or an estimate if no
  * participant finished the page.
  */
-export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly TimedPage[] => {
+export const pagesWithDurationsOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly PageWithDuration[] => {
   const people = pastWorkshop.map(events => ({
     spent: minutesOnPages(events, lesson.id),
     // In a workshop, participants vote on a prediction, discuss it with a neighbour and vote again. A second vote
@@ -62,7 +62,7 @@ export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): 
     ),
   }))
   const { minGoalPage: minimumForGoal, minPuzzle: minimumForPuzzle } = WORKSHOP_PLANNING_MINUTES
-  return mainPath(lesson.pages).flatMap((page): TimedPage | [] => {
+  return mainPath(lesson.pages).flatMap((page): PageWithDuration | [] => {
     if (page.skipped) return []
     const { task } = page
     const discussionMinutes = task.kind === 'predict' ? WORKSHOP_PLANNING_MINUTES.discussion : 0

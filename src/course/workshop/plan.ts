@@ -40,7 +40,7 @@ export interface WorkshopPlan {
    * How long the workshop would have to be to cover the core pages of every lesson, except the lessons that their
    * author marks as `supplementary`. Set only if the workshop is shorter than that.
    */
-  readonly minutesToCoverAllLessons?: number
+  readonly workshopMinutesToCoverCorePages?: number
 }
 
 /** Activities, divided into those that fit into the time and those that do not. */
@@ -245,6 +245,8 @@ export const planWorkshop = (
   return {
     ...buildPlan(minutes, { taken: selectedActivities, leftOut }),
     selection: selectionText,
-    ...(corePageMinutes > budgetMinutes && { minutesToCoverAllLessons: shortestWorkshopFor(corePageMinutes, minutes) }),
+    ...(corePageMinutes > budgetMinutes && {
+      workshopMinutesToCoverCorePages: shortestWorkshopFor(corePageMinutes, minutes),
+    }),
   }
 }

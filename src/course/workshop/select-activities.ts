@@ -4,7 +4,7 @@ import { mainPathWithoutPuzzle } from '../lesson/core-pages.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { Course } from '../loading/load.ts'
 import { totalMinutes, type WorkshopActivity } from './activities.ts'
-import { type PastWorkshopEvents, timedPagesOf } from './page-times.ts'
+import { type PastWorkshopEvents, pagesWithDurationsOf } from './page-times.ts'
 import { applyLessonSelection, type SelectedLesson, type WorkshopSelection } from './selection.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
@@ -28,7 +28,7 @@ const mainLessonsOf = (lessons: readonly NumberedLesson[]): readonly NumberedLes
 }
 
 const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastWorkshopEvents): number =>
-  totalMinutes(timedPagesOf(applyLessonSelection(lesson, selection), pastWorkshop))
+  totalMinutes(pagesWithDurationsOf(applyLessonSelection(lesson, selection), pastWorkshop))
 
 /**
  * How many minutes a workshop needs for the core pages (the short version) of all lessons that are not marked

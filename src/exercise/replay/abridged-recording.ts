@@ -87,26 +87,28 @@ export const REPLAY_STEP_DEFAULTS = {
   line: null,
   machine: null,
   arrow: null,
-  messageBody: null,
+  packetBody: null,
 } as const
 
 /**
  * Turns the full log of a run into the recording that the replay screen plays. A log with more than `MAX_ENTRIES`
  * entries is abridged, by dropping the least important entries. The result has:
  * - `steps`: the sentences of the story, with a `gap` step wherever sentences were dropped
- * - `messages`: the flights of packets, for the map to draw
+ * - `packetFlights`: the flights of packets, for the map to draw
  * - `clusterStates`: the state of the machines and links after each change
  */
 export const buildAbridgedRecording = (
   entries: readonly RunLogEntry[],
   narrator: ExerciseNarrator,
-): Pick<ExerciseRecording, 'steps' | 'messages' | 'clusterStates'> => {
+): Pick<ExerciseRecording, 'steps' | 'packetFlights' | 'clusterStates'> => {
   const summary = summariseRunLog(entries)
   const kept = selectEntries(entries, summary)
   const keptEntries = entries.filter(entry => kept.has(entry))
   const packetBodies = packetBodiesOf(keptEntries, summary, narrator)
   const summaryPackets = new Set(keptEntries.filter(entry => summary.has(entry)).map(({ packet }) => packet))
-  const [steps, messages, clusterStates]: [ReplayStep[], RecordedPacketFlight[], RecordedClusterState[]] = [[], [], []]
+  const steps: ReplayStep[] = []
+  const packetFlights: RecordedPacketFlight[] = []
+  const clusterStates: RecordedClusterState[] = []
   let skipped = 0
   let latestState: RunLogEntry['clusterState'] | null = null
   for (const entry of entries) {
@@ -115,7 +117,7 @@ export const buildAbridgedRecording = (
     if (packet !== null && (kept.has(entry) || summaryPackets.has(packet))) {
       const isReplyToSummaryPacket = packet.call !== null && summaryPackets.has(packet.call)
       const isHiddenInSummary = !summaryPackets.has(packet) && !isReplyToSummaryPacket
-      messages.push(...latenciesMs.map(ms => flightOf(packet, ms, isHiddenInSummary)))
+      packetFlights.push(...latenciesMs.map(ms => flightOf(packet, ms, isHiddenInSummary)))
     }
     // The first entry is used even if it is not in `kept`, because it gives the recording its initial state.
     if (!kept.has(entry) && entry !== entries[0]) {
@@ -131,10 +133,10 @@ export const buildAbridgedRecording = (
       const summaryText = summary.has(entry) ? sanitizeAndTruncate(sentence, MAX_SUMMARY_SENTENCE_LENGTH) : null
       const latencyMs = arrowKind === 'lost' ? null : (latenciesMs[0] ?? atUs / 1000 - (packet?.atMs ?? 0))
       const arrow = packet && arrowKind ? flightOf(packet, latencyMs, false) : null
-      steps.push({ atUs, kind, text, summaryText, line, machine, arrow, messageBody: packetBodies.get(packet) ?? null })
+      steps.push({ atUs, kind, text, summaryText, line, machine, arrow, packetBody: packetBodies.get(packet) ?? null })
     }
     if (clusterState !== latestState) clusterStates.push({ ...clusterState, atUs, stepCount: steps.length })
     latestState = clusterState
   }
-  return { steps, messages, clusterStates }
+  return { steps, packetFlights, clusterStates }
 }

@@ -66,7 +66,7 @@ export class InvariantMonitor {
    * violation can cite the line at fault. Only the replay screen shows that line, so tracking is off except in the
    * rerun that records variables for the screen.
    */
-  beforeEvent(machineProcess: MachineProcess): void {
+  trackVariableChanges(machineProcess: MachineProcess): void {
     const isInspectRerun = Boolean(this.#recorder?.inspector)
     if (isInspectRerun)
       machineProcess.realm.monitor.onStatement = line => this.#variableChanges.afterStatement(machineProcess, line)

@@ -6,10 +6,10 @@ import type { NodeStatus } from '../../kernel/trace.ts'
 import type { World } from '../../sim/world.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { buildAbridgedRecording, REPLAY_STEP_DEFAULTS } from '../replay/abridged-recording.ts'
-import { demoteIrrelevantEntries } from '../replay/demote-entries.ts'
 import { DiskTracker } from '../replay/disk-tracker.ts'
 import { ExerciseNarrator, formatRoughDurationMs } from '../replay/exercise-narrator.ts'
 import { describeVariableChanges } from '../replay/format-snapshot.ts'
+import { markIrrelevantEntriesAsBackground } from '../replay/irrelevant-entries.ts'
 import type { FaultGroupTag, RunLogEntry } from '../replay/run-log-entry.ts'
 import { Snapshotter } from '../replay/snapshot.ts'
 import { TrafficClassifier } from '../replay/traffic-classifier.ts'
@@ -71,7 +71,7 @@ export class ExerciseRecorder {
     const atUs = msToUs(atMs)
     const { outline } = this.#exercise
     const all = this.#entries.filter((entry, index) => index === 0 || entry.atUs <= atUs)
-    const entries = outline ? demoteIrrelevantEntries(all, lookup(outline, brokenRule ?? '')) : all
+    const entries = outline ? markIrrelevantEntriesAsBackground(all, lookup(outline, brokenRule ?? '')) : all
     const { steps, ...rest } = buildAbridgedRecording(entries, this.#narrator)
     const hash = createHash('sha256').update(`${this.#world.nowUs / 1000}`)
     for (const entry of this.#entries)
@@ -294,7 +294,8 @@ export class ExerciseRecorder {
   #inspect(machineProcess: MachineProcess, isMidEvent: boolean): void {
     if (this.inspector === null || !machineProcess.isSolution) return
     const { id } = machineProcess
-    const { variables: before, hasLostVariables } = this.#clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
+    const { variables: before, hasStaleVariables } =
+      this.#clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
     const isFirst = Object.keys(before).length === 0
     const reading = this.inspector.read(machineProcess, before, isMidEvent)
     // Keep the recorded variables if the `machine.inspect` callback fails while the machine is still handling an event.
@@ -304,13 +305,13 @@ export class ExerciseRecorder {
     const after = reading ?? {}
     // Skip unchanged variables, unless `hasStaleVariables` is still set from a crash. That flag must be cleared even if
     // the machine has restarted with the same values as before.
-    if (after === before && !hasLostVariables) return
-    this.#setState(id, { variables: after, hasLostVariables: false })
+    if (after === before && !hasStaleVariables) return
+    this.#setState(id, { variables: after, hasStaleVariables: false })
     const names = Object.keys(after).filter(name => !Object.is(after[name], before[name]))
     const name = this.#narrator.nameOf(id)
     const cause = this.#cause
     const arrival = cause?.shouldMentionArrival && `${name} gets ${this.#describeIncoming(cause.packet)}`
-    const prefix = hasLostVariables ? `${name} starts with` : `${arrival || name}:`
+    const prefix = hasStaleVariables ? `${name} starts with` : `${arrival || name}:`
     const text = (): string => {
       const change = describeVariableChanges(before, after)
       return change && `${prefix} ${change}`
@@ -331,7 +332,7 @@ export class ExerciseRecorder {
     if (!this.#runsSolution(machine)) return []
     const disk = this.#diskOf(machine)
     const lost = disk.recordCrash()
-    this.#setState(machine, { ...disk.state, hasLostVariables: true })
+    this.#setState(machine, { ...disk.state, hasStaleVariables: true })
     return lost
   }
 

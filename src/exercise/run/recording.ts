@@ -51,7 +51,7 @@ export interface ReplayStep {
   /** The packet that the replay's sequence diagram draws as an arrow for this step, if any. */
   readonly arrow: RecordedPacketFlight | null
   /** The body of the packet that this step describes or was caused by. Null if there is no packet to show. */
-  readonly messageBody: RecordedPacketBody | null
+  readonly packetBody: RecordedPacketBody | null
 }
 
 /** One key on a machine's disk. Values are copies for display, and undefined means that the key is absent. */
@@ -73,7 +73,7 @@ export interface RecordedMachineState {
    * True if the machine has crashed since `variables` were recorded, so that they show its memory from before the
    * crash. False again once the restarted machine's variables have been recorded.
    */
-  readonly hasLostVariables: boolean
+  readonly hasStaleVariables: boolean
   readonly disk: readonly DiskEntry[]
   /** How many keys the recording leaves out of `disk`, whose length is capped. */
   readonly omittedKeyCount: number
@@ -82,7 +82,7 @@ export interface RecordedMachineState {
 /** Stands in for a machine whose variables and disk have not been recorded yet. */
 export const EMPTY_RECORDED_MACHINE_STATE: RecordedMachineState = {
   variables: {},
-  hasLostVariables: false,
+  hasStaleVariables: false,
   disk: [],
   omittedKeyCount: 0,
 }
@@ -109,7 +109,7 @@ export interface RecordedClusterState {
 export interface ExerciseRecording {
   readonly steps: readonly ReplayStep[]
   /** The packets that the map draws as moving messages. */
-  readonly messages: readonly RecordedPacketFlight[]
+  readonly packetFlights: readonly RecordedPacketFlight[]
   readonly clusterStates: readonly RecordedClusterState[]
   /**
    * A hash of everything that the machines did, apart from changing variables. Two recordings of a scenario have the

@@ -8,7 +8,7 @@ import type { RunCounters } from '../run/counters.ts'
 import type { ResourcePrice } from './lab.ts'
 import { withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
-import { parseStaticNodeIdsFromList } from './resolve-nodes.ts'
+import { parseStaticNodeSets } from './resolve-nodes.ts'
 
 /** Resolves a lab's prices in file order, and expands the links and nodes to which each applies. Throws LabError. */
 export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly ResourcePrice[] =>
@@ -21,7 +21,7 @@ export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): read
       usdPerUnit: price.usd,
       unit: price.per,
       links: links.flatMap((text, index) => withLabErrorPath([...path, 'links', index], () => parseLinks(text, names))),
-      nodes: parseStaticNodeIdsFromList(nodes, names, [...path, 'nodes']),
+      nodes: parseStaticNodeSets(nodes, names, [...path, 'nodes']),
     }
   })
 

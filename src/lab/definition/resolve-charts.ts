@@ -1,7 +1,7 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { type MeasureExpression, parseMeasureExpression } from '../language/measure-expression.ts'
-import { OCCURRENCE_FINDER_BY_MEASURE } from '../run/rate-chart-counts.ts'
+import { RATE_CHART_MEASURES } from '../run/rate-chart-counts.ts'
 import type { Lab, LabChart, LabTableChart, TradeoffChartSetup } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { ChartDefinition, TradeoffChartDefinition } from './numbers-schema.ts'
@@ -29,10 +29,10 @@ const resolveTable = (
  */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureExpression => {
   const expression = withLabErrorPath(path, () => parseMeasureExpression(measure, names))
-  if (expression.name in OCCURRENCE_FINDER_BY_MEASURE && expression.statistic === undefined) return expression
+  if (expression.name in RATE_CHART_MEASURES && expression.statistic === undefined) return expression
   throw new LabError(
     path,
-    `"${measure}" has no rate; use one of ${Object.keys(OCCURRENCE_FINDER_BY_MEASURE).join(', ')}, without a statistic.`,
+    `"${measure}" has no rate; use one of ${Object.keys(RATE_CHART_MEASURES).join(', ')}, without a statistic.`,
   )
 }
 

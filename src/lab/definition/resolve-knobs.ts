@@ -6,7 +6,7 @@ import { type DefinitionPath, LabError } from './lab-error.ts'
 import type { KnobDefinition, KnobValueDefinition, LabDefinition } from './lab-schema.ts'
 import { resolveZones } from './resolve-map.ts'
 import { resolveLinks } from './resolve-network.ts'
-import { parseStaticNodeIds, parseStaticNodeIdsFromList } from './resolve-nodes.ts'
+import { parseStaticNodeSet, parseStaticNodeSets } from './resolve-nodes.ts'
 import {
   protocolsOfLabRole,
   requireProtocolByName,
@@ -61,7 +61,7 @@ const protocolOverridesOf = (
       optionsByRole[target] = { ...optionsByRole[target], [option]: checked }
       continue
     }
-    for (const id of parseStaticNodeIds(target, context.names, optionPath)) {
+    for (const id of parseStaticNodeSet(target, context.names, optionPath)) {
       const role = context.nodes.find(node => node.id === id)?.role ?? ''
       optionsByNode[id] = {
         ...optionsByNode[id],
@@ -88,7 +88,7 @@ const resolveValue = (
   ...protocolOverridesOf(definition, context, path),
   network: definition.network ?? {},
   links: resolveLinks(definition.links, context.names, [...path, 'links']),
-  excludedNodes: parseStaticNodeIdsFromList(definition.without ?? [], context.names, [...path, 'without']),
+  excludedNodes: parseStaticNodeSets(definition.without ?? [], context.names, [...path, 'without']),
   zones: definition.zones === undefined ? null : resolveZones(definition.zones, context.names, [...path, 'zones']),
 })
 

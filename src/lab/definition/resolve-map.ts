@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeNames } from '../language/lab-names.ts'
 import type { LabNode, MapPositions, Zone } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
-import { parseStaticNodeIdsFromList, requireNode } from './resolve-nodes.ts'
+import { parseStaticNodeSets, requireNode } from './resolve-nodes.ts'
 
 type MapNode = Omit<LabNode, 'config' | 'clock' | 'syncMs' | 'inboxLimit'>
 
@@ -167,7 +167,7 @@ export const resolveZones = (
 ): readonly Zone[] => {
   const zoneByNode = new Map<NodeId, string>()
   return Object.entries(zones).map(([label, nodeTexts]) => {
-    const nodes = parseStaticNodeIdsFromList(nodeTexts, names, [...path, label])
+    const nodes = parseStaticNodeSets(nodeTexts, names, [...path, label])
     for (const node of nodes) {
       const zone = zoneByNode.get(node) ?? label
       if (zone !== label)

@@ -32,7 +32,7 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
  * Parses a static node set: one whose members are known before the run, such as `n1..n3,gate` or a group's name.
  * `leader` is an error, because the leader can change. Throws a LabError at `path`.
  */
-export const parseStaticNodeIds = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
+export const parseStaticNodeSet = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
   withLabErrorPath(path, () => {
     const scanner = new Scanner(text)
     const nodes = scanAndResolveStaticNodeSet(scanner, names)
@@ -45,11 +45,11 @@ export const parseStaticNodeIds = (text: string, names: NodeNames, path: Definit
  * which means that its members are known before the run. Throws a LabError at `path` for an invalid set, or for a
  * dynamic set such as `leader`.
  */
-export const parseStaticNodeIdsFromList = (
+export const parseStaticNodeSets = (
   texts: readonly string[],
   names: NodeNames,
   path: DefinitionPath,
-): readonly NodeId[] => texts.flatMap((text, index) => parseStaticNodeIds(text, names, [...path, index]))
+): readonly NodeId[] => texts.flatMap((text, index) => parseStaticNodeSet(text, names, [...path, index]))
 
 const createNode = (
   name: string,
@@ -115,7 +115,7 @@ export const resolveNodeNames = (definition: LabDefinition, nodes: readonly LabN
     validateName(group, path)
     if (nodes.some(node => node.id === group))
       throw new LabError(path, `"${group}" is a node already; give the group another name.`)
-    names = { ...names, groups: { ...names.groups, [group]: parseStaticNodeIdsFromList(texts, names, path) } }
+    names = { ...names, groups: { ...names.groups, [group]: parseStaticNodeSets(texts, names, path) } }
   }
   return names
 }

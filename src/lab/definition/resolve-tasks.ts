@@ -123,7 +123,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     id: definition.id,
     description: definition.say,
     knobsThatMustChange: definition.needs ?? [],
-    requiresTradeoff: definition.tradeoff ?? false,
+    naiveAttemptsMustFail: definition.tradeoff ?? false,
     successExplanation: definition.why ?? null,
     parts,
     when:

@@ -3,7 +3,7 @@ import type { NodeNames } from '../language/lab-names.ts'
 import type { Workload } from './lab.ts'
 import { LabError } from './lab-error.ts'
 import type { LabDefinition, WorkloadDefinition } from './lab-schema.ts'
-import { parseStaticNodeIdsFromList } from './resolve-nodes.ts'
+import { parseStaticNodeSets } from './resolve-nodes.ts'
 
 /**
  * The load is open-loop if the workload has `ratePerS`: clients send at that rate. Otherwise it is closed-loop: clients
@@ -18,7 +18,7 @@ const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['loa
 export const resolveWorkloads = (definition: LabDefinition, names: NodeNames): readonly Workload[] =>
   Object.entries(definition.workloads ?? {}).map(([name, workload]): Workload => {
     const path = ['workloads', name, 'clients']
-    const clients = parseStaticNodeIdsFromList(workload.clients, names, path)
+    const clients = parseStaticNodeSets(workload.clients, names, path)
     const server = clients.find(id => names.servers.includes(id))
     if (server !== undefined)
       throw new LabError(path, `${server} is a server; name a client, or give its role "kind: client".`)

@@ -91,7 +91,7 @@ export interface Goal {
    * tries two naive attempts: pressing every key once, and setting every knob to its last (usually strongest) value.
    * YAML: `tradeoff`.
    */
-  readonly requiresTradeoff: boolean
+  readonly naiveAttemptsMustFail: boolean
   /**
    * The text that is shown when the goal is reached. Its author must word it to fit every way of reaching the goal.
    * YAML: `why`.

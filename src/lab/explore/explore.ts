@@ -81,7 +81,7 @@ export interface ExploreOptions {
  */
 export interface ExplorationResult {
   /** The inputs that reproduce the counterexample. Null if no counterexample has been found. */
-  readonly found: RunInputs | null
+  readonly counterexample: RunInputs | null
   /**
    * Whether the result is conclusive. A counterexample is then a shortest one. If there is none, then none exists
    * within the bounds of the search.
@@ -115,7 +115,7 @@ const NOT_REPRODUCED = 'the search suspected some runs that the simulator could 
  * The `incompleteReason` for a lab whose times are too large for the model checker. Times are stored as 32-bit signed
  * integers in µs, which overflow after about 35 minutes. After an overflow, the search may have missed runs.
  */
-export const TIME_OVERFLOWED = 'a timer or a clock goes beyond 35 minutes, which the search cannot represent'
+export const TIME_OVERFLOW_REASON = 'a timer or a clock goes beyond 35 minutes, which the search cannot represent'
 
 /** Splits a request by several clients into one for each client, and gives a value to each write that has none. */
 const toSingleClientRequestsWithValues = ({
@@ -224,7 +224,7 @@ function* alternateSearches(
  * Each counterexample is confirmed in the simulator before it is returned. The generator regularly yields a function
  * that builds the result so far, so that the caller can stop early.
  */
-export function* explore(options: ExploreOptions): InterruptibleComputation<ExplorationResult> {
+export function* exploreInterruptibly(options: ExploreOptions): InterruptibleComputation<ExplorationResult> {
   const { lab, inputs, atUs, limits } = options
   const requests = toSingleClientRequestsWithValues(options)
   const space = new StateSpace(createSearchOrigin(lab, inputs, atUs), boundsOf(options, requests))
@@ -232,7 +232,7 @@ export function* explore(options: ExploreOptions): InterruptibleComputation<Expl
   const delayBounded = new StateSpaceSearch(space, limits, 'delay-bounded')
   const resultOf = (
     incompleteReason: string | null,
-    found: RunInputs | null = null,
+    counterexample: RunInputs | null = null,
     depth = exhaustive.depth,
   ): ExplorationResult => {
     // Leave the delay-bounded search out of the count until it has started. Otherwise its copy of the initial state
@@ -244,7 +244,7 @@ export function* explore(options: ExploreOptions): InterruptibleComputation<Expl
       depth,
       phase: 'searching',
       complete: incompleteReason === null,
-      found,
+      counterexample,
       incompleteReason,
       bytes: exhaustive.visited.bytes + delayBounded.visited.bytes,
     }
@@ -266,7 +266,7 @@ export function* explore(options: ExploreOptions): InterruptibleComputation<Expl
   }
   if (!exhaustive.isDone) return resultOf(`the search reached its limit of ${formatWithCommas(limits.states)} states`)
   if (failedReplays > 0) return resultOf(NOT_REPRODUCED)
-  return resultOf(space.hasTimeOverflowed ? TIME_OVERFLOWED : null)
+  return resultOf(space.hasTimeOverflowed ? TIME_OVERFLOW_REASON : null)
 }
 
 /**

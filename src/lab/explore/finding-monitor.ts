@@ -85,7 +85,7 @@ export interface FindingGracePeriod {
    * conflicting writes count as diverged at once, whereas a lagging replica gets time to catch up. The model checker
    * tries withholding messages (`StateSpace.mayWithholdMessages`) only for a grace period that has this flag.
    */
-  readonly hasImmediateCases?: true
+  readonly canBeReportedImmediately?: true
 }
 
 const recoveryTimeUs = (lab: Lab): number => lab.settlingUs
@@ -105,10 +105,10 @@ export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: Finding
     durationUsOf: recoveryTimeUs,
     requiresNoFaults: true,
     requiresQuietNetwork: true,
-    hasImmediateCases: true,
+    canBeReportedImmediately: true,
   },
   'unacked-but-kept': { durationUsOf: clientTimeoutUs, requiresNoFaults: true },
-  'refused-at-live-node': { durationUsOf: clientTimeoutUs, hasImmediateCases: true },
+  'refused-at-live-node': { durationUsOf: clientTimeoutUs, canBeReportedImmediately: true },
 }
 
 /**

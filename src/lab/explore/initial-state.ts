@@ -68,5 +68,5 @@ export const initialStateVectorOf = (
   const messages = envelopesInFlight(world).flatMap(
     ({ envelope: { record, content } }) => localTransitions.internMessage(record.from, record.to, content) ?? [],
   )
-  return codec.withMessages([...head, ...waiting, ...localStates, ...timeLeftOnTimersUs], messages)
+  return codec.buildStateVector([...head, ...waiting, ...localStates, ...timeLeftOnTimersUs], messages)
 }

@@ -4,9 +4,9 @@ import type { QueueEntry } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import { createRun } from '../run/create-run.ts'
-import { isCommandDoneOrAwaitingCondition, scheduleCommand } from '../run/run-commands.ts'
+import { canPauseAfterCommand, scheduleCommand } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
-import { advanceRunByOneEvent, currentRunPosition, idleRunUntil, stepRun } from '../run/scheduler.ts'
+import { advanceRunByOneEvent, currentRunPosition, letTimePassUntil, stepRun } from '../run/scheduler.ts'
 import type { ModelCheckerMessage } from './local-state.ts'
 import type { RequestCommand } from './requests.ts'
 import { OLDEST_DISK_SYNC_TIMER_NAME } from './sync-timers.ts'
@@ -40,7 +40,7 @@ export const commandsForPath = (
 ): readonly ScheduledCommand[] | null => {
   const run = createRun(lab, baseInputs, { findings: [], tracksGoalsAndLinearizability: false })
   while (advanceRunByOneEvent(run, branchAtUs) !== undefined);
-  idleRunUntil(run, branchAtUs)
+  letTimePassUntil(run, branchAtUs)
   const replayer = new PathReplayer(run, requests, deliveryTiming)
   return path.every(transition => replayer.replay(transition)) && replayer.releaseAll()
     ? [...(baseInputs.commands ?? []), ...replayer.commands]
@@ -117,7 +117,7 @@ class PathReplayer {
       this.#lastRestartUs === world.nowUs || world.history.some(({ returnedUs }) => returnedUs === world.nowUs)
     // Leave the clock alone if an event is due within that microsecond, because the clock cannot skip an event.
     if (isTied && (nextEventUs(world) ?? Number.POSITIVE_INFINITY) > world.nowUs + 1)
-      idleRunUntil(this.#run, world.nowUs + 1)
+      letTimePassUntil(this.#run, world.nowUs + 1)
   }
 
   /**
@@ -136,8 +136,7 @@ class PathReplayer {
     const scheduled: ScheduledCommand = { do: command, when: { type: 'at', ...currentRunPosition(run) } }
     this.commands.push(scheduled)
     scheduleCommand(run, scheduled)
-    while (!isCommandDoneOrAwaitingCondition(run, scheduled))
-      if (stepRun(run, run.world.nowUs) === 'nothing-due') return false
+    while (!canPauseAfterCommand(run, scheduled)) if (stepRun(run, run.world.nowUs) === 'nothing-due') return false
     return run.commandLog.at(-1)?.state === 'done'
   }
 

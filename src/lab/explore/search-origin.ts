@@ -6,7 +6,7 @@ import type { World } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import { createRun } from '../run/create-run.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
-import { advanceRunByOneEvent, idleRunUntil } from '../run/scheduler.ts'
+import { advanceRunByOneEvent, letTimePassUntil } from '../run/scheduler.ts'
 
 /** The model checker's starting point: a simulated run, stopped at the moment at which the search branches off. */
 export interface SearchOrigin {
@@ -47,7 +47,7 @@ export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): S
     constants: { ...constants, spec: { ...spec, nodes: spec.nodes.map(observeTimers) } },
   }
   while (advanceRunByOneEvent(run, atUs) !== undefined);
-  idleRunUntil(run, atUs)
+  letTimePassUntil(run, atUs)
   // Restore the original `constants`, so that the returned run uses the lab's own protocols instead of the copies that
   // `observeTimers` made to record timers.
   return { run: { ...run, constants }, spec, world, timerRanges }

@@ -410,7 +410,7 @@ export class StateSpace {
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor
-    return gracePeriod === undefined || gracePeriod.hasImmediateCases === true
+    return gracePeriod === undefined || gracePeriod.canBeReportedImmediately === true
   }
 
   /**

@@ -181,7 +181,7 @@ export class StateVectorCodec {
    * Builds a state vector from all the slots that precede the messages, and the ids of the messages in flight. The
    * messages are sorted, so that equal states get equal vectors.
    */
-  withMessages(leadingSlots: readonly number[], messages: readonly number[]): Int32Array {
+  buildStateVector(leadingSlots: readonly number[], messages: readonly number[]): Int32Array {
     this.#reserve(leadingSlots.length + messages.length)
     this.#buffer.set(leadingSlots)
     let end = leadingSlots.length

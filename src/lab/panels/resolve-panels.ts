@@ -2,7 +2,7 @@ import type { Lab } from '../definition/lab.ts'
 import type { PanelDefinition, PanelDefinitionOf } from '../definition/panels/panel-schema.ts'
 import type { PanelDataSource, PanelDataSourceFactory } from './data-source.ts'
 import { createBreakerDataSource } from './sources/breaker.ts'
-import { createChainDataSource } from './sources/chain.ts'
+import { createBlockchainDataSource } from './sources/chain.ts'
 import { createGaugesDataSource } from './sources/gauges.ts'
 import { createGossipDataSource } from './sources/gossip.ts'
 import { createRaftLogsDataSource } from './sources/logs.ts'
@@ -29,7 +29,7 @@ const DATA_SOURCE_FACTORIES: {
   requests: createRequestsDataSource,
   tree: createTreeDataSource,
   states: createStateDiagramDataSource,
-  chain: createChainDataSource,
+  chain: createBlockchainDataSource,
   breaker: createBreakerDataSource,
   workers: createWorkersDataSource,
   waterfall: createWaterfallDataSource,

@@ -14,7 +14,7 @@ export interface DiagramStateChange {
  * a new change if `currentState` differs from the state that `latest` led to, and otherwise returns `latest`.
  * `currentState` is undefined while none of the diagram's states applies.
  */
-export const latestStateChangeOf = (
+export const updateLatestStateChange = (
   latest: DiagramStateChange | undefined,
   currentState: string | undefined,
 ): DiagramStateChange | undefined => (latest?.to === currentState ? latest : { from: latest?.to, to: currentState })

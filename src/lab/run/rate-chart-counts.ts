@@ -26,7 +26,7 @@ const completedWith =
  * The measures that a rate chart can plot. Each has a function that takes an event, and returns the nodes whose count
  * goes up by 1. For example, if n1 sends two messages in an event, `messages` returns `['n1', 'n1']`.
  */
-export const OCCURRENCE_FINDER_BY_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
+export const RATE_CHART_MEASURES: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
   // An operation counts at its client. If the client is paused or busy, the operation gets a second `invoke` event,
   // with `waited` set. That event is skipped, so that the operation counts only once.
   operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),
@@ -50,7 +50,7 @@ export const rateChartCountsAfterEvent = (
   let rateCounts = before
   for (const { rates, intervalUs } of charts.filter(chart => chart.kind === 'rates'))
     for (const rate of rates) {
-      const nodes = OCCURRENCE_FINDER_BY_MEASURE[rate.measure.name]?.(event) ?? []
+      const nodes = RATE_CHART_MEASURES[rate.measure.name]?.(event) ?? []
       if (nodes.length === 0) continue
       const interval = Math.floor(event.atUs / intervalUs)
       const intervals = rateCounts.get(rate)?.slice(-MAX_CHART_INTERVALS) ?? []

@@ -3,7 +3,7 @@ import { applyAction } from '../../sim/simulator.ts'
 import { expandKeyPress } from '../definition/key-press.ts'
 import { type Command, type CommandTiming, isHealOfAllLinks, type ScheduledCommand } from '../language/command.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
-import { narrateCommand } from '../story/narrate-run.ts'
+import { storyAfterCommand } from '../story/narrate-run.ts'
 import { conditionHolds } from './condition-holds.ts'
 import { resolveCommand } from './resolve-command.ts'
 import type { CommandLogEntry, CommandStep, RunState, WaitingCommand } from './run-state.ts'
@@ -64,7 +64,7 @@ const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | unde
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const done = run.commandLog.find(entry => entry.id === id) as CommandLogEntry
   const narrated = run.constants.collectsDisplayData ? commandToNarrate(run, done) : undefined
-  if (narrated !== undefined) run.story = narrateCommand(run, narrated, event)
+  if (narrated !== undefined) run.story = storyAfterCommand(run, narrated, event)
   run.commandLog = run.commandLog.map(entry => {
     if (entry !== done && entry.id !== done.parentId) return entry
     const events = event === null ? entry.events : [...entry.events, event.index]
@@ -222,7 +222,7 @@ export const performNextCommandStep = (run: RunState): TraceEvent | null => {
  * skipped, or waits only for its `when(…)` condition, which may never hold. Always false while any command is half
  * executed.
  */
-export const isCommandDoneOrAwaitingCondition = (run: RunState, command: ScheduledCommand): boolean => {
+export const canPauseAfterCommand = (run: RunState, command: ScheduledCommand): boolean => {
   const isScheduled = run.commandLog.some(entry => entry.command === command)
   if (!isScheduled) return false
   // Never pause in the middle of a command, such as between the two crashes of `crash(n1,n2)`.

@@ -5,7 +5,7 @@ import { findingsMentionedIn } from './condition-holds.ts'
 import { createRun } from './create-run.ts'
 import type { AnalysisOptions, RunInputs } from './run-state.ts'
 import { RunView } from './run-view.ts'
-import { advanceRunByOneEvent, idleRunUntil } from './scheduler.ts'
+import { advanceRunByOneEvent, letTimePassUntil } from './scheduler.ts'
 
 /**
  * Runs a lab from start to end, and returns a view of the results. The lab and `inputs` (the seed, the knob settings
@@ -28,7 +28,7 @@ export const runLab = (
   ) {
     if (options.trace) trace.push(event)
   }
-  idleRunUntil(run, untilUs)
+  letTimePassUntil(run, untilUs)
   return new RunView(run, trace)
 }
 
@@ -43,6 +43,6 @@ export const runUntilGoalOrEnd = (lab: Lab, goal: Goal, inputs: RunInputs): RunV
   const untilUs = inputs.untilUs ?? lab.untilUs
   const run = createRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings: findingsMentionedIn(goal.when) })
   while (!run.ended && run.goals[goal.id] === undefined)
-    if (advanceRunByOneEvent(run, untilUs) === undefined) idleRunUntil(run, untilUs)
+    if (advanceRunByOneEvent(run, untilUs) === undefined) letTimePassUntil(run, untilUs)
   return new RunView(run)
 }

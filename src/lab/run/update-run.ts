@@ -44,7 +44,7 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isRoutine
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
     // Do not let a detector opt out at time 0. Nodes are still starting then, so a crashed node is not yet reported as
     // a fault. The detector must see the first event after time 0 in order to notice the crash.
-    if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.allowsSkippingUntilUs?.(detectorStates[i]) ?? 0
+    if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.eventSkippingDeadlineUs?.(detectorStates[i]) ?? 0
   }
 }
 

@@ -8,7 +8,7 @@ import type { Workload } from '../definition/lab.ts'
 
 /**
  * The ids of a workload's random streams, one for each kind of random choice. They differ from the simulator's
- * `RANDOM_STREAMS`, so that the choices are independent. Changing an id would change every run that has a workload.
+ * `RANDOM_STREAM_IDS`, so that the choices are independent. Changing an id would change every run that has a workload.
  */
 const WORKLOAD_STREAMS = { interval: 101, kind: 102, key: 103, think: 104 } as const
 

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { scheduleCommand } from '../run/run-commands.ts'
 import { copyRun, type RunState } from '../run/run-state.ts'
-import { idleRunUntil, isAnythingDue, stepRun } from '../run/scheduler.ts'
+import { isAnythingDue, letTimePassUntil, stepRun } from '../run/scheduler.ts'
 import type { UndoStackEntry } from './undo-stack.ts'
 
 /** A run's state at one moment. It includes the learner's commands up to and including `lastIssuedCommand`. */
@@ -157,7 +157,7 @@ export const seekRun = (
     }
     const event = stepRun(run, stopUs)
     if (event === 'nothing-due') {
-      if (targetUs !== Number.POSITIVE_INFINITY) idleRunUntil(run, stopUs)
+      if (targetUs !== Number.POSITIVE_INFINITY) letTimePassUntil(run, stopUs)
       break
     }
     if (event === 'stepped-without-event') continue

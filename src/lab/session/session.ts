@@ -6,7 +6,7 @@ import type { PanelPageContext } from '../panels/data-source.ts'
 import type { PanelPicture } from '../panels/picture.ts'
 import { panelDataSourcesOf } from '../panels/resolve-panels.ts'
 import { createRun } from '../run/create-run.ts'
-import { isCommandDoneOrAwaitingCondition } from '../run/run-commands.ts'
+import { canPauseAfterCommand } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { currentRunPosition, isAnythingDue } from '../run/scheduler.ts'
@@ -119,7 +119,7 @@ export class LabSession extends RunView {
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
     const previous = this.#rewindable.lastIssuedCommand
     const undoStack = undoStackWithNewCommand(previous, { command, atUs: nowUs, atEventIndex: eventCount })
-    return this.#goTo({ us: nowUs, shouldStop: run => isCommandDoneOrAwaitingCondition(run, command) }, undoStack)
+    return this.#goTo({ us: nowUs, shouldStop: run => canPauseAfterCommand(run, command) }, undoStack)
   }
 
   /**

@@ -11,7 +11,7 @@
  *
  * Each trial therefore yields the smallest t at which its read is fresh, so one set of trials serves every t.
  */
-import { RANDOM_STREAMS, sampleRandomBits } from '../../sim/random.ts'
+import { RANDOM_STREAM_IDS, sampleRandomBits } from '../../sim/random.ts'
 import type { DurationDistributionMs } from '../../sim/spec.ts'
 import { addToHistogram, createLatencyHistogram } from './histogram.ts'
 import { createSamplingTable, type SamplingTable, sampleDurationMs } from './sampling-table.ts'
@@ -107,7 +107,7 @@ export const runStalenessTrials = (
     if (interDataCentreMs > 0) {
       // Place the writer's coordinator and the reader's coordinator each in the data centre of a random replica. Use
       // position `n` of the trial's random sequence, because positions 0 to `n - 1` give the replicas' latencies.
-      sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, n, randomWords)
+      sampleRandomBits(seed, RANDOM_STREAM_IDS.staleness, substream, n, randomWords)
       replicaLocalToWriter = chooseReplica(randomWords[0] as number, n)
       replicaLocalToReader = chooseReplica(randomWords[1] as number, n)
     }
@@ -115,7 +115,7 @@ export const runStalenessTrials = (
       const tables = tablesByReplica[i] as LatencyTables
       const toWriterMs = i === replicaLocalToWriter ? 0 : interDataCentreMs
       const toReaderMs = i === replicaLocalToReader ? 0 : interDataCentreMs
-      sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, i, randomWords)
+      sampleRandomBits(seed, RANDOM_STREAM_IDS.staleness, substream, i, randomWords)
       writeArrivalMs[i] = sampleDurationMs(tables.write, randomWords[0] as number) + toWriterMs
       ackArrivalMs[i] =
         (writeArrivalMs[i] as number) + sampleDurationMs(tables.acknowledgement, randomWords[1] as number) + toWriterMs

@@ -95,7 +95,7 @@ export const describeCommand = (command: Command): string => {
  * key. For example, the press of a key that is bound to `crash(n1)` is described as `crash n1`. If the key runs several
  * commands, only the first is described.
  */
-export const describeCommandExpandingKeyPress = (lab: Lab, command: Command): string => {
+export const describeCommandOrKeyPress = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)
   const pressed = labKeyBindingOf(lab, command)
   const first = pressed?.commands[0]?.do

@@ -61,7 +61,7 @@ const describeKnobChange = ({ lab }: RunConstants, settings: KnobSettings, comma
  * Returns the run's story with a line about a command appended. A client's request gets no line here, because
  * `narrateEvent` reports it. `event` is the first event that the command produced, if any.
  */
-export const narrateCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
+export const storyAfterCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
   const { lab } = run.constants
   const key = labKeyBindingOf(lab, command)

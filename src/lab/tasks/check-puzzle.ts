@@ -4,7 +4,7 @@ import type { Goal, Puzzle, ResolvedRunDefinition } from '../definition/tasks.ts
 import type { KnobSettings } from '../language/knob-text.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { LabSession } from '../session/session.ts'
-import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from './knob-settings.ts'
+import { settingsAfterPressingEachKnob, settingsUsingLastValueOfEachKnob } from './knob-settings.ts'
 import {
   commandsOfKeyPresses,
   firstScenarioFailure,
@@ -165,7 +165,7 @@ const naiveAttempts = (
     const once = mayPredateCheck ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
       ...common,
-      'turning everything on': [{ ...DO_NOTHING, settings: settingsAtLastListedValues(offeredKnobs) }],
+      'turning everything on': [{ ...DO_NOTHING, settings: settingsUsingLastValueOfEachKnob(offeredKnobs) }],
       'pressing each switch once': once,
     }
   }

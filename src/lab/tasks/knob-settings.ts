@@ -9,7 +9,7 @@ export const nextKnobValue = ({ values }: Knob, current: string | undefined): st
  * The settings in which every knob has the last value in its list, which usually means that its feature is fully on.
  * Validation uses these settings to check that a learner cannot solve a puzzle or goal just by turning everything on.
  */
-export const settingsAtLastListedValues = (knobs: readonly Knob[]): KnobSettings =>
+export const settingsUsingLastValueOfEachKnob = (knobs: readonly Knob[]): KnobSettings =>
   Object.fromEntries(knobs.map(({ name, values, initial }) => [name, values.at(-1)?.name ?? initial]))
 
 /**

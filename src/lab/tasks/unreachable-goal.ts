@@ -9,7 +9,7 @@ import { createRun } from '../run/create-run.ts'
 import { selectedStatisticOf } from '../run/measure.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
-import { idleRunUntil, stepRun } from '../run/scheduler.ts'
+import { letTimePassUntil, stepRun } from '../run/scheduler.ts'
 import { goalPartStates } from './goal-parts.ts'
 
 /** Findings that their detector may report and later retract, because they depend on whether a write survives. */
@@ -115,7 +115,7 @@ export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttemp
   const findings = [goal, ...goal.deadEnds].flatMap(({ when }) => findingsMentionedIn(when))
   const run = createRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings })
   for (;;) {
-    if (stepRun(run, untilUs) === 'nothing-due') idleRunUntil(run, untilUs)
+    if (stepRun(run, untilUs) === 'nothing-due') letTimePassUntil(run, untilUs)
     const view = new RunView(run)
     const isReached = run.goals[goal.id] !== undefined
     if (isReached || run.ended || whyGoalIsUnreachable(goal, view) !== null) return { isReached, run: view }

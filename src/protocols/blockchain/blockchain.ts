@@ -124,7 +124,7 @@ const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => 
     const { payer, op } = payment
     if (payer === null || delivered.includes(op) || confirmationsOf(disk.chain, coin) < config.confirmations) continue
     delivered.push(op)
-    out.note(NOTE_TEXTS.delivers, { coin })
+    out.note(NOTE_TEXTS.deliversGoods, { coin })
     out.send(payer.client, { t: 'answer', op, attempt: payer.attempt, result: { outcome: 'ok', output: null } })
   }
 }

@@ -26,9 +26,9 @@ import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { msToDelay, timerSubject } from '../shared/timer.ts'
 import {
-  announceWhenDurable,
-  markDiskChanged,
-  releaseHeldMessages,
+  handleDiskSynced,
+  requestDiskSync,
+  sendMessageWhenDurable,
   type TwoPhaseCommitDiskSyncState,
   traceDecisionWhenDurable,
   twoPhaseCommitAwaitSyncOption,
@@ -95,7 +95,7 @@ const startTransaction = (state: CoordinatorState, from: NodeId, call: Call, out
 
 const replyToClient = ({ memory }: CoordinatorState, to: NodeId, call: Call, commits: boolean, out: Out): void => {
   const result: CallReply['result'] = commits ? { outcome: 'ok', output: null } : { outcome: 'fail', reason: 'aborted' }
-  announceWhenDurable(memory, out, to, { t: 'answer', op: call.op, attempt: call.attempt, result })
+  sendMessageWhenDurable(memory, out, to, { t: 'answer', op: call.op, attempt: call.attempt, result })
 }
 
 /** Phase two: records the decision, then announces it to the participants and the client. */
@@ -106,7 +106,7 @@ const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: O
   delete memory.undecided[op]
   out.cancelTimer(`votes:${op}`)
   disk.decisions[op] = { commits, unacknowledged: [...memory.config.participants] }
-  markDiskChanged(memory, out)
+  requestDiskSync(memory, out)
   traceDecisionWhenDurable(memory, out, op, commits)
   sendDecision(state, op, out)
   replyToClient(state, transaction.from, transaction.call, commits, out)
@@ -117,7 +117,7 @@ const sendDecision = ({ disk, memory }: CoordinatorState, op: RequestId, out: Ou
   const decision = disk.decisions[op]
   if (decision === undefined || decision.unacknowledged.length === 0) return
   for (const participant of decision.unacknowledged)
-    announceWhenDurable(memory, out, participant, { t: 'outcome', op, commits: decision.commits })
+    sendMessageWhenDurable(memory, out, participant, { t: 'outcome', op, commits: decision.commits })
   out.setTimer(`repeat:${op}`, msToDelay(memory.config.repeatMs))
 }
 
@@ -134,7 +134,7 @@ const receiveAck = ({ disk, memory }: CoordinatorState, from: NodeId, op: Reques
   if (decision === undefined) return
   decision.unacknowledged = decision.unacknowledged.filter(participant => participant !== from)
   if (decision.unacknowledged.length === 0) out.cancelTimer(`repeat:${op}`)
-  markDiskChanged(memory, out)
+  requestDiskSync(memory, out)
 }
 
 /**
@@ -148,9 +148,9 @@ const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: Re
   if (memory.undecided[op] !== undefined) return
   if (disk.decisions[op] === undefined) {
     disk.decisions[op] = { commits: false, unacknowledged: [] }
-    markDiskChanged(memory, out)
+    requestDiskSync(memory, out)
   }
-  announceWhenDurable(memory, out, from, { t: 'outcome', op, commits: disk.decisions[op].commits })
+  sendMessageWhenDurable(memory, out, from, { t: 'outcome', op, commits: disk.decisions[op].commits })
 }
 
 const receive = (state: CoordinatorState, from: NodeId, m: TwoPhaseCommitMessage, out: Out): void => {
@@ -185,7 +185,7 @@ const on = (
       state.memory.config = event.config
       break
     case 'synced':
-      releaseHeldMessages(state.memory, out)
+      handleDiskSynced(state.memory, out)
       break
     default:
       assertNever(event)

@@ -54,7 +54,7 @@ const messageOrNoteSender = ({ self }: Memory, out: Out) => ({
  * Requests a sync after a change to the disk. Call this before passing a message about the change to
  * `sendMessageWhenDurable`. Otherwise that function would see no unsynced change, and would send the message at once.
  */
-export const markDiskChanged = ({ config, diskSync }: Memory, out: Out): void => {
+export const requestDiskSync = ({ config, diskSync }: Memory, out: Out): void => {
   // With `awaitSync`, set `dirty`, which delays outgoing messages and starts a sync at the end of the current event.
   if (config.awaitSync) diskSync.dirty = true
   else out.sync()
@@ -64,7 +64,7 @@ export const markDiskChanged = ({ config, diskSync }: Memory, out: Out): void =>
  * Sends a message once all changes to the disk so far have been synced, so that a crash cannot undo a vote or a
  * decision that another node has seen. If the option `awaitSync` is off, sends the message at once.
  */
-export const announceWhenDurable = (memory: Memory, out: Out, to: NodeId, message: TwoPhaseCommitMessage): void =>
+export const sendMessageWhenDurable = (memory: Memory, out: Out, to: NodeId, message: TwoPhaseCommitMessage): void =>
   sendWhenDurable(memory, messageOrNoteSender(memory, out), to, message)
 
 /**
@@ -83,5 +83,5 @@ export const traceDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId
  * Handles the `synced` event. The node's votes and decisions can now survive a crash, so this function sends the
  * messages that were waiting for the sync, and records the decisions in the trace.
  */
-export const releaseHeldMessages = (memory: Memory, out: Out): void =>
+export const handleDiskSynced = (memory: Memory, out: Out): void =>
   handleSyncCompleted(memory, messageOrNoteSender(memory, out))

@@ -18,9 +18,9 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import { msToDelay, timerSubject } from '../shared/timer.ts'
 import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
-  announceWhenDurable,
-  markDiskChanged,
-  releaseHeldMessages,
+  handleDiskSynced,
+  requestDiskSync,
+  sendMessageWhenDurable,
   type TwoPhaseCommitDiskSyncState,
   traceDecisionWhenDurable,
   twoPhaseCommitAwaitSyncOption,
@@ -77,18 +77,18 @@ const prepare = (state: ParticipantState, coordinator: NodeId, work: TwoPhaseCom
   const yes = hasVotedYes || (!memory.config.refuses && !isLocked(state, key))
   if (yes && !hasVotedYes) {
     disk.prepared[op] = { work, coordinator }
-    markDiskChanged(memory, out)
+    requestDiskSync(memory, out)
     out.note('promises', { op })
     out.setTimer(`ask:${op}`, msToDelay(memory.config.askMs))
   }
-  announceWhenDurable(memory, out, coordinator, { t: 'vote', op, yes })
+  sendMessageWhenDurable(memory, out, coordinator, { t: 'vote', op, yes })
 }
 
 const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, commits: boolean, out: Out): void => {
   const { disk, memory } = state
   const transaction = disk.prepared[op]
-  if (transaction !== undefined) markDiskChanged(memory, out)
-  announceWhenDurable(memory, out, from, { t: 'done', op })
+  if (transaction !== undefined) requestDiskSync(memory, out)
+  sendMessageWhenDurable(memory, out, from, { t: 'done', op })
   if (transaction === undefined) return
   delete disk.prepared[op]
   out.cancelTimer(`ask:${op}`)
@@ -146,7 +146,7 @@ const on = (
       memory.config = event.config
       break
     case 'synced':
-      releaseHeldMessages(memory, out)
+      handleDiskSynced(memory, out)
       break
     default:
       assertNever(event)

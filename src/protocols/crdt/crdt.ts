@@ -46,8 +46,8 @@ import {
   type DigestsMessage,
   describeAntiEntropyMessage,
   digestsOf,
+  itemsForKeys,
   versionedItemBytes,
-  versionsOfKeys,
 } from '../shared/anti-entropy.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
@@ -246,7 +246,7 @@ const receive = (state: CrdtState, from: NodeId, m: CrdtMessage, now: number, ou
     case 'exchange':
       for (const { key, item } of m.items) mergeIntoReplica(state, key, item, out)
       caughtUpUs[from] = now
-      if (m.want.length > 0) out.send(from, { t: 'exchange', items: versionsOfKeys(items, m.want), want: [] })
+      if (m.want.length > 0) out.send(from, { t: 'exchange', items: itemsForKeys(items, m.want), want: [] })
       break
     case 'answer':
       break

@@ -49,7 +49,7 @@ import {
   type PbftRequest,
 } from './messages.ts'
 import {
-  bootPbft,
+  bootPbftNode,
   getOrCreateSlot,
   highWaterMark,
   isBetweenWaterMarks,
@@ -384,7 +384,7 @@ const view = (state: PbftState): NodeView => {
 export const pbft: Protocol<PbftDisk, PbftMemory, PbftMessage, PbftTimer, PbftConfig> = {
   name: 'pbft',
   revision: 2,
-  boot: bootPbft,
+  boot: bootPbftNode,
   on,
   view,
   describe: describePbftMessage,

@@ -114,7 +114,7 @@ export type SignatureVerifier = Pick<PbftOutbox, 'verify'>
  * A replica's state when it starts. Without a saved disk, it is in view 0 with no view change under way. It has
  * executed nothing, and its stable checkpoint is the empty state at sequence number 0.
  */
-export const bootPbft = (
+export const bootPbftNode = (
   self: NodeId,
   peers: readonly NodeId[],
   disk: PbftDisk | undefined,

@@ -7,7 +7,7 @@ import { findCachedResult, kvCommandOf } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { appendAndApply, readLocalValue } from './log.ts'
 import {
-  advancePrimaryCommit,
+  advanceCommitAndTrimLog,
   armAsyncFallbackTimer,
   cancelAsyncFallbackTimer,
   replicateToBackups,
@@ -66,7 +66,7 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
 export const commitAndReplyToWrites = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
   if (!isServingPrimary(state)) return
-  advancePrimaryCommit(state)
+  advanceCommitAndTrimLog(state)
   const ready = memory.pendingWrites.filter(({ index }) => index <= disk.commitIndex)
   if (ready.length === 0) return
   memory.pendingWrites = memory.pendingWrites.filter(({ index }) => index > disk.commitIndex)

@@ -60,7 +60,7 @@ import {
   stopServingIfIsolated,
 } from './primary.ts'
 import {
-  bootPrimaryBackup,
+  bootPrimaryBackupNode,
   FAILOVER_TIMER,
   isServingPrimary,
   type PrimaryBackupDisk,
@@ -235,7 +235,7 @@ export const primaryBackup: Protocol<
 > = {
   name: 'primary-backup',
   revision: 4,
-  boot: bootPrimaryBackup,
+  boot: bootPrimaryBackupNode,
   on: (state, event, out) => {
     handle(state, event, out)
     const { lastLogIndex, epoch } = state.disk

@@ -168,7 +168,7 @@ const committableIndex = (state: PrimaryBackupState): number => {
  * the log to bound its size. Entries that a backup still lacks are kept, up to a limit, so that the backup can catch
  * up.
  */
-export const advancePrimaryCommit = (state: PrimaryBackupState): void => {
+export const advanceCommitAndTrimLog = (state: PrimaryBackupState): void => {
   const { peers, progress } = state.memory
   const firstIndexMissingOnAnyBackup = Math.min(...peers.map(peer => progress[peer]?.acked ?? 0)) + 1
   commitThrough(state, committableIndex(state), firstIndexMissingOnAnyBackup)

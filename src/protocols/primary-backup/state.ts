@@ -144,7 +144,7 @@ const emptyDisk = (self: NodeId, primary: NodeId): PrimaryBackupDisk => {
   }
 }
 
-export const bootPrimaryBackup = (
+export const bootPrimaryBackupNode = (
   self: NodeId,
   peers: readonly NodeId[],
   savedDisk: PrimaryBackupDisk | undefined,

@@ -65,7 +65,7 @@ import {
   startAntiEntropyRound,
 } from './replica.ts'
 import {
-  bootQuorum,
+  bootQuorumNode,
   PING_TIMER,
   type QuorumDisk,
   type QuorumMemory,
@@ -240,7 +240,7 @@ const quorumDetails = ({ disk, memory }: QuorumState): QuorumDetails => {
 export const quorumStore: Protocol<QuorumDisk, QuorumMemory, QuorumMessage, QuorumTimer, QuorumConfig> = {
   name: 'quorum',
   revision: 2,
-  boot: bootQuorum,
+  boot: bootQuorumNode,
   on,
   view,
   details: state => ({ quorum: quorumDetails(state) }),

@@ -6,7 +6,7 @@ import {
   createReplyToDigests,
   type DigestsMessage,
   digestsOf,
-  versionsOfKeys,
+  itemsForKeys,
 } from '../shared/anti-entropy.ts'
 import { formatDot, isSameDot } from '../shared/causal-context.ts'
 import { msToDelay } from '../shared/timer.ts'
@@ -199,5 +199,5 @@ export const receiveAntiEntropyExchange = (
   out: QuorumOutbox,
 ): void => {
   for (const { key, item } of m.items) storeLocally(state, key, item, out)
-  if (m.want.length > 0) out.send(from, { t: 'exchange', items: versionsOfKeys(state.disk.items, m.want), want: [] })
+  if (m.want.length > 0) out.send(from, { t: 'exchange', items: itemsForKeys(state.disk.items, m.want), want: [] })
 }

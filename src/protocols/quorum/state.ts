@@ -121,7 +121,7 @@ const createEmptyDisk = (self: NodeId): QuorumDisk => ({
  * Creates the state of one node of a quorum store when that node starts. `disk` holds the data that survived the last
  * crash, and is undefined at the first start and after a disk loss.
  */
-export const bootQuorum = (
+export const bootQuorumNode = (
   self: NodeId,
   peers: readonly NodeId[],
   disk: QuorumDisk | undefined,

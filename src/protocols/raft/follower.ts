@@ -18,7 +18,7 @@ import {
   type AppendEntriesReply,
   type InstallSnapshot,
   type InstallSnapshotReply,
-  STALE_TERM_ROUND,
+  STALE_TERM_REJECTION_ROUND,
 } from './messages.ts'
 import type { RaftOutbox, RaftState } from './state.ts'
 
@@ -46,7 +46,7 @@ const followLeader = (state: RaftState, leaderId: NodeId, now: number, out: Raft
  * and the leader takes that as proof that it still led when it sent the message. The rejection of a message from an
  * earlier term must not give that proof, so it carries these values instead.
  */
-const noAcknowledgement = { round: STALE_TERM_ROUND, sentUs: 0 } as const
+const noAcknowledgement = { round: STALE_TERM_REJECTION_ROUND, sentUs: 0 } as const
 
 /** AppendEntries RPC, receiver implementation (Raft paper, Figure 2). */
 export const receiveAppendEntries = (

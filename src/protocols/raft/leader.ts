@@ -5,7 +5,12 @@ import { applyCommitted } from './apply.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { formatEntriesForCard } from './format-log.ts'
 import { appendEntry, durableIndex, entryAt, lastIndexWithTermAtMost, lastLogIndex, termAt } from './log.ts'
-import { type AppendEntriesReply, type RaftEntry, type ReplicationReply, STALE_TERM_ROUND } from './messages.ts'
+import {
+  type AppendEntriesReply,
+  type RaftEntry,
+  type ReplicationReply,
+  STALE_TERM_REJECTION_ROUND,
+} from './messages.ts'
 import {
   enterProbeState,
   enterReplicateState,
@@ -255,7 +260,7 @@ export const receiveFollowerReply = (
   // Ignore a reply to a message that this server sent as the leader of an earlier term. The reply's `term` does not
   // reveal this case, because a follower always replies with its own, newer term. Instead, the follower sets `round` to
   // the sentinel `STALE_TERM_REJECTION_ROUND`.
-  const answersEarlierTerm = reply.round === STALE_TERM_ROUND
+  const answersEarlierTerm = reply.round === STALE_TERM_REJECTION_ROUND
   if (progress === undefined || answersEarlierTerm) return
   recordFollowerContact(progress, reply, now)
   if (reply.t === 'install-snapshot-reply') {

@@ -22,7 +22,7 @@ type EchoedHeartbeatFields = { readonly round: number; readonly sentUs: number }
  * A sentinel that a follower puts in its reply's `round` field to say "I rejected your message because its term is out
  * of date". A normal reply echoes the number of the leader's heartbeat round, which is always at least 1.
  */
-export const STALE_TERM_ROUND = 0
+export const STALE_TERM_REJECTION_ROUND = 0
 
 export type RequestVote = {
   readonly t: 'request-vote'

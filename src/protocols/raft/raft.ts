@@ -62,7 +62,7 @@ import { advanceCommit, hasLostQuorum, receiveFollowerReply, sendHeartbeats } fr
 import { entryAt, lastLogIndex } from './log.ts'
 import { describeRaftMessage, type RaftMessage } from './messages.ts'
 import {
-  bootRaft,
+  bootRaftNode,
   type RaftDisk,
   type RaftEvent,
   type RaftMemory,
@@ -242,7 +242,7 @@ const ignoresClock = ({ preVote, checkQuorum, reads, compactAfter }: RaftConfig)
 export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, RaftConfig> = {
   name: 'raft',
   revision: 3,
-  boot: bootRaft,
+  boot: bootRaftNode,
   on: (state, event, out) => {
     handle(state, event, out)
     syncIfDirty(state.memory, out, lastLogIndex(state.disk))

@@ -112,7 +112,7 @@ const emptyDisk = (): RaftDisk => ({
  * Creates the state of a starting server. It starts as a follower (Raft paper, section 5.2), with the state machine
  * from its last snapshot (section 7).
  */
-export const bootRaft = (
+export const bootRaftNode = (
   self: NodeId,
   peers: readonly NodeId[],
   savedDisk: RaftDisk | undefined,

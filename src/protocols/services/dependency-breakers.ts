@@ -93,7 +93,7 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
  * The story's templates for when a dependency's circuit breaker opens or closes, keyed by the text of the note.
  * `{node}` is the service's name. `{extra}` is the dependency's name, one of those in the service's `extras` option.
  */
-export const breakerNoteSentences = {
+export const dependencyBreakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',
   'circuit closed': '{node} asks {extra} as usual again',
 }

@@ -57,7 +57,11 @@ import {
   takeNextJob,
   type WorkQueueJob,
 } from '../shared/work-queue.ts'
-import { breakerNoteSentences, recordDependencyOutcome, tryAcquireDependencyPermit } from './dependency-breakers.ts'
+import {
+  dependencyBreakerNoteSentences,
+  recordDependencyOutcome,
+  tryAcquireDependencyPermit,
+} from './dependency-breakers.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 import { cachedResult, rememberRead, tryStaleFallback } from './read-cache.ts'
 import type { ServiceConfig } from './service-options.ts'
@@ -433,7 +437,7 @@ export const middleTierService: Protocol<ServiceDisk, ServiceMemory, ServiceMess
   describe: describeServiceMessage,
   noteSentences: {
     ...retryNoteSentences,
-    ...breakerNoteSentences,
+    ...dependencyBreakerNoteSentences,
     'leaves out': '{node} leaves out the part of {missing}',
   },
 }

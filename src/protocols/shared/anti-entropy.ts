@@ -31,7 +31,7 @@ export const digestsOf = (items: ItemsByKey): DigestsByKey =>
   Object.fromEntries(Object.entries(items).map(([key, item]) => [key, itemDigest(item)]))
 
 /** Looks up each of `keys` in `items`, and returns the `{ key, item }` pairs. Keys without an item are skipped. */
-export const versionsOfKeys = (items: ItemsByKey, keys: readonly string[]): KeyedVersionedItems =>
+export const itemsForKeys = (items: ItemsByKey, keys: readonly string[]): KeyedVersionedItems =>
   keys.flatMap(key => {
     const item = Object.hasOwn(items, key) ? items[key] : undefined
     return item === undefined ? [] : [{ key, item }]
@@ -52,7 +52,7 @@ export const createReplyToDigests = (
   if (differingKeys.length === 0) return null
   return {
     t: 'exchange',
-    items: versionsOfKeys(items, differingKeys),
+    items: itemsForKeys(items, differingKeys),
     want: differingKeys.filter(key => lookup(digests, key) !== undefined),
   }
 }

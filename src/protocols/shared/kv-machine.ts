@@ -1,5 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import { canonicalJson, copyJson, isSameJson, type Json, toKvString } from '../../kernel/json.ts'
+import { canonicalJson, copyJson, isSameJson, type Json, toAppendableString } from '../../kernel/json.ts'
 import type { Call, IdempotencyKey } from './call.ts'
 
 /**
@@ -171,7 +171,7 @@ export const executeKvCommandWithoutDedup = (
     }
     case 'append': {
       const old = readValue(machine, key)
-      set(key, toKvString(old) + toKvString(input))
+      set(key, toAppendableString(old) + toAppendableString(input))
       return null
     }
     case 'add':

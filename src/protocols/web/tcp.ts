@@ -120,7 +120,7 @@ const nextHopOf = ({ client, via, isClientSide }: Endpoint): NodeId | undefined 
  * connection. Sends nothing from a client whose path (`via`) has no middlebox, because only a middlebox can pick a
  * server.
  */
-export const sendSegment = (endpoint: Endpoint, payload: IpPayload, out: Out): void => {
+export const sendIpPayload = (endpoint: Endpoint, payload: IpPayload, out: Out): void => {
   const { flow, client, via, server, isClientSide: isTowardsServer } = endpoint
   const nextHop = nextHopOf(endpoint)
   if (nextHop === undefined) return
@@ -132,7 +132,7 @@ export const maxPayloadBytes = ({ mss, pathMtu }: TcpConnection): number => Math
 
 /** Sends or resends the SYN that opens a connection, and sets the `rto:` timer for resending it. */
 export const sendSyn = (endpoint: Endpoint, { mtu }: TcpConfig, out: Out): void => {
-  sendSegment(endpoint, { k: 'syn', mss: mtu - PACKET_HEADER_BYTES }, out)
+  sendIpPayload(endpoint, { k: 'syn', mss: mtu - PACKET_HEADER_BYTES }, out)
   out.setTimer(`rto:${endpoint.flow}`, msToDelay(INITIAL_RTO_MS))
 }
 
@@ -151,7 +151,11 @@ const sendUnacked = (connection: TcpConnection, segments: 'all' | 'first', out: 
   const segmentBytes = maxPayloadBytes(connection)
   for (let offset = sending.acked; offset < total; offset += segmentBytes) {
     const length = Math.min(segmentBytes, total - offset)
-    sendSegment(connection, { k: 'data', m: messageNumber, from: offset, length, total, message: { ...message } }, out)
+    sendIpPayload(
+      connection,
+      { k: 'data', m: messageNumber, from: offset, length, total, message: { ...message } },
+      out,
+    )
     if (segments === 'first') break
   }
   armRetransmitTimer(connection, out)
@@ -206,12 +210,12 @@ const receiveData = (
   const { receiving } = connection
   if (messageNumber > receiving.m) return null
   if (messageNumber < receiving.m) {
-    sendSegment(connection, { k: 'ack', m: messageNumber, next: total }, out)
+    sendIpPayload(connection, { k: 'ack', m: messageNumber, next: total }, out)
     return null
   }
   const wasIncomplete = receiving.next < total
   if (offset <= receiving.next) receiving.next = Math.max(receiving.next, offset + length)
-  sendSegment(connection, { k: 'ack', m: messageNumber, next: receiving.next }, out)
+  sendIpPayload(connection, { k: 'ack', m: messageNumber, next: receiving.next }, out)
   return wasIncomplete && receiving.next >= total ? message : null
 }
 

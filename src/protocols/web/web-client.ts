@@ -28,7 +28,7 @@ import {
   receiveIpPayload,
   removeConnection,
   sendHttpMessage,
-  sendSegment,
+  sendIpPayload,
   sendSyn,
   type TcpConnection,
   tcpOptions,
@@ -39,7 +39,7 @@ import { canEncode, decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding }
 export const webClientOptions = defineOptions({
   via: nodeListOption({
     doc: "The middleboxes on the client's path, nearest first; the last one is in front of the servers.",
-    links: 'path',
+    mapLinks: 'path',
   }),
   timeoutMs: numberOption({ min: 0.001, default: 3000, doc: 'How long the client waits for an answer.' }),
   keepAliveMs: numberOption({
@@ -159,7 +159,7 @@ const startRequest = (state: WebClientState, pending: PendingRequest, now: numbe
       sendRequest(state, connection, pending, out)
       return
     }
-    sendSegment(connection, { k: 'fin' }, out)
+    sendIpPayload(connection, { k: 'fin' }, out)
     removeConnection(state.memory.connections, connection.flow, out)
   }
   openConnection(state, pending.request.id, out)
@@ -178,7 +178,7 @@ const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRe
   out.setTimer(`timeout:${id}`, msToDelay(config.timeoutMs))
   if (isPing(newRequest.request)) {
     const endpoint = { flow: `${self}:ping`, client: self, via: config.via, server: null, isClientSide: true }
-    sendSegment(endpoint, { k: 'echo', op: id }, out)
+    sendIpPayload(endpoint, { k: 'echo', op: id }, out)
   } else if (kind === 'put' && !canEncode(String(input ?? ''), charset))
     completeRequest(state, id, { outcome: 'fail', reason: `${charset} lacks a letter` }, out)
   else startRequest(state, newRequest, now, out)
@@ -277,7 +277,7 @@ const handleTimeout = (state: WebClientState, op: string, out: Out): void => {
   const connection = Object.values(state.memory.connections).find(candidate => candidate.op === op)
   if (state.memory.pending[op] === undefined) return
   if (connection !== undefined) {
-    sendSegment(connection, { k: 'rst' }, out)
+    sendIpPayload(connection, { k: 'rst' }, out)
     removeConnection(state.memory.connections, connection.flow, out)
   }
   completeRequest(state, op, { outcome: 'unknown', reason: 'no answer' }, out)

@@ -27,7 +27,7 @@ import {
   receiveIpPayload,
   removeConnection,
   sendHttpMessage,
-  sendSegment,
+  sendIpPayload,
   type TcpConnection,
   tcpOptions,
 } from './tcp.ts'
@@ -173,7 +173,7 @@ const connectionFor = ({ memory }: WebServerState, packet: IpPacket, out: Out): 
     memory.connections[flow] = end
     return end
   }
-  if (segment.k !== 'rst' && segment.k !== 'fin' && segment.k !== 'too-big') sendSegment(end, { k: 'rst' }, out)
+  if (segment.k !== 'rst' && segment.k !== 'fin' && segment.k !== 'too-big') sendIpPayload(end, { k: 'rst' }, out)
   return null
 }
 
@@ -181,7 +181,7 @@ const receive = (state: WebServerState, packet: IpPacket, out: Out): void => {
   const { memory } = state
   const { segment, flow, client, via } = packet
   if (segment.k === 'echo') {
-    sendSegment(
+    sendIpPayload(
       { flow, client, via, server: memory.self, isClientSide: false },
       { k: 'echo-reply', op: segment.op },
       out,
@@ -195,7 +195,7 @@ const receive = (state: WebServerState, packet: IpPacket, out: Out): void => {
   switch (segment.k) {
     case 'syn':
       end.mss = Math.min(mss, segment.mss)
-      sendSegment(end, { k: 'syn-ack', mss }, out)
+      sendIpPayload(end, { k: 'syn-ack', mss }, out)
       break
     case 'rst':
     case 'fin':

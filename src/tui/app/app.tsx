@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { ComparisonScreen } from '../atlas/comparison-screen.tsx'
 import { AtlasSystemScreen } from '../atlas/system-screen.tsx'
 import { ExerciseScreen } from '../exercise/exercise-screen.tsx'
-import { ExistingSolutionScreen } from '../existing-solution/existing-solution-screen.tsx'
+import { ExistingSolutionPromptScreen } from '../existing-solution/existing-solution-screen.tsx'
 import { FurtherReadingScreen } from '../home/further-reading-screen.tsx'
 import { MenuScreen } from '../home/menu-screen.tsx'
 import { IncidentScreen } from '../incident/incident-screen.tsx'
@@ -46,7 +46,7 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
     case 'exercise':
       return <ExerciseScreen context={model} state={screen.state} />
     case 'existing-solution':
-      return <ExistingSolutionScreen context={model} state={screen.state} />
+      return <ExistingSolutionPromptScreen context={model} state={screen.state} />
     case 'incident':
       return <IncidentScreen context={model} state={screen.state} />
     case 'sandbox':

@@ -4,7 +4,7 @@ import {
   initialExerciseState,
   onExerciseAttemptUpdated,
   playReplayWithAddedFault,
-  progressEventsOfAttempt,
+  progressEventForAttempt,
 } from '../exercise/exercise-state.ts'
 import { onLessonProgressSaved } from '../lesson/lesson-keys.ts'
 import { type LessonState, withReloadedLesson } from '../lesson/lesson-state.ts'
@@ -130,7 +130,7 @@ const onJudgingProgress = (
   model: AppModel,
   { judgingSetup, attempt }: AppMessageOf<'judging-progress'>,
 ): AppUpdateResult => {
-  const event = progressEventsOfAttempt(judgingSetup, attempt, model.progress)
+  const event = progressEventForAttempt(judgingSetup, attempt, model.progress)
   const next = updateScreen(model, 'exercise', state => onExerciseAttemptUpdated(state, attempt))
   return [next, event === null ? [] : [{ type: 'record', events: [event] }]]
 }

@@ -11,7 +11,7 @@ import { effectToOpenRoutePage } from './route-transitions.ts'
  * For the home screen, `shouldShow: false` loads the page that "Continue" leads to without leaving the menu, so that
  * the menu can show a preview of the page.
  */
-export const defaultStartup = (model: AppModel): AppUpdateResult => {
+export const openDefaultStartScreen = (model: AppModel): AppUpdateResult => {
   const { course, progress } = model
   const route = routeToContinue(course, progress)
   if (route !== undefined) {

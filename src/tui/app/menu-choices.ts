@@ -2,7 +2,7 @@ import { allLessons } from '../../course/catalogue/course.ts'
 import { localDateOf } from '../../course/incidents/incident.ts'
 import { findTopic } from '../../course/quiz/quiz-topic.ts'
 import { routeToContinue } from '../../course/route/route-progress.ts'
-import { startComparison } from '../atlas/atlas-state.ts'
+import { simulateComparison } from '../atlas/atlas-state.ts'
 import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
 import { lessonToContinue } from '../home/next-lesson.ts'
 import { SKIP_OPTIONAL_PAGES_MENU_VALUE } from '../home/optional-pages.ts'
@@ -62,7 +62,7 @@ export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult =>
       const system = model.atlas.find(({ id }) => id === value)
       return [
         system
-          ? replaceCurrentScreen(model, { kind: 'comparison', state: startComparison(screen.first, system) })
+          ? replaceCurrentScreen(model, { kind: 'comparison', state: simulateComparison(screen.first, system) })
           : model,
         [],
       ]

@@ -194,8 +194,7 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
  * If several screens need background work, the topmost of them wins. For example, an exercise's judge keeps running
  * under the help menu, but stops under a sandbox that is running a sweep.
  */
-export const currentBackgroundWork = (model: AppModel): BackgroundWork | undefined =>
-  model.screens.flatMap(workOf).at(-1)
+export const backgroundWorkToRun = (model: AppModel): BackgroundWork | undefined => model.screens.flatMap(workOf).at(-1)
 
 /** Whether something on the screen is playing, and so needs timer ticks. Nothing plays while it is covered. */
 export const isScreenPlaying = (model: AppModel): boolean => {
@@ -205,7 +204,7 @@ export const isScreenPlaying = (model: AppModel): boolean => {
   const isCovered = showsTooSmallMessage || isShareDialogueOpen || model.workshop.banner !== null
   if (isCovered) return false
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.simulation.nowMs
-  if (screen.kind === 'quiz') return screen.state.predictionPage?.run.playing ?? false
+  if (screen.kind === 'quiz') return screen.state.predictionLessonState?.run.playing ?? false
   if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)
   return stageRunOfScreen(screen)?.playing ?? false
 }

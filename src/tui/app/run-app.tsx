@@ -14,7 +14,7 @@ import type { TerminalKey } from '../terminal/key.ts'
 import type { Terminal } from '../terminal/open-terminal.ts'
 import { App } from './app.tsx'
 import type { AppMessage } from './app-message.ts'
-import { type AppModel, type BackgroundWork, currentBackgroundWork, currentScreen, isScreenPlaying } from './model.ts'
+import { type AppModel, type BackgroundWork, backgroundWorkToRun, currentScreen, isScreenPlaying } from './model.ts'
 import { TypeAheadGuard } from './type-ahead-guard.ts'
 import { isMenuVisible, updateApp } from './update.ts'
 
@@ -159,7 +159,7 @@ export const runApp = (
       .drawWhenReady(() => renderer.render(<App model={model} send={dispatch} />), isNewPage)
       .catch(crash)
   const syncBackgroundWork = async (): Promise<void> => {
-    const wanted = currentBackgroundWork(model)
+    const wanted = backgroundWorkToRun(model)
     if (wanted?.job === runningWork.job) return
     runningWork.stop.abort()
     runningWork = { job: wanted?.job, stop: new AbortController() }

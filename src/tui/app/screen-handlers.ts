@@ -1,17 +1,17 @@
 import { onAtlasSystemKey, onComparisonKey } from '../atlas/atlas-keys.ts'
 import { exerciseHandlesEscape, onExerciseKey } from '../exercise/exercise-keys.ts'
 import { tickExercise } from '../exercise/exercise-state.ts'
-import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts'
-import { scrolledRowsAfterKey } from '../home/further-reading-screen.tsx'
+import { onExistingSolutionPromptKey } from '../existing-solution/existing-solution.ts'
+import { furtherReadingScrollOffsetAfterKey } from '../home/further-reading-screen.tsx'
 import type { MenuState } from '../home/menus.ts'
 import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import type { PressedKey } from '../keymap.ts'
 import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
-import { lessonBindsKey, onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
+import { isKeyBoundInLesson, onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { tickQuizPredictionRun } from '../quiz/prediction-run.ts'
-import { onTopicQuizKey, topicQuizBindsKey } from '../quiz/quiz-keys.ts'
+import { isKeyBoundInTopicQuiz, onTopicQuizKey } from '../quiz/quiz-keys.ts'
 import { onTrackRecapKey } from '../review/track-recap.ts'
-import { onSandboxKey, sandboxBindsKey } from '../sandbox/sandbox-keys.ts'
+import { isKeyBoundInSandbox, onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { tickSandbox } from '../sandbox/sandbox-state.ts'
 import { onGoToKey } from '../workshop/go-to.ts'
 import type { AppUpdateResult } from './app-message.ts'
@@ -38,7 +38,7 @@ interface ScreenHandlers {
    * A bound key reaches `onKey` unchanged, whereas other keys are first corrected for caps lock and keyboard layout.
    * For example, `K` arrives as `k` unless the screen binds `K`.
    */
-  readonly bindsKey?: (id: string) => boolean
+  readonly isKeyBound?: (id: string) => boolean
   /** Whether `onKey` gets the escape key. By default, escape calls `goBack`. */
   readonly handlesEscape?: boolean
 }
@@ -50,12 +50,12 @@ const HANDLERS_BY_SCREEN: {
     onKey: key =>
       applyLessonTransition(model, onFullWidthPageKey(state, key, model) ?? onLessonKey(state, key, model.progress)),
     onTick: elapsedMs => applyLessonTransition(model, tickLesson(state, elapsedMs, model.progress)),
-    bindsKey: id => lessonBindsKey(state, id),
+    isKeyBound: id => isKeyBoundInLesson(state, id),
   }),
   sandbox: (model, state) => ({
     onKey: key => applyScreenTransition(model, 'sandbox', onSandboxKey(state, key, model)),
     onTick: elapsedMs => applyScreenTransition(model, 'sandbox', { state: tickSandbox(state, elapsedMs) }),
-    bindsKey: id => sandboxBindsKey(state, id),
+    isKeyBound: id => isKeyBoundInSandbox(state, id),
     handlesEscape: true,
   }),
   incident: (model, state) => ({
@@ -71,11 +71,11 @@ const HANDLERS_BY_SCREEN: {
   quiz: (model, state) => ({
     onKey: key => applyScreenTransition(model, 'quiz', onTopicQuizKey(state, key, model)),
     onTick: elapsedMs => applyScreenTransition(model, 'quiz', { state: tickQuizPredictionRun(state, elapsedMs) }),
-    bindsKey: id => topicQuizBindsKey(state, id),
+    isKeyBound: id => isKeyBoundInTopicQuiz(state, id),
     handlesEscape: true,
   }),
   'existing-solution': (model, state) => ({
-    onKey: key => applyScreenTransition(model, 'existing-solution', onExistingSolutionKey(state, key)),
+    onKey: key => applyScreenTransition(model, 'existing-solution', onExistingSolutionPromptKey(state, key)),
   }),
   'atlas-system': (model, state) => ({
     onKey: key => applyScreenTransition(model, 'atlas-system', onAtlasSystemKey(state, key, model)),
@@ -94,7 +94,7 @@ const HANDLERS_BY_SCREEN: {
 const onMenuKey = (model: AppModel, menu: MenuState, key: PressedKey): AppModel => {
   const focused: AppModel = { ...model, focus: 'prose' }
   if (menu.kind !== 'help') return focused
-  const scrolledRows = scrolledRowsAfterKey(menu, underlyingScreenOf(model).lesson, key, model)
+  const scrolledRows = furtherReadingScrollOffsetAfterKey(menu, underlyingScreenOf(model).lesson, key, model)
   return replaceCurrentScreen(focused, { ...menu, scrolledRows })
 }
 

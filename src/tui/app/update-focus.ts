@@ -16,7 +16,7 @@ const proseFingerprintOf = (model: AppModel): string => {
   const screen = currentScreen(model)
   const { kind } = screen
   if (kind === 'quiz')
-    return `${kind} ${screen.state.questionIndex} ${screen.state.currentRef === null} ${!screen.state.predictionPage}`
+    return `${kind} ${screen.state.questionIndex} ${screen.state.currentRef === null} ${!screen.state.predictionLessonState}`
   if (kind === 'exercise')
     return `${model.screens.length} ${kind} ${screen.state.attempt.version} ${screen.state.tipIndex} ${screen.state.playback === null}`
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`

@@ -7,7 +7,7 @@ import { onSandboxClick } from '../sandbox/sandbox-keys.ts'
 import { initialSandboxState, initialSandboxStateForGallery } from '../sandbox/sandbox-state.ts'
 import { sanitize } from '../sanitize.ts'
 import { isBelowMinTerminalSize, layoutOf, stageStartColumn } from '../screen/layout.ts'
-import { paneTopRowAllowingForNotice } from '../screen/screen.tsx'
+import { currentPaneTopRow } from '../screen/screen.tsx'
 import { onShareKey } from '../share/share-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
 import type { TerminalKey } from '../terminal/key.ts'
@@ -136,7 +136,7 @@ const isKeyBound = (model: AppModel, id: string): boolean => {
   // Have every key checked while a workshop's page is locked and the learner must type a numeric code. On AZERTY, the 6
   // key types `-` without shift. If `-` counted as bound, `resolveIntendedKey` would not give its "hold shift" hint.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
-  return keyActionOf(id, keyScopesOf(screen)) !== undefined || (currentScreenHandlers(model).bindsKey?.(id) ?? false)
+  return keyActionOf(id, keyScopesOf(screen)) !== undefined || (currentScreenHandlers(model).isKeyBound?.(id) ?? false)
 }
 
 const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): AppUpdateResult => {
@@ -221,12 +221,7 @@ const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppMo
   const layout = layoutOf(model.size)
   if (model.sharedRunCode !== null || screen.kind !== 'sandbox' || !layout.isSideBySide || model.theme.screenReader)
     return model
-  const state = onSandboxClick(
-    screen.state,
-    layout,
-    column - stageStartColumn(layout),
-    row - paneTopRowAllowingForNotice(model),
-  )
+  const state = onSandboxClick(screen.state, layout, column - stageStartColumn(layout), row - currentPaneTopRow(model))
   return replaceCurrentScreen(model, { kind: 'sandbox', state })
 }
 

@@ -4,9 +4,9 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import type { AtlasComparisonScreenState, AtlasSystemScreenState, ComparisonMenuState } from './atlas-state.ts'
 import {
-  type PresetExperiments,
   runExperimentsOnNextPreset,
   runExperimentsOnPreset,
+  type SimulatedSystem,
   systemPagesOf,
 } from './atlas-state.ts'
 
@@ -27,7 +27,7 @@ const moveIndex = (from: number, count: number, { id }: PressedKey): number => {
 }
 
 /** Opens a sandbox that plays this preset's partition experiment. */
-const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments): SandboxState =>
+const openExperiment = ({ preset, partitioned: { session } }: SimulatedSystem): SandboxState =>
   initialSandboxStateForDemo(
     {
       title: 'The experiment',
@@ -68,12 +68,12 @@ export const onAtlasSystemKey = (
  * acts like down, and backspace like up.
  */
 export const onComparisonKey = (
-  { leftAndRight, row }: AtlasComparisonScreenState,
+  { comparedSystems, row }: AtlasComparisonScreenState,
   key: PressedKey,
 ): ScreenTransition<AtlasComparisonScreenState> => {
-  const [left, right] = leftAndRight
-  if (key.id === '1') return { state: { row, leftAndRight: [runExperimentsOnNextPreset(left), right] } }
-  if (key.id === '2') return { state: { row, leftAndRight: [left, runExperimentsOnNextPreset(right)] } }
+  const [left, right] = comparedSystems
+  if (key.id === '1') return { state: { row, comparedSystems: [runExperimentsOnNextPreset(left), right] } }
+  if (key.id === '2') return { state: { row, comparedSystems: [left, runExperimentsOnNextPreset(right)] } }
   const rowCount = left.partitioned.rows.length
-  return { state: { leftAndRight, row: moveIndex(row, rowCount, key) } }
+  return { state: { comparedSystems, row: moveIndex(row, rowCount, key) } }
 }

@@ -5,7 +5,7 @@ import type { AtlasPreset, AtlasSystem } from '../../course/atlas/system.ts'
  * A real system from the atlas, such as MongoDB, in one of its predefined configurations (`preset`). Includes the
  * results of simulating that configuration twice: with a network partition, and without faults.
  */
-export interface PresetExperiments {
+export interface SimulatedSystem {
   readonly system: AtlasSystem
   readonly preset: AtlasPreset
   readonly partitioned: AtlasExperiment
@@ -16,7 +16,7 @@ export interface PresetExperiments {
  * Runs the partition experiment and the fault-free experiment for the system's preset configuration at `index`. An
  * index past the last preset wraps around.
  */
-export const runExperimentsOnPreset = (system: AtlasSystem, index: number): PresetExperiments => {
+export const runExperimentsOnPreset = (system: AtlasSystem, index: number): SimulatedSystem => {
   const preset = system.presets[index % system.presets.length] as AtlasPreset
   return { system, preset, partitioned: runPartitionExperiment(preset), faultFree: runFaultFreeExperiment(preset) }
 }
@@ -25,7 +25,7 @@ export const runExperimentsOnPreset = (system: AtlasSystem, index: number): Pres
  * Simulates the same system in its next preset configuration, once with a partition and once without. After the last
  * preset comes the first.
  */
-export const runExperimentsOnNextPreset = ({ system, preset }: PresetExperiments): PresetExperiments =>
+export const runExperimentsOnNextPreset = ({ system, preset }: SimulatedSystem): SimulatedSystem =>
   runExperimentsOnPreset(system, system.presets.indexOf(preset) + 1)
 
 const PAGES = ['duringPartition', 'withoutPartition', 'settings', 'failure', 'leftOut', 'comparedWith'] as const
@@ -37,7 +37,7 @@ export const systemPagesOf = (system: AtlasSystem): readonly AtlasSystemPageName
   PAGES.filter(page => system[page] !== null)
 
 /** The state of the screen about one real system. `page` is an index into `systemPagesOf`. */
-export type AtlasSystemScreenState = { readonly experiments: PresetExperiments; readonly page: number }
+export type AtlasSystemScreenState = { readonly experiments: SimulatedSystem; readonly page: number }
 
 /**
  * The state of the screen that compares two systems. Each row of its table is one client request. `row` is the selected
@@ -45,7 +45,7 @@ export type AtlasSystemScreenState = { readonly experiments: PresetExperiments; 
  */
 export type AtlasComparisonScreenState = {
   /** The systems on the left and on the right of the screen. */
-  readonly leftAndRight: readonly [PresetExperiments, PresetExperiments]
+  readonly comparedSystems: readonly [SimulatedSystem, SimulatedSystem]
   readonly row: number
 }
 
@@ -53,7 +53,7 @@ export type AtlasComparisonScreenState = {
 export type ComparisonMenuState = {
   readonly kind: 'compare-with'
   /** The system that the learner was viewing when the menu opened. The comparison shows this system on the left. */
-  readonly first: PresetExperiments
+  readonly first: SimulatedSystem
   /** The id of the system under the menu's cursor. */
   readonly highlighted: string
 }
@@ -62,8 +62,8 @@ export type ComparisonMenuState = {
  * Simulates `system` in its first predefined configuration, and returns the state of a screen that compares the result
  * with `first`. To compare a system with itself, uses the configuration after `first.preset`, so that the sides differ.
  */
-export const startComparison = (first: PresetExperiments, system: AtlasSystem): AtlasComparisonScreenState => ({
-  leftAndRight: [
+export const simulateComparison = (first: SimulatedSystem, system: AtlasSystem): AtlasComparisonScreenState => ({
+  comparedSystems: [
     first,
     system.id === first.system.id ? runExperimentsOnNextPreset(first) : runExperimentsOnPreset(system, 0),
   ],

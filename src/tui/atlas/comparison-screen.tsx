@@ -6,7 +6,7 @@ import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
-import type { AtlasComparisonScreenState, PresetExperiments } from './atlas-state.ts'
+import type { AtlasComparisonScreenState, SimulatedSystem } from './atlas-state.ts'
 import {
   drawExperimentMap,
   experimentRequestCell,
@@ -20,12 +20,12 @@ const centreLine = (text: Line, width: number): Line => [
   ...text,
 ]
 
-const resultAt = ({ partitioned }: PresetExperiments, row: number): AtlasExperimentRow =>
+const resultAt = ({ partitioned }: SimulatedSystem, row: number): AtlasExperimentRow =>
   partitioned.rows[row] as AtlasExperimentRow
 
-const describeComparison = ({ leftAndRight }: AtlasComparisonScreenState): readonly Line[] =>
-  leftAndRight[0].partitioned.rows.map(({ phase, request }, row) => {
-    const responses = leftAndRight.map(
+const describeComparison = ({ comparedSystems }: AtlasComparisonScreenState): readonly Line[] =>
+  comparedSystems[0].partitioned.rows.map(({ phase, request }, row) => {
+    const responses = comparedSystems.map(
       side => `${side.preset.lab.title}: ${formatExperimentResponse(resultAt(side, row))}.`,
     )
     return line(`${phase}, ${request}. ${responses.join(' ')}`)
@@ -38,27 +38,27 @@ const GAP_COLUMNS = 4
  * requests in the middle and each system's responses on its own side.
  */
 const drawComparison = (
-  { leftAndRight, row }: AtlasComparisonScreenState,
+  { comparedSystems, row }: AtlasComparisonScreenState,
   { size, theme }: ScreenContext,
 ): readonly Line[] => {
   const layout = layoutOf(size)
   const width = size.columns - 2
   const half = Math.floor((width - GAP_COLUMNS) / 2)
-  const halves = (draw: (side: PresetExperiments) => readonly Line[]): readonly Line[] =>
+  const halves = (draw: (side: SimulatedSystem) => readonly Line[]): readonly Line[] =>
     joinColumns(
-      leftAndRight.map(side => ({ lines: draw(side), width: half })),
+      comparedSystems.map(side => ({ lines: draw(side), width: half })),
       theme,
       GAP_COLUMNS,
     )
   const responseColumns = Math.floor((width - PHASE_AND_REQUEST_WIDTH - 2) / 2)
-  const responseCell = (side: PresetExperiments, index: number): Line =>
+  const responseCell = (side: SimulatedSystem, index: number): Line =>
     fitToWidth(centreLine([experimentResponseCell(resultAt(side, index))], responseColumns), responseColumns, theme)
-  const table = leftAndRight[0].partitioned.rows.map(
+  const table = comparedSystems[0].partitioned.rows.map(
     (result, index, all): Line => [
-      ...responseCell(leftAndRight[0], index),
+      ...responseCell(comparedSystems[0], index),
       { text: index === row && layout.isSideBySide ? `${theme.glyph.now} ` : '  ', style: 'accent' },
       ...experimentRequestCell(result, all[index - 1], theme),
-      ...responseCell(leftAndRight[1], index),
+      ...responseCell(comparedSystems[1], index),
     ],
   )
   return [
@@ -80,7 +80,7 @@ export const ComparisonScreen = ({ context, state }: ScreenComponentProps<AtlasC
     title="The same cut"
     indicator={<StyledText style="dim">{PARTITION_EXPERIMENT_CAPTION}</StyledText>}
     fullWidthLines={context.theme.screenReader ? describeComparison(state) : drawComparison(state, context)}
-    keys={state.leftAndRight.flatMap(({ system }, index) =>
+    keys={state.comparedSystems.flatMap(({ system }, index) =>
       system.presets.length > 1
         ? [{ key: `${index + 1}`, label: `next setting on the ${index === 0 ? 'left' : 'right'}` }]
         : [],

@@ -21,7 +21,7 @@ import { drawPanelStack } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 import type { AtlasSystemScreenState } from './atlas-state.ts'
-import { type AtlasSystemPageName, type PresetExperiments, systemPagesOf } from './atlas-state.ts'
+import { type AtlasSystemPageName, type SimulatedSystem, systemPagesOf } from './atlas-state.ts'
 import {
   drawExperimentMap,
   experimentRequestCell,
@@ -49,7 +49,7 @@ const proseOf = (system: AtlasSystem, page: AtlasSystemPageName): readonly Prose
  * adds labels such as each preset's PACELC class, for the page that explains them.
  */
 const presetRows = (
-  { system, preset }: PresetExperiments,
+  { system, preset }: SimulatedSystem,
   { stageColumns, isSideBySide }: Layout,
   theme: Theme,
   withLabels = false,
@@ -68,7 +68,7 @@ const presetRows = (
 const MAP_ROWS = 9
 
 const experimentPanels = (
-  experiments: PresetExperiments,
+  experiments: SimulatedSystem,
   isPartitioned: boolean,
   layout: Layout,
   theme: Theme,
@@ -98,7 +98,7 @@ const experimentPanels = (
 }
 
 const panelsOf = (
-  experiments: PresetExperiments,
+  experiments: SimulatedSystem,
   page: AtlasSystemPageName,
   layout: Layout,
   theme: Theme,

@@ -161,7 +161,7 @@ export const playReplayWithAddedFault = (
  * - A failure is saved if the broken rule differs from that of the last saved failure.
  * - Nothing is saved for the starter code, or once the exercise has been passed.
  */
-export const progressEventsOfAttempt = (
+export const progressEventForAttempt = (
   judgingSetup: JudgingSetup,
   { verdict, isStarter }: ExerciseAttempt,
   progress: Progress,

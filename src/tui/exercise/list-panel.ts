@@ -89,7 +89,7 @@ const rowOf = (
   id: string,
   numbers: readonly number[],
 ): GridRow => {
-  const { variables, hasLostVariables } = clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
+  const { variables, hasStaleVariables } = clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
   const items = itemsOf(spec, clusterState, id)
   const solidUpTo = spec.solidUpTo === undefined ? Infinity : Number(variables[spec.solidUpTo])
   const cellOf = (number: number): GridCell | undefined => {
@@ -105,7 +105,7 @@ const rowOf = (
       detail: detail === undefined ? undefined : { text: detail },
       filled: true,
       tentative: number > solidUpTo,
-      tint: hasLostVariables ? 'dim' : hue,
+      tint: hasStaleVariables ? 'dim' : hue,
     }
   }
   return { head: rowHeaderOf(exercise, clusterState, id), cells: numbers.map(cellOf) }

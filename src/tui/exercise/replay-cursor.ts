@@ -75,7 +75,7 @@ export const visiblePacketsInFlight = ({
   nowUs,
   showsSummary,
 }: ReplayCursor): readonly RecordedPacketFlight[] =>
-  replay.messages.filter(({ sentUs, arrivesUs, isHiddenInSummary }) => {
+  replay.packetFlights.filter(({ sentUs, arrivesUs, isHiddenInSummary }) => {
     const isLost = arrivesUs === null
     return !isLost && sentUs <= nowUs && nowUs < arrivesUs && !(showsSummary && isHiddenInSummary)
   })
@@ -142,7 +142,7 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
     const next = advanceCursor(cursor, options)
     return { run: next, isAtVisibleEvent: positionAmongVisibleSteps(next) > positionAmongVisibleSteps(cursor) }
   },
-  isDone: isAtReplayEnd,
+  shouldAutoPause: isAtReplayEnd,
   // Both kinds of stepping are the same here, because each visible event of a replay has its own story line.
   stepEvent: moveByOneVisibleStep,
   stepStoryLine: moveByOneVisibleStep,

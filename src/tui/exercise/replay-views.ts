@@ -15,9 +15,9 @@ import { machinesRunningLearnerCode } from './state-panel.ts'
 const NOT_SELECTABLE = { selected: false, letter: null }
 
 /** The machines that take part in a run: every server, and each client that sends or receives a message. */
-const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: JudgedRecording) => {
+const participantsOf = memoizeLast((exercise: Exercise, { packetFlights, steps }: JudgedRecording) => {
   const active = new Set(
-    [...messages, ...steps.flatMap(({ arrow: message }) => message ?? [])].flatMap(({ from, to }) => [from, to]),
+    [...packetFlights, ...steps.flatMap(({ arrow: message }) => message ?? [])].flatMap(({ from, to }) => [from, to]),
   )
   return Object.entries(exercise.machines)
     .filter(([id, { client }]) => !client || active.has(id))
@@ -34,7 +34,7 @@ const connects = ({ from, to }: DirectedCutLink, a: string, b: string): boolean 
 
 /** The links to draw on the map: one for each pair of machines that exchange a message in the run. */
 const usedLinksOf = memoizeLast(
-  ({ machines, links, latencyMs }: Exercise, { messages }: JudgedRecording): MapView['uncutLinks'] => {
+  ({ machines, links, latencyMs }: Exercise, { packetFlights }: JudgedRecording): MapView['uncutLinks'] => {
     // Clients come first, because the map expects a client to be the `from` end of its link.
     const ids = Object.keys(machines).sort((a, b) => Number(machines[b]?.client) - Number(machines[a]?.client))
     return ids.flatMap((from, index) =>
@@ -42,7 +42,7 @@ const usedLinksOf = memoizeLast(
         const [min, max] =
           links.find(({ between }) => between.includes(from) && between.includes(to))?.latencyMs ?? latencyMs
         const delay = machines[from]?.client ? undefined : formatLinkDelay([{ uniform: { min, max } }])
-        return messages.some(message => connects(message, from, to)) ? { from, to, delay } : []
+        return packetFlights.some(message => connects(message, from, to)) ? { from, to, delay } : []
       }),
     )
   },

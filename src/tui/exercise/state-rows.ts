@@ -55,7 +55,7 @@ const variableCells = (state: RecordedMachineState, before: RecordedMachineState
   return new Map(
     [...valuesOf(state, hasNarrowCells)].map(([name, value]): [string, MachineStateCell] => [
       name,
-      state.hasLostVariables
+      state.hasStaleVariables
         ? { value: undefined, placeholder: '', isChanged: false, remark: { text: 'lost', tint: 'bad', value } }
         : { value, isChanged: !Object.is(value, old.get(name)) },
     ]),

@@ -57,7 +57,7 @@ export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCu
   const { inspectProblem: inspectCallbackError } = cursor.replay
   const parts = [
     wrapWithHangingMarker(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),
-    step.messageBody === null ? [] : bodyLines(step.messageBody, columns),
+    step.packetBody === null ? [] : bodyLines(step.packetBody, columns),
     inspectCallbackError === null ? [] : wrapText(line(inspectCallbackError, 'bad'), columns, columns),
     stateLines(exercise, cursor, columns),
   ]

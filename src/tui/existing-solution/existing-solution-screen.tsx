@@ -17,7 +17,7 @@ const optionLines = (digit: number, label: string, file: string, columns: number
 ]
 
 /** Asks whether to continue a solution that the learner started in another folder, or to start again here. */
-export const ExistingSolutionScreen = ({
+export const ExistingSolutionPromptScreen = ({
   context,
   state,
 }: ScreenComponentProps<ExistingSolutionPromptState>): ReactNode => {

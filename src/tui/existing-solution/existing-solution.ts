@@ -16,7 +16,7 @@ export interface ExistingSolutionPromptState {
  * Handles a key on the screen that offers the learner's earlier file. `1` continues with that file, and `2` starts the
  * exercise afresh.
  */
-export const onExistingSolutionKey = (
+export const onExistingSolutionPromptKey = (
   state: ExistingSolutionPromptState,
   { id }: PressedKey,
 ): ScreenTransition<ExistingSolutionPromptState> => {

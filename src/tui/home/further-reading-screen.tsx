@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { paragraphBlock } from '../../course/lesson/prose.ts'
 import { takesWholeWidth } from '../../course/lesson/to-remember-page.ts'
 import type { PressedKey } from '../keymap.ts'
-import { drawPageRun } from '../lesson/lesson-stage.ts'
+import { drawRunStage } from '../lesson/lesson-stage.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { paintLines } from '../line.ts'
 import { proseLines } from '../prose/prose-lines.ts'
@@ -42,7 +42,7 @@ const scrollWindowOfOpenText = (
  * Returns the further-reading screen's new scroll offset after a key press, in rows from the top of the text. Returns 0
  * if that screen is not open.
  */
-export const scrolledRowsAfterKey = (
+export const furtherReadingScrollOffsetAfterKey = (
   helpMenu: HelpMenuState,
   state: LessonState | null,
   key: PressedKey,
@@ -74,7 +74,7 @@ export const FurtherReadingScreen = ({
       prose={<PaintedRows rows={paintLines(lines, theme)} width={columns} height={lines.length} />}
       proseColumns={columns}
       stage={
-        hasStage(state) ? drawPageRun({ ...state, stageMode: 'default' }, pageWithMore, layoutOf(size), theme) : []
+        hasStage(state) ? drawRunStage({ ...state, stageMode: 'default' }, pageWithMore, layoutOf(size), theme) : []
       }
       keys={keys}
       commonKeyHints={[{ key: 'esc', label: 'back' }]}

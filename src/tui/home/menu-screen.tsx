@@ -5,7 +5,7 @@ import { findRoute } from '../../course/route/route.ts'
 import { displayedPageNumber, pagesCountedForNumbering } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { drawPageRun } from '../lesson/lesson-stage.ts'
+import { drawRunStage } from '../lesson/lesson-stage.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
 import { blankLine, type Line, line } from '../line.ts'
@@ -68,7 +68,7 @@ const drawMenuPreview = (
       ...cursor,
       title,
       blankLine,
-      ...drawPageRun(
+      ...drawRunStage(
         { ...lastLesson, stageMode: 'default' },
         currentPageOf(lastLesson),
         previewLayout,

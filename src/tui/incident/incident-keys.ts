@@ -1,12 +1,12 @@
 import type { IncidentCause } from '../../course/incidents/causes.ts'
 import { incidentTips } from '../../course/incidents/incident.ts'
 import {
-  actionForRemedy,
   applyMitigation,
   applyOrUndoRemedy,
   areRecentRequestsHealthy,
   availableMitigations,
   type IncidentSimulation,
+  remedyOrUndoAction,
 } from '../../course/incidents/incident-simulation.ts'
 import { isRemedyForOneDb, REMEDY_NAMES, type RemedyName } from '../../course/incidents/shop.ts'
 import type { Progress } from '../../course/learner/progress.ts'
@@ -135,7 +135,7 @@ const showNextTip = (state: IncidentState): IncidentTransition => {
   const tipsShown = Math.min(state.tipsShown + 1, tips.length)
   const wrongRemedies = simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)
   // Tell the learner how to undo each wrong remedy that is still active.
-  const undoAdvice = wrongRemedies.map(name => ` ${actionForRemedy(simulation, name).description}.`).join('')
+  const undoAdvice = wrongRemedies.map(name => ` ${remedyOrUndoAction(simulation, name).description}.`).join('')
   const tip = `Tip ${tipsShown} of ${tips.length}: ${tips[tipsShown - 1]}`
   const notice = tipsShown < tips.length ? tip : tip + undoAdvice
   return { state: { ...state, tipsShown }, notice }

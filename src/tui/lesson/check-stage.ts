@@ -1,6 +1,6 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
-import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { plainText } from '../line.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { drawStage, layOutStage } from '../stage/stage.ts'
@@ -46,7 +46,7 @@ const fitError = (run: StageRun, { showList }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout
   const slots = layOutStage(run, layout, { showList })
   const all = layOutStage(run, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { showList })
-  const names = shownNamesOfKind(showList, 'panel').map(name => `panel=${name}`)
+  const names = namesInShowList(showList, 'panel').map(name => `panel=${name}`)
   const needs = all.map(({ panel }) => ({
     label: panel.section === 'panel' ? names.shift() : panel.section,
     min: panel.heightRange(width).min,
@@ -79,7 +79,7 @@ const isStageLinkTarget = (name: string, run: StageRun, { showList }: Page): boo
     ...Object.keys({ ...names.groups, ...definition.colours, ...definition.zones }),
   ])
   // A panel calls `colourOf` for every name that it draws, so use that callback to collect the names.
-  for (const panel of shownNamesOfKind(showList, 'panel'))
+  for (const panel of namesInShowList(showList, 'panel'))
     session.picture(panel, { setupEndUs, colourOf: requested => void known.add(requested) })
   const normalise = (text: string): string => ` ${text.replace(/[^\p{L}\d]+/gu, ' ').trim()} `
   return (
@@ -99,7 +99,7 @@ export const findStageProblems = (
   state: LessonState,
 ): readonly { readonly problem: string; readonly line: number }[] => {
   const page = currentPageOf(state)
-  const hasPanel = shownNamesOfKind(page.showList, 'panel').length > 0
+  const hasPanel = namesInShowList(page.showList, 'panel').length > 0
   const stageLinks = proseLinkTargetsOf([...page.blocks, ...page.more], 'highlight')
   if (state.task.kind === 'questions' || (!hasPanel && stageLinks.length === 0)) return []
   const runs = [state.run, ...finalRuns(state)]

@@ -8,7 +8,7 @@ import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { answerInputBindsKey, isAnswerInputEmpty } from '../quiz/answer-input.ts'
+import { isAnswerInputEmpty, isKeyBoundInAnswerInput } from '../quiz/answer-input.ts'
 import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
 import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
@@ -294,12 +294,12 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
  * Whether the current lesson page has its own command for this key, in addition to the global commands in `keymap.ts`.
  * The app checks this before it treats a key as a typing slip, such as a letter typed with caps lock on.
  */
-export const lessonBindsKey = (state: LessonState, id: string): boolean => {
+export const isKeyBoundInLesson = (state: LessonState, id: string): boolean => {
   const { task } = state
   if (task.kind !== 'questions') return currentPageOf(state).offeredKeys.includes(id)
   const { quiz } = task
   const isQuizOver = quiz === null
-  return isQuizOver ? id === QUIZ_RETRY_KEY : answerInputBindsKey(quiz.input, id)
+  return isQuizOver ? id === QUIZ_RETRY_KEY : isKeyBoundInAnswerInput(quiz.input, id)
 }
 
 /**

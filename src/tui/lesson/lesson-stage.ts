@@ -1,6 +1,6 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
-import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { storyLinesOfScheduledCommands } from '../../lab/story/narrate-run.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
@@ -16,7 +16,7 @@ import { type LessonState, predictionCommandsAfterSetup } from './lesson-state.t
  *
  * While the page waits for the learner's prediction, the story lists the commands that are about to run instead.
  */
-export const drawPageRun = (
+export const drawRunStage = (
   state: LessonState,
   page: Page,
   layout: Layout,
@@ -37,7 +37,7 @@ export const drawPageRun = (
   const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
   // Switch the stage to the map and the story, because the upcoming commands appear in the story and `showList` might
   // not include the story. Do not switch if the page shows a diagram, which the switch would hide.
-  const hasDiagram = showList.includes('lanes') || shownNamesOfKind(showList, 'panel').length > 0
+  const hasDiagram = showList.includes('lanes') || namesInShowList(showList, 'panel').length > 0
   const switchesToMapAndStory = lines.length > 0 && !hasDiagram
   const story = {
     ...storyViewOf(run, lines.length === 0 ? 'what happens next?' : 'what will happen'),

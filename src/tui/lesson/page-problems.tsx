@@ -15,7 +15,7 @@ import { findStageProblems } from './check-stage.ts'
 import { fullWidthPageFitErrors } from './full-width-page.ts'
 import { PageProse } from './lesson-screen.tsx'
 import { initialLessonStateAt, type LessonState } from './lesson-state.ts'
-import { isSolvableByHand } from './play-solution.ts'
+import { isSolutionPlayableByHand } from './play-solution.ts'
 import { createPuzzleRun, type PuzzleTaskState, withScenarioResults } from './puzzle-state.ts'
 
 /**
@@ -79,7 +79,7 @@ const explanationFitErrors = (state: LessonState): readonly string[] => {
 }
 
 const paceErrors = (state: LessonState): readonly string[] =>
-  state.task.kind === 'puzzle' && state.task.puzzle.kind === 'break' && !isSolvableByHand(state, state.task)
+  state.task.kind === 'puzzle' && state.task.puzzle.kind === 'break' && !isSolutionPlayableByHand(state, state.task)
     ? [
         'at the pace of the screen the solution fails for somebody who is half a second late; time its keys earlier, or widen their windows',
       ]

@@ -17,7 +17,7 @@ const MAX_WATCH_MS = 60_000
  * Whether the author's solution to a `break` puzzle still works with a person's reaction time. Replays the solution as
  * a simulated player, who presses a key `REACTION_MS` late whenever the solution waits before that key.
  */
-export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTaskState): boolean => {
+export const isSolutionPlayableByHand = (lessonState: LessonState, task: PuzzleTaskState): boolean => {
   const { settings, commands } = task.puzzle.solution
   let state: PuzzleLessonState = {
     ...lessonState,

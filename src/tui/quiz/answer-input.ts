@@ -77,7 +77,7 @@ const NUMBER_KEY = /^[0-9.-]$/
 const MAX_TYPED_CHARACTERS = 12
 
 /** Whether the key marks certainty or is part of a typed number. */
-export const answerInputBindsKey = ({ format }: AnswerInput, key: string): boolean =>
+export const isKeyBoundInAnswerInput = ({ format }: AnswerInput, key: string): boolean =>
   CERTAINTY_KEYS.some(entry => entry.key === key) || (format === 'number' && NUMBER_KEY.test(key))
 
 /**

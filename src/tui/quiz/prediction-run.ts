@@ -5,18 +5,20 @@ import type { TopicQuizState } from './topic-quiz.ts'
 
 /** Plays the prediction's run from its start, beside the question. Does nothing if the question is not a prediction. */
 export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState => {
-  const { predictionPage } = state
-  if (predictionPage?.task.kind !== 'predict') return state
+  const { predictionLessonState } = state
+  if (predictionLessonState?.task.kind !== 'predict') return state
   const run = playStageRun(
     createPredictionRun(
-      predictionPage.lab,
-      predictionPage.task.prediction,
-      currentPageOf(predictionPage).showsBackgroundTraffic,
+      predictionLessonState.lab,
+      predictionLessonState.task.prediction,
+      currentPageOf(predictionLessonState).showsBackgroundTraffic,
     ),
   )
   return {
     ...state,
-    predictionPage: withTaskChanges({ ...predictionPage, run }, predictionPage.task, { hasRunStarted: true }),
+    predictionLessonState: withTaskChanges({ ...predictionLessonState, run }, predictionLessonState.task, {
+      hasRunStarted: true,
+    }),
   }
 }
 
@@ -25,13 +27,13 @@ export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState => 
  * run's end. The run then jumps to its end, because the prediction is about the final state.
  */
 export const tickQuizPredictionRun = (state: TopicQuizState, elapsedMs: number): TopicQuizState => {
-  const { predictionPage } = state
-  if (predictionPage?.task.kind !== 'predict' || !predictionPage.run.playing) return state
-  const next = tickStageRun(predictionPage.run, elapsedMs)
+  const { predictionLessonState } = state
+  if (predictionLessonState?.task.kind !== 'predict' || !predictionLessonState.run.playing) return state
+  const next = tickStageRun(predictionLessonState.run, elapsedMs)
   const run = next.playing
     ? next
-    : stageRunWithSession(next, next.session.advanceTo(predictionPage.task.prediction.run.untilUs))
+    : stageRunWithSession(next, next.session.advanceTo(predictionLessonState.task.prediction.run.untilUs))
   return editState(state, draft => {
-    if (draft.predictionPage) draft.predictionPage.run = run
+    if (draft.predictionLessonState) draft.predictionLessonState.run = run
   })
 }

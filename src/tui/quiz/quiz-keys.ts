@@ -4,7 +4,7 @@ import { gradeAnswer } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { answerInputBindsKey, onAnswerInputKey } from './answer-input.ts'
+import { isKeyBoundInAnswerInput, onAnswerInputKey } from './answer-input.ts'
 import { playQuizPredictionRun } from './prediction-run.ts'
 import {
   countQuestionAttempts,
@@ -72,8 +72,8 @@ export const QUIZ_RETRY_KEY = '!'
  * Whether the quiz screen has its own command for this key, in addition to the global commands in `keymap.ts`. The app
  * checks this before it treats a key as a typing slip, such as a letter typed with caps lock on.
  */
-export const topicQuizBindsKey = ({ oneQuestionQuiz: quiz }: TopicQuizState, id: string): boolean =>
-  id === QUIZ_ROUND_KEY || id === QUIZ_RETRY_KEY || (quiz !== null && answerInputBindsKey(quiz.input, id))
+export const isKeyBoundInTopicQuiz = ({ currentQuestionState: quiz }: TopicQuizState, id: string): boolean =>
+  id === QUIZ_ROUND_KEY || id === QUIZ_RETRY_KEY || (quiz !== null && isKeyBoundInAnswerInput(quiz.input, id))
 
 const withQuestionLoading = (state: TopicQuizState): ScreenTransition<TopicQuizState> => ({
   state,
@@ -89,8 +89,8 @@ const onResultKey = (
   if (id === QUIZ_RETRY_KEY && mistakesOf(state).length > 0)
     return withQuestionLoading(retryMistakes(state, context.progress))
   const { pages, current } = paginateWeakLessons(state, context)
-  const weakLessonsPage = current + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
-  if (weakLessonsPage !== current && weakLessonsPage in pages) return { state: { ...state, weakLessonsPage } }
+  const resultPageIndex = current + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
+  if (resultPageIndex !== current && resultPageIndex in pages) return { state: { ...state, resultPageIndex } }
   const page = /^[1-9]$/.test(id) ? pages[current]?.[Number(id) - 1]?.page : undefined
   return { state, effects: page ? [{ type: 'open-lesson', id: page.lesson, page: page.position }] : [] }
 }
@@ -108,7 +108,7 @@ export const onTopicQuizKey = (
   const { course, progress } = context
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
     return withQuestionLoading(startOrResumeQuizRound(state.topic, course, progress))
-  const { currentRef, oneQuestionQuiz: quiz } = state
+  const { currentRef, currentQuestionState: quiz } = state
   const isOnResultScreen = currentRef === null
   if (isOnResultScreen) return onResultKey(state, key, context)
   if (action === 'leave') {
@@ -121,11 +121,11 @@ export const onTopicQuizKey = (
   const isUnanswered = quiz.feedback === null
   if (isUnanswered) {
     const next = onCurrentQuestionKey(quiz, id, ownerIdOfQuestion(currentRef), progress)
-    return { state: { ...state, oneQuestionQuiz: next.quiz }, events: next.events }
+    return { state: { ...state, currentQuestionState: next.quiz }, events: next.events }
   }
   if (id === 'space') return { state: playQuizPredictionRun(state) }
   if (action !== 'next') return { state }
-  if (state.predictionPage !== undefined) return { state: { ...state, predictionPage: undefined } }
+  if (state.predictionLessonState !== undefined) return { state: { ...state, predictionLessonState: undefined } }
   return withQuestionLoading(advanceTopicQuiz(state, progress))
 }
 
@@ -134,6 +134,6 @@ export const onTopicQuizKey = (
  * the question is a prediction, plays its run.
  */
 export const onQuizProgressSaved = (state: TopicQuizState, events: readonly NewProgressEvent[]): TopicQuizState =>
-  state.oneQuestionQuiz !== null && includesAnswerBeingSaved(events, state.oneQuestionQuiz)
-    ? playQuizPredictionRun({ ...state, oneQuestionQuiz: withGradedAnswer(state.oneQuestionQuiz) })
+  state.currentQuestionState !== null && includesAnswerBeingSaved(events, state.currentQuestionState)
+    ? playQuizPredictionRun({ ...state, currentQuestionState: withGradedAnswer(state.currentQuestionState) })
     : state

@@ -34,7 +34,7 @@ const titleOf = ({ topic, currentRef, resultsBeforeRetry }: TopicQuizState): str
 
 /** Names the lesson that teaches the current question, if any. Null until the question is answered. */
 const describeTeachingLesson = (
-  { currentRef, oneQuestionQuiz: quiz }: TopicQuizState,
+  { currentRef, currentQuestionState: quiz }: TopicQuizState,
   { course }: ScreenContext,
 ): string | null => {
   if (currentRef === null || !quiz?.feedback) return null
@@ -54,14 +54,14 @@ const resultKeyHints = (state: TopicQuizState, context: ScreenContext): readonly
 }
 
 const commonKeyHintsOf = (state: TopicQuizState): readonly KeyHint[] => {
-  const { oneQuestionQuiz: quiz, currentRef, predictionPage } = state
+  const { currentQuestionState: quiz, currentRef, predictionLessonState } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   if (currentRef === null) return [...round, { key: 'enter', label: 'leave the quiz' }]
   const stop = { key: 'esc', label: 'stop for now' }
   if (quiz === null) return [stop]
   return quiz.feedback === null
     ? [...keyHintsForSubmitting(quiz), ...round, stop]
-    : [{ key: 'enter', label: predictionPage ? 'explain' : 'next' }, stop]
+    : [{ key: 'enter', label: predictionLessonState ? 'explain' : 'next' }, stop]
 }
 
 const roundLabel = (state: TopicQuizState): string => {
@@ -74,7 +74,7 @@ const roundLabel = (state: TopicQuizState): string => {
  * the results once the quiz is over.
  */
 export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQuizState>): ReactNode => {
-  const { oneQuestionQuiz: quiz, currentRef, questionRefs, topic, predictionPage, questionIndex } = state
+  const { currentQuestionState: quiz, currentRef, questionRefs, topic, predictionLessonState, questionIndex } = state
   const { size, theme } = context
   const layout = layoutOf(size)
   const isOnResultScreen = currentRef === null
@@ -108,21 +108,25 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
           quiz={quiz}
           isSideBySide={layout.isSideBySide}
           rows={layout.rows}
-          isRunOnStage={predictionPage !== undefined}
+          isRunOnStage={predictionLessonState !== undefined}
         />
       }
-      proseColumns={predictionPage ? layout.proseColumns : questionProseWidth(quiz, layout)}
+      proseColumns={predictionLessonState ? layout.proseColumns : questionProseWidth(quiz, layout)}
       aside={
-        predictionPage?.task.kind === 'predict'
-          ? predictionPage.task.knobSummary
+        predictionLessonState?.task.kind === 'predict'
+          ? predictionLessonState.task.knobSummary
           : describeTeachingLesson(state, context)
       }
       stage={
-        predictionPage
-          ? drawLessonStage(predictionPage, currentPageOf(predictionPage), size, theme)
+        predictionLessonState
+          ? drawLessonStage(predictionLessonState, currentPageOf(predictionLessonState), size, theme)
           : drawQuestionStage(quiz, layout, theme)
       }
-      keys={predictionPage && quiz.feedback ? [{ key: 'space', label: 'play the run again' }] : questionKeyHints(quiz)}
+      keys={
+        predictionLessonState && quiz.feedback
+          ? [{ key: 'space', label: 'play the run again' }]
+          : questionKeyHints(quiz)
+      }
     />
   )
 }

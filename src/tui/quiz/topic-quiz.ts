@@ -3,8 +3,8 @@ import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import { type AnswerEvent, answersSinceQuizRestart, answersTo } from '../../course/quiz/answer-history.ts'
 import {
-  generatedQuestionRefAt,
-  pseudoLessonIdFor,
+  nextGeneratedQuestionRef,
+  pseudoLessonIdForGeneratedKind,
   type QuestionRef,
   type QuizTopic,
   remainingTopicQuestions,
@@ -23,7 +23,7 @@ export type LoadedQuestion = GradableQuestion & {
    * Set if the question asks the learner to predict a run. The quiz draws the run with the lesson screen's code, which
    * needs a `LessonState`. This is a temporary state, made only for drawing the run.
    */
-  readonly predictionPage?: LessonState
+  readonly predictionLessonState?: LessonState
 }
 
 /**
@@ -50,9 +50,9 @@ export interface TopicQuizState {
    * result screen. The type is a `QuizState` with a single question, so that we can reuse the code that asks and grades
    * a lesson's questions.
    */
-  readonly oneQuestionQuiz: QuizState | null
+  readonly currentQuestionState: QuizState | null
   /** For a question that asks the learner to predict a run: the lesson state that draws the run beside the question. */
-  readonly predictionPage?: LessonState | undefined
+  readonly predictionLessonState?: LessonState | undefined
   /**
    * The results of the questions that the learner has moved past. The list is emptied when a retry of the mistakes
    * starts.
@@ -61,7 +61,7 @@ export interface TopicQuizState {
   /** The results from before the learner retried their mistakes. Absent until they start a retry. */
   readonly resultsBeforeRetry?: readonly TopicAnswerResult[]
   /** The result screen lists the lessons with a mistake, a page at a time. This is the page shown, counting from 0. */
-  readonly weakLessonsPage: number
+  readonly resultPageIndex: number
 }
 
 /**
@@ -86,7 +86,7 @@ const questionRefAt = (
   index: number,
   progress: Progress,
 ): QuestionRef | null =>
-  (questionRefs.length > 0 ? questionRefs[index] : generatedQuestionRefAt(topic, index, progress)) ?? null
+  (questionRefs.length > 0 ? questionRefs[index] : nextGeneratedQuestionRef(topic, index, progress)) ?? null
 
 /**
  * Creates the state of a quiz on `topic`, positioned at the first question. The caller must then load the question with
@@ -104,9 +104,9 @@ export const initialTopicQuizState = (
   id: topic.id,
   questionRefs,
   questionIndex: 0,
-  weakLessonsPage: 0,
+  resultPageIndex: 0,
   currentRef: questionRefAt(topic, questionRefs, 0, progress),
-  oneQuestionQuiz: null,
+  currentQuestionState: null,
   results: [],
 })
 
@@ -161,7 +161,7 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
  * The offer appears on the result screen. It also appears during a quiz of all the topic's questions, unless the
  * learner has begun to enter an answer, which switching to a round would discard.
  */
-export const canStartQuizRound = ({ topic, id, currentRef, oneQuestionQuiz: quiz }: TopicQuizState): boolean => {
+export const canStartQuizRound = ({ topic, id, currentRef, currentQuestionState: quiz }: TopicQuizState): boolean => {
   const isOnResultScreen = currentRef === null
   // A round or a retry has a different id, such as `cap#2` or `retry`.
   const isFullQuiz = id === topic.id
@@ -174,7 +174,7 @@ export const effectsToLoadQuestion = ({ currentRef }: TopicQuizState): readonly 
   currentRef === null ? [] : [{ type: 'load-question', questionRef: currentRef }]
 
 const isLoadingQuestion = (state: TopicQuizState, ref: QuestionRef): boolean =>
-  state.oneQuestionQuiz === null && isDeepStrictEqual(state.currentRef, ref)
+  state.currentQuestionState === null && isDeepStrictEqual(state.currentRef, ref)
 
 /** Shows a question that has been loaded, unless the quiz is no longer waiting for it. */
 export const withLoadedQuestion = (
@@ -188,7 +188,7 @@ export const withLoadedQuestion = (
   const attempts = countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)
   // The code that asks and grades questions works on a quiz, so this question becomes a quiz of its own.
   const quiz = startQuiz([asked], { id: state.id, timesAsked: [attempts] }) ?? null
-  return { ...state, oneQuestionQuiz: quiz, predictionPage: question.predictionPage }
+  return { ...state, currentQuestionState: quiz, predictionLessonState: question.predictionLessonState }
 }
 
 /**
@@ -196,7 +196,7 @@ export const withLoadedQuestion = (
  * `currentQuestionState` is null until the caller has loaded the next question with `effectsToLoadQuestion`.
  */
 export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => {
-  const { topic, questionRefs, currentRef, oneQuestionQuiz: quiz } = state
+  const { topic, questionRefs, currentRef, currentQuestionState: quiz } = state
   if (currentRef === null || quiz === null) return state
   const questionIndex = state.questionIndex + 1
   // `quiz` holds only the current question, so this list has a single entry.
@@ -210,7 +210,7 @@ export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): Top
     questionIndex,
     results: [...state.results, ...results],
     currentRef: questionRefAt(topic, questionRefs, questionIndex, progress),
-    oneQuestionQuiz: null,
+    currentQuestionState: null,
   }
 }
 
@@ -219,10 +219,10 @@ export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): Top
  * has already answered it.
  */
 export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => ({
-  ...(state.oneQuestionQuiz?.feedback ? advanceTopicQuiz(state, progress) : state),
+  ...(state.currentQuestionState?.feedback ? advanceTopicQuiz(state, progress) : state),
   currentRef: null,
-  predictionPage: undefined,
-  oneQuestionQuiz: null,
+  predictionLessonState: undefined,
+  currentQuestionState: null,
 })
 
 /**
@@ -231,7 +231,7 @@ export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQ
  * `runs/linearizable`.
  */
 export const ownerIdOfQuestion = (ref: QuestionRef): string =>
-  ref.kind === 'hand-written' ? ref.ownerId : pseudoLessonIdFor(ref.generatedKind)
+  ref.kind === 'hand-written' ? ref.ownerId : pseudoLessonIdForGeneratedKind(ref.generatedKind)
 
 /** The results from before any retry of the mistakes. The score is based on them. */
 export const firstTryResults = ({ resultsBeforeRetry, results }: TopicQuizState): readonly TopicAnswerResult[] =>

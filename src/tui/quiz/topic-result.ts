@@ -40,7 +40,7 @@ export const paginateWeakLessons = (
   const isSmall = size.columns < MIN_SIZE_FOR_FULL_PAGE.columns || size.rows < MIN_SIZE_FOR_FULL_PAGE.rows
   const pageSize = isSmall ? LESSONS_PER_SHORT_PAGE : LESSONS_PER_FULL_PAGE
   const pages = weak.flatMap((_, index) => (index % pageSize === 0 ? [weak.slice(index, index + pageSize)] : []))
-  return { pages, current: Math.min(state.weakLessonsPage, Math.max(0, pages.length - 1)) }
+  return { pages, current: Math.min(state.resultPageIndex, Math.max(0, pages.length - 1)) }
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { LabKeyBinding } from '../../lab/definition/lab.ts'
 import type { LabSession } from '../../lab/session/session.ts'
-import { describeCommandExpandingKeyPress } from '../../lab/story/describe-command.ts'
+import { describeCommandOrKeyPress } from '../../lab/story/describe-command.ts'
 import { labKeyHints } from '../lesson/lesson-footer.ts'
 import type { Line } from '../line.ts'
 import { blankLine, joinColumns, line } from '../line.ts'
@@ -81,7 +81,7 @@ const drawCommandLog = ({ lab, commandLog }: Run, layout: Layout, rows: number):
     .slice(-rows)
     .map(
       ({ command, atUs }) =>
-        `${Number(((atUs ?? 0) / 1e6).toFixed(2))} s ${describeCommandExpandingKeyPress(lab, command.do)}`,
+        `${Number(((atUs ?? 0) / 1e6).toFixed(2))} s ${describeCommandOrKeyPress(lab, command.do)}`,
     )
     .map(text => wrapText(sanitizeLine(text), layout.proseColumns))
   while (entries.flat().length > rows) entries.shift()

@@ -5,7 +5,7 @@ import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { counterfactualWithoutCommand } from '../../lab/session/counterfactual.ts'
 import type { LabSession } from '../../lab/session/session.ts'
-import { describeCommandExpandingKeyPress } from '../../lab/story/describe-command.ts'
+import { describeCommandOrKeyPress } from '../../lab/story/describe-command.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Layout } from '../screen/layout.ts'
@@ -21,7 +21,7 @@ import {
   countWaitingCommandsFromKeyPresses,
   currentCommandMenuPage,
   NORMAL_SANDBOX_MODE,
-  runWithAllCommands,
+  originalRunOf,
   type SandboxState,
   selectableItems,
   selectableItemsByLetter,
@@ -100,7 +100,7 @@ const defaultCommandToLeaveOut = ({ lab, commands }: LabSession): number => {
 
 /** Shows the run as it would have gone without the command at this index, and keeps the original to go back to. */
 const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition => {
-  const original = runWithAllCommands(state)
+  const original = originalRunOf(state)
   const command = original.session.commands[index]
   if (command === undefined) return { state, notice: 'There is no fault to leave out yet.' }
   const { without, divergence } = counterfactualWithoutCommand(original.session, index)
@@ -109,7 +109,7 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
       ? 'It makes no difference so far.'
       : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
   const run = pauseStageRunIfPlaying({ ...original, session: without, story: without.story })
-  const notice = `Without "${describeCommandExpandingKeyPress(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
+  const notice = `Without "${describeCommandOrKeyPress(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
   return change(state, { selection: null, counterfactual: { index, original }, run }, notice)
 }
 
@@ -220,7 +220,7 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
  * Whether the sandbox has a use for the pressed key, apart from the fixed keys in `keymap.ts`, which the caller checks.
  * The app asks so that it does not mistake a valid key for a typing slip, such as one caused by caps lock.
  */
-export const sandboxBindsKey = ({ run, mode }: SandboxState, keyId: string): boolean => {
+export const isKeyBoundInSandbox = ({ run, mode }: SandboxState, keyId: string): boolean => {
   if (mode.kind === 'selecting-by-letter') return selectableItemsByLetter(run).has(keyId)
   const { keys, knobs } = run.session.lab
   return keys.some(({ letter }) => letter === keyId) || knobs.some(({ key }) => key === keyId)

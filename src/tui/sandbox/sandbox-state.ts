@@ -134,12 +134,12 @@ export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxStat
  * Returns the learner's real run. This differs from `state.run` only while the stage shows a counterfactual, which is
  * the same run with one command left out.
  */
-export const runWithAllCommands = ({ run, counterfactual }: SandboxState): StageRun => counterfactual?.original ?? run
+export const originalRunOf = ({ run, counterfactual }: SandboxState): StageRun => counterfactual?.original ?? run
 
 /** Resets the sandbox to the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */
 export const replaceRunWithSearchResult = (state: SandboxState, inputs: RunInputs): SandboxState => ({
   ...initialSandboxState(state.run.session.lab, inputs),
-  replacedRuns: [...state.replacedRuns, runWithAllCommands(state)],
+  replacedRuns: [...state.replacedRuns, originalRunOf(state)],
 })
 
 /** Everything that can be selected: servers, clients, messages in flight (unless hidden) and links. */

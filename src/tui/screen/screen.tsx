@@ -92,7 +92,7 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
  * `Layout.paneTopRow`, but is one row higher if `context.notice` is so long that the blank row under the title is
  * removed to make room.
  */
-export const paneTopRowAllowingForNotice = (context: ScreenContext): number =>
+export const currentPaneTopRow = (context: ScreenContext): number =>
   // Assume that the page's key hints fit in one row. An empty list of hints also takes one row.
   layOutFooter({ context, keys: [] }).paneTopRow
 

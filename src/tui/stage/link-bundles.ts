@@ -216,7 +216,7 @@ const createBusFinder = (
  * A line has to avoid the lines that were routed earlier. Permanent links therefore come before temporary links, such
  * as cuts, so that the permanent lines tend to stay in place.
  */
-export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly MapLink[] => {
+export const bundleAndOrderLinks = (links: readonly MapLink[], view: MapView): readonly MapLink[] => {
   const { cards, clients } = view
   const ids = cards.map(({ id }) => id)
   const homeServerByClient = new Map(

@@ -3,7 +3,7 @@ import { stringWidth } from '../width.ts'
 import { DOWN, LEFT, RIGHT, UP } from './directions.ts'
 import { type CellBox, expandBox, type Point } from './free-space.ts'
 import { LINE_ROUTING_COSTS, type LineAnchor, LineRouter } from './line-router.ts'
-import { bundleLinks, linksOnMap, type MapLink, undirectedLinkIdOf } from './link-bundles.ts'
+import { bundleAndOrderLinks, linksOnMap, type MapLink, undirectedLinkIdOf } from './link-bundles.ts'
 import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 import type { PartitionWall } from './walls.ts'
@@ -166,6 +166,6 @@ export const layOutLinks = (
   const cache = caches.get(placement) ?? createKeyedCache<PlacedLinks>()
   caches.set(placement, cache)
   return cache(key, () =>
-    routeWithRetries(bundleLinks(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),
+    routeWithRetries(bundleAndOrderLinks(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),
   )
 }

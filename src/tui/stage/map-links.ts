@@ -168,7 +168,7 @@ const findCrossIndex = (context: MapDrawContext, { from, to, state, bundle, path
  * share a cross. A link with no room for its cross gets a caption instead, such as `n1 ╳ n4`. A `partitioned` link
  * needs no mark, because the partition's line runs across it.
  */
-export const markCutLinks = (context: MapDrawContext): void => {
+export const drawCutLinkMarkers = (context: MapDrawContext): void => {
   const { cut, up, right, down, left } = context.theme.glyph
   const marked = new Set<PlacedLink>()
   for (const link of context.placedLinks.values()) {
@@ -197,7 +197,7 @@ export const markCutLinks = (context: MapDrawContext): void => {
  * Draws the markers for selecting links in the sandbox. While the learner is selecting by letter, each link shows the
  * letter to type. At other times, the selected link shows a pointer.
  */
-export const markSelectableLinks = (context: MapDrawContext): void => {
+export const drawLinkSelectionMarkers = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph
   for (const link of context.view.selectableLinks) {
     const placedLink = context.placedLinks.get(undirectedLinkIdOf(link))

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatNodeId } from '../../check/format.ts'
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
@@ -288,7 +288,7 @@ export const buildMapViewOfRun = (
 ): MapView => {
   const { session } = run
   const { lab, servers } = session
-  const [cardSet] = shownNamesOfKind(showList, 'cards')
+  const [cardSet] = namesInShowList(showList, 'cards')
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
   const { uncutLinks, cuts } = networkLinksOfRun(session, run.showsBackgroundTraffic)

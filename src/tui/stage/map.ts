@@ -6,7 +6,7 @@ import { type BoxSize, boxesOverlap, type CellBox, expandBox, FreeSpace, oneRowB
 import { layOutLinks } from './link-paths.ts'
 import { drawBoxBorder, drawMapCard, drawMapClient } from './map-cards.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
-import { drawMapLinks, labelLinkDelays, markCutLinks, markSelectableLinks } from './map-links.ts'
+import { drawCutLinkMarkers, drawLinkSelectionMarkers, drawMapLinks, labelLinkDelays } from './map-links.ts'
 import { type DrawnMessage, drawMapMessages } from './map-messages.ts'
 import type { ClientOnMap, MapView } from './map-view.ts'
 import { CLIENT_BOX_SIZE, layOutMap, type MapPlacement } from './place-cards.ts'
@@ -54,7 +54,7 @@ const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, h
  * the result, `canvas` is the picture, and `placement`, `placedLinks` and `messages` hold the positions of the nodes,
  * links and messages. Use `drawMap` if you need only the picture.
  */
-export const drawMapAndReturnLayout = (
+export const drawMapWithPositions = (
   originalView: MapView,
   size: BoxSize,
   theme: Theme,
@@ -86,8 +86,8 @@ export const drawMapAndReturnLayout = (
   for (const card of view.cards) drawMapCard(context, card, placement.cards.get(card.id)!)
   for (const [index, client] of view.clients.entries())
     drawMapClient(context, client, placement.clients.get(client.id)!, statuses[index])
-  markCutLinks(context)
-  markSelectableLinks(context)
+  drawCutLinkMarkers(context)
+  drawLinkSelectionMarkers(context)
   const messages = drawMapMessages(context)
   labelLinkDelays(context)
   return { ...context, messages }
@@ -95,14 +95,14 @@ export const drawMapAndReturnLayout = (
 
 /** Draws the cluster: machines as cards in fixed positions, clients beside them, and the messages in flight. */
 export const drawMap = (view: MapView, width: number, height: number, theme: Theme): Line[] =>
-  drawMapAndReturnLayout(view, { width, height }, theme).canvas.lines()
+  drawMapWithPositions(view, { width, height }, theme).canvas.lines()
 
 /**
  * The id of the machine, client or message at this cell of the map, or null. A message within one column of the cell
  * takes precedence over a node. Lost messages are ignored.
  */
 export const hitTestMap = (view: MapView, width: number, height: number, x: number, y: number): string | null => {
-  const { placement, messages } = drawMapAndReturnLayout(
+  const { placement, messages } = drawMapWithPositions(
     view,
     { width, height },
     createTheme({ colour: false, unicode: true }),

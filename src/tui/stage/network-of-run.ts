@@ -24,7 +24,7 @@ type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
 const pathsIn = ({ protocol }: NodeSpec, config: Json | undefined): readonly (readonly string[])[] => {
   const declared = protocolsByName.get(protocol.name)?.options.declared ?? {}
   return Object.entries(config ?? {}).flatMap(([option, value]) => {
-    const links = lookup(declared, option)?.links
+    const links = lookup(declared, option)?.mapLinks
     if (links === undefined) return []
     const nodes = [value].flat().filter(node => typeof node === 'string')
     return links === 'path' ? [nodes] : nodes.map(node => [node])

@@ -74,7 +74,7 @@ export interface PlaybackDriver<Run> {
   /** Advances the run by one tick. `isAtVisibleEvent` says that the run reached a new event that is shown. */
   advance(run: Run, options: PlaybackTickOptions): { readonly run: Run; readonly isAtVisibleEvent: boolean }
   /** Whether playback should pause by itself, because there is nothing more to see. */
-  isDone(run: ActivePlayback<Run>): boolean
+  shouldAutoPause(run: ActivePlayback<Run>): boolean
   /** Steps to the next or previous event that shows on the screen. The caller then pauses playback. */
   stepEvent(run: Run, direction: 1 | -1): Run
   /**
@@ -241,5 +241,7 @@ export const tickPlayback = <Run>(
   // Put off the automatic pause while playback is waiting for the learner to read the newest story line.
   const isLearnerReading = playback.readingLeftMs > 0
   const next = tickPlaybackWithoutAutoPause<Run>(driver, playback, elapsedMs)
-  return !isLearnerReading && driver.isDone(next) ? { ...pausePlayback<Run>(driver, next), autoPaused: true } : next
+  return !isLearnerReading && driver.shouldAutoPause(next)
+    ? { ...pausePlayback<Run>(driver, next), autoPaused: true }
+    : next
 }

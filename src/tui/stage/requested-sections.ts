@@ -1,5 +1,5 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
@@ -61,4 +61,4 @@ export const isStillPicturePanel = ({ definition }: Lab, panel: string): boolean
  */
 export const hasLiveContent = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||
-  shownNamesOfKind(showList, 'panel').some(name => !isStillPicturePanel(lab, name))
+  namesInShowList(showList, 'panel').some(name => !isStillPicturePanel(lab, name))

@@ -1,5 +1,5 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { shownNamesOfKind } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { PanelPageContext } from '../../lab/panels/data-source.ts'
@@ -107,14 +107,14 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
     ]
   },
   panel: context =>
-    shownNamesOfKind(context.showList, 'panel')
+    namesInShowList(context.showList, 'panel')
       .flatMap(name => context.run.session.picture(name, pageContextOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, panelFromPicture(picture))),
   lanes: ({ run }) => [spaceTimePanel(spaceTimeViewOfRun(run))],
   tradeoff: ({ run }) => [tradeoffChartPanel(tradeoffPointsToShow(run.session))],
   bars: context => {
     const { session } = context.run
-    const charts = chartsOfRun(session, shownNamesOfKind(context.showList, 'chart'))
+    const charts = chartsOfRun(session, namesInShowList(context.showList, 'chart'))
     return [silentWhilePlaying(context, chartsPanel(charts, `now ${formatUsAsSeconds(session.nowUs)} s`))]
   },
   story: context => {

@@ -307,7 +307,7 @@ export const labPlaybackDriver: PlaybackDriver<StageRunData> = {
   fixedPaceUsPerS: ({ session }) => workloadPaceUsPerS(session),
   latenciesUs: visibleMessageLatenciesUs,
   advance,
-  isDone: run => run.session.ended || isWaitingForLearner(run) || hasPlaybackBecomeRepetitive(run),
+  shouldAutoPause: run => run.session.ended || isWaitingForLearner(run) || hasPlaybackBecomeRepetitive(run),
   stepEvent: stepToVisibleEvent,
   stepStoryLine,
 }

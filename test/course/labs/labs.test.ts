@@ -12,7 +12,7 @@ const course: Course = {
   lesson: () => expect.unreachable(),
   glossary: () => [],
   atlas: () => [],
-  labs: [],
+  sandboxLabs: [],
 }
 
 const fileWith = (protocol: string): string => {

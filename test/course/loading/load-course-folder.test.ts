@@ -45,7 +45,7 @@ describe('a course', () => {
     ])
     expect(course.lesson('trial/tiny').title).toBe('A tiny lesson')
     expect(course.glossary()).toMatchObject([{ id: 'message-loss', see: [] }])
-    expect(course.labs).toMatchObject([{ name: 'raft', about: 'To play with.', lab: { id: 'raft' } }])
+    expect(course.sandboxLabs).toMatchObject([{ name: 'raft', about: 'To play with.', lab: { id: 'raft' } }])
     expect(refusal(() => course.lesson('trial/huge'))).toBe('trial/huge: there is no such lesson; there are trial/tiny')
   })
 

@@ -40,7 +40,7 @@ describe('lessons of a folder', () => {
     expect([first.told, second.told]).toEqual([ALL, []])
     expect(second.course.index).toEqual(first.course.index)
     expect(second.course.lesson('trial/letters')).toEqual(first.course.lesson('trial/letters'))
-    expect(second.course.labs).toEqual(first.course.labs)
+    expect(second.course.sandboxLabs).toEqual(first.course.sandboxLabs)
   })
 
   it('are read again where they have changed, and only there', () => {

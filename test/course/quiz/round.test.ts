@@ -154,7 +154,7 @@ describe('the page that teaches a question', () => {
     const which = standalone.filter(({ id }) =>
       asksWhichFallacy({ kind: 'hand-written', ownerId: 'fallacies', questionId: id }),
     )
-    expect(index.tracks.find(({ id }) => id === 'fallacies')?.diagnosisQuestionIds).toEqual(which.map(({ id }) => id))
+    expect(index.tracks.find(({ id }) => id === 'fallacies')?.lessonTitleQuestionIds).toEqual(which.map(({ id }) => id))
   })
 
   test.each(GENERATED_QUESTION_KINDS)('exists for fresh runs of the kind $name', ({ name }) => {

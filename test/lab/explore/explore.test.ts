@@ -3,7 +3,7 @@ import { runToCompletion } from '../../../src/check/interruptible-computation.ts
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { type ExplorationResult, type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
+import { type ExplorationResult, type ExploreOptions, exploreInterruptibly } from '../../../src/lab/explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../src/lab/explore/requests.ts'
 import { trySeedsWithoutHoldCommands } from '../../../src/lab/explore/seed-search.ts'
 import { formatScript, parseScript } from '../../../src/lab/language/script-text.ts'
@@ -16,7 +16,7 @@ const labOf = (definition: Omit<LabDefinition, 'id' | 'title'>): Lab =>
 
 const search = (lab: Lab, asks: string, request: Partial<ExploreOptions> & Pick<ExploreOptions, 'finding'>) =>
   runToCompletion(
-    explore({
+    exploreInterruptibly({
       lab,
       inputs: {},
       atUs: explorationStartUs(lab),
@@ -32,12 +32,12 @@ const search = (lab: Lab, asks: string, request: Partial<ExploreOptions> & Pick<
 /**
  * The commands of the run that was found; the lab shows the finding with them, and does not without any one of them.
  */
-const commandsOf = (lab: Lab, { found }: ExplorationResult, finding: ExploreOptions['finding']): string => {
-  if (found === null) return 'nothing'
-  const { commands = [] } = found
-  expect(reproducesFinding(lab, found, finding)).toBe(true)
+const commandsOf = (lab: Lab, { counterexample }: ExplorationResult, finding: ExploreOptions['finding']): string => {
+  if (counterexample === null) return 'nothing'
+  const { commands = [] } = counterexample
+  expect(reproducesFinding(lab, counterexample, finding)).toBe(true)
   for (const at of commands.keys())
-    expect(reproducesFinding(lab, { ...found, commands: commands.toSpliced(at, 1) }, finding)).toBe(false)
+    expect(reproducesFinding(lab, { ...counterexample, commands: commands.toSpliced(at, 1) }, finding)).toBe(false)
   return formatScript(commands)
 }
 
@@ -99,7 +99,7 @@ describe('a search finds by itself', () => {
       /^write\(alice x 1\)@10 hold\(n1>alice#1\)@20$/,
     )
     const result = search(server(true), 'write(alice x)', { finding })
-    expect(result.found).toBeNull()
+    expect(result.counterexample).toBeNull()
     expect(result.complete).toBe(true)
   })
 
@@ -145,7 +145,7 @@ describe('a search finds by itself', () => {
     const asks = 'add(alice x 1) add(bob x 1)'
     expect(commandsOf(slow, search(slow, asks, { finding, deliversBeforeTimers: true }), finding)).toContain('add(bob')
     const result = search(right, asks, { finding, deliversBeforeTimers: true })
-    expect(result.found).toBeNull()
+    expect(result.counterexample).toBeNull()
     expect(result.complete).toBe(true)
   })
 })

@@ -4,7 +4,7 @@ import { runToCompletion } from '../../../src/check/interruptible-computation.ts
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
+import { type ExploreOptions, exploreInterruptibly } from '../../../src/lab/explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../src/lab/explore/requests.ts'
 import type { ModelCheckerFaultKind } from '../../../src/lab/explore/transitions.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -36,7 +36,7 @@ const search = (
   more: Partial<ExploreOptions> = {},
 ) =>
   runToCompletion(
-    explore({
+    exploreInterruptibly({
       lab,
       inputs: {},
       atUs: explorationStartUs(lab),
@@ -71,7 +71,7 @@ describe('a search does not suspect what the cluster repairs by itself', () => {
     ['a copy that anti-entropy brings up to date', quorum(200), WRITE, 'diverged', ['drop']],
   ])('%s', (_, lab, asks, finding, faults) => {
     const result = search(lab, asks, finding, faults)
-    expect(result.found).toBeNull()
+    expect(result.counterexample).toBeNull()
     expect(result).toMatchObject({ complete: true, incompleteReason: null })
     expect(result.depth).toBeGreaterThan(2)
   })
@@ -85,26 +85,29 @@ describe('a search finds what only time reveals, and the simulator confirms it',
     ['a copy that nothing brings up to date', quorum(0), 'diverged', ['drop']],
     ['a request to a server that is cut off from the majority', raft(), 'refused-at-live-node', ['cut']],
   ])('%s', (_, lab, finding, faults) => {
-    const { found } = search(lab, WRITE, finding, faults)
-    expect(found !== null && reproducesFinding(lab, found, finding)).toBe(true)
+    const { counterexample } = search(lab, WRITE, finding, faults)
+    expect(counterexample !== null && reproducesFinding(lab, counterexample, finding)).toBe(true)
   })
 })
 
 test('a search knows the leader that was elected before it began', () => {
   const lab = raft()
-  const { found } = search(lab, '', 'two-leaders', ['cut'], { requests: [], limits: { depth: 30, states: 100_000 } })
-  expect(found !== null && reproducesFinding(lab, found, 'two-leaders')).toBe(true)
+  const { counterexample } = search(lab, '', 'two-leaders', ['cut'], {
+    requests: [],
+    limits: { depth: 30, states: 100_000 },
+  })
+  expect(counterexample !== null && reproducesFinding(lab, counterexample, 'two-leaders')).toBe(true)
 })
 
 test('a search knows the writes that were confirmed before it began', () => {
   const lab = cluster(1, 'raft', {}, { script: `${WRITE}@400` })
-  const { found } = search(lab, 'read(alice x)', 'stale-read', ['disk'])
-  expect(found !== null && reproducesFinding(lab, found, 'stale-read')).toBe(true)
+  const { counterexample } = search(lab, 'read(alice x)', 'stale-read', ['disk'])
+  expect(counterexample !== null && reproducesFinding(lab, counterexample, 'stale-read')).toBe(true)
 })
 
 test('the heartbeats of plain Raft lead to no new states, so a search of it can end by itself', () => {
   const result = search(raft(), WRITE, 'acked-write-lost', ['drop'], { limits: { depth: 100, states: 100_000 } })
-  expect(result.found).toBeNull()
+  expect(result.counterexample).toBeNull()
   expect(result.complete).toBe(true)
   expect(result.depth).toBeLessThan(100)
 })

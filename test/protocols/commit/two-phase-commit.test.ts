@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../src/check/interruptible-computation.ts'
 import { createRequestId, nodeId } from '../../../src/kernel/ids.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { explore } from '../../../src/lab/explore/explore.ts'
+import { exploreInterruptibly } from '../../../src/lab/explore/explore.ts'
 import { requestsToInterleave } from '../../../src/lab/explore/requests.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { twoPhaseCommitCoordinator } from '../../../src/protocols/commit/coordinator.ts'
@@ -92,7 +92,7 @@ describe('two-phase commit', () => {
       protocolsByName,
     )
     const result = runToCompletion(
-      explore({
+      exploreInterruptibly({
         lab,
         inputs: {},
         atUs: 0,
@@ -104,7 +104,7 @@ describe('two-phase commit', () => {
         limits: { depth: 100, states: 500_000 },
       }),
     )
-    expect(result.found).toBeNull()
+    expect(result.counterexample).toBeNull()
     expect(result.complete).toBe(true)
     expect(result.states).toBeGreaterThan(500)
   })

@@ -3,7 +3,7 @@ import { nodeId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import type { Signed } from '../../../src/kernel/signature.ts'
 import type { PbftNewView } from '../../../src/protocols/pbft/messages.ts'
-import { bootPbft, type PbftDisk, type PbftOutbox } from '../../../src/protocols/pbft/state.ts'
+import { bootPbftNode, type PbftDisk, type PbftOutbox } from '../../../src/protocols/pbft/state.ts'
 import { receiveNewView } from '../../../src/protocols/pbft/view-change.ts'
 import { signPayload, verifySignature } from '../../../src/sim/seal.ts'
 import { Laboratory } from '../../support/laboratory.ts'
@@ -29,7 +29,7 @@ test.each([
   const honest = honestNewView()
   const proposals = honest.proposals.map(({ payload }) => sign({ ...payload, is }))
   expect(proposals).toHaveLength(1)
-  const backup = bootPbft(nodeId('n3'), ['n1', 'n2', 'n4'].map(nodeId), undefined, { checkpointEvery: 3 })
+  const backup = bootPbftNode(nodeId('n3'), ['n1', 'n2', 'n4'].map(nodeId), undefined, { checkpointEvery: 3 })
   const out = { verify: (signed: Signed<Json>) => verifySignature(SEED, signed), cancelTimer() {}, note() {} }
   receiveNewView(backup, sign({ ...honest, proposals }) as Signed<PbftNewView>, out as unknown as PbftOutbox)
   expect(backup.disk.view).toBe(view)

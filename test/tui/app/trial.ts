@@ -53,7 +53,7 @@ export class Trial {
       size,
       theme,
       course: course.index,
-      labs: course.labs.map(({ name, about, lab }) => ({ name, title: lab.title, about })),
+      labs: course.sandboxLabs.map(({ name, about, lab }) => ({ name, title: lab.title, about })),
       progress: foldProgress([]),
       settings: DEFAULT_USER_SETTINGS,
       notice: null,

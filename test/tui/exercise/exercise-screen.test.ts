@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { openCompiledCourse } from '../../../src/course/loading/load.ts'
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
-import { currentBackgroundWork } from '../../../src/tui/app/model.ts'
+import { backgroundWorkToRun } from '../../../src/tui/app/model.ts'
 import { tickExercise } from '../../../src/tui/exercise/exercise-state.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { Trial } from '../app/trial.ts'
@@ -75,8 +75,8 @@ it('progress keeps the rule that stopped somebody, and only a pass over all runs
 
 it('a covered exercise does not hold up a sweep', () => {
   const trial = judged(new Trial(course)).send({ type: 'lab-opened', lab: loadLabByName(course, 'raft'), run: {} })
-  expect(currentBackgroundWork(trial.press('w %').model).kind).toBe('sweep')
-  expect(currentBackgroundWork(trial.press('%').model).kind).toBe('judge')
+  expect(backgroundWorkToRun(trial.press('w %').model).kind).toBe('sweep')
+  expect(backgroundWorkToRun(trial.press('%').model).kind).toBe('judge')
 })
 
 const withRecording = (count, scenes = []) => {
@@ -89,7 +89,7 @@ const withRecording = (count, scenes = []) => {
     line: null,
     machine: null,
     arrow: null,
-    messageBody: null,
+    packetBody: null,
   }))
   const replays = [{ ...replay, steps, clusterStates: [replay.clusterStates[0], ...scenes] }]
   return judged(new Trial(course), { verdict: { ...failed, replays } })

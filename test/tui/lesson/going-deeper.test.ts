@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { conceptIndex } from '../../../build/docs/concept-index.ts'
 import { parseYamlFile } from '../../../src/course/loading/yaml-file.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
-import { timedPagesOf } from '../../../src/course/workshop/page-times.ts'
+import { pagesWithDurationsOf } from '../../../src/course/workshop/page-times.ts'
 import { lessonToContinue } from '../../../src/tui/home/next-lesson.ts'
 import { currentPageOf, pageIndexToResume } from '../../../src/tui/lesson/lesson-state.ts'
 import { parseTiny, refusal, tinyLesson } from '../../course/tiny-lesson.ts'
@@ -62,7 +62,7 @@ it.each([
   const file = join(place, 'monday.yaml')
   writeFileSync(file, `{ title: Monday, lessons: [{ lesson: ${ID}, ${entry} }] }`)
   const lesson = resolveChosenCourse(file, readCourse(place)).lesson(ID)
-  expect(timedPagesOf(lesson, []).map(({ page }) => page.number)).toEqual(numbers)
+  expect(pagesWithDurationsOf(lesson, []).map(({ page }) => page.number)).toEqual(numbers)
   expect(lesson.pages.filter(({ unlockCode }) => unlockCode).some(({ id }) => id === 'aside')).toBe(
     entry === 'locked: [2]',
   )

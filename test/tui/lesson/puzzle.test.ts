@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { mainPath } from '../../../src/course/lesson/main-path.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
-import { isSolvableByHand } from '../../../src/tui/lesson/play-solution.ts'
+import { isSolutionPlayableByHand } from '../../../src/tui/lesson/play-solution.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -46,8 +46,8 @@ describe('break it', () => {
     const { lesson } = shop()
     const { task } = lesson
     const solution = { ...task.puzzle.solution, commands: parseScript('d@0 w@0 p@19900') }
-    expect(isSolvableByHand(lesson, task)).toBe(true)
-    expect(isSolvableByHand(lesson, { ...task, puzzle: { ...task.puzzle, solution } })).toBe(false)
+    expect(isSolutionPlayableByHand(lesson, task)).toBe(true)
+    expect(isSolutionPlayableByHand(lesson, { ...task, puzzle: { ...task.puzzle, solution } })).toBe(false)
   })
 })
 

@@ -2,7 +2,7 @@ import { currentQuizQuestion, type QuizState } from '../../../src/tui/quiz/quiz-
 import type { Trial } from '../app/trial.ts'
 
 export const quizOf = ({ screen }: Trial): QuizState | null => {
-  if (screen.kind === 'quiz') return screen.state.oneQuestionQuiz
+  if (screen.kind === 'quiz') return screen.state.currentQuestionState
   return screen.kind === 'lesson' && screen.state.task.kind === 'questions' ? screen.state.task.quiz : null
 }
 

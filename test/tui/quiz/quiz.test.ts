@@ -21,7 +21,7 @@ const LESSON = 'trial/letters'
 
 const textOf = (trial: Trial) => trial.rows.join('\n')
 const quizOf = ({ screen }: Trial) => {
-  if (screen.kind === 'quiz') return screen.state.oneQuestionQuiz
+  if (screen.kind === 'quiz') return screen.state.currentQuestionState
   return screen.kind === 'lesson' && screen.state.task.kind === 'questions' ? screen.state.task.quiz : null
 }
 const KEYS = { single: '1', multiple: '1 enter', order: '1 2 3 4 5 6', number: '1 enter' }

@@ -95,7 +95,7 @@ test('a wrong prediction is counted on home the next day, and is asked again wit
   const start = textOf(trial)
   expect(textOf(trial.play())).not.toBe(start)
   const { screen } = trial
-  const run = screen.kind === 'quiz' ? screen.state.predictionPage?.run : undefined
+  const run = screen.kind === 'quiz' ? screen.state.predictionLessonState?.run : undefined
   expect(run).toMatchObject({ playing: false, session: { ended: true } })
   expect(textOf(trial.press('space'))).toBe(start)
   expect(textOf(trial.press('enter enter'))).toContain('Nothing is due now.')

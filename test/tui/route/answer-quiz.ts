@@ -6,11 +6,11 @@ const KEYS = { number: '4 enter 2', multiple: '1 enter 2' } as Record<string, st
 export const answerQuiz = (trial: Trial): number => {
   let count = 0
   for (let steps = 0; steps < 100 && trial.screen.kind === 'quiz'; steps++) {
-    const { oneQuestionQuiz } = trial.screen.state
-    if (oneQuestionQuiz === null) trial.press('escape')
-    else if (oneQuestionQuiz.feedback !== null) trial.press('enter')
+    const { currentQuestionState } = trial.screen.state
+    if (currentQuestionState === null) trial.press('escape')
+    else if (currentQuestionState.feedback !== null) trial.press('enter')
     else {
-      trial.press(KEYS[oneQuestionQuiz.input.format] ?? '1 2')
+      trial.press(KEYS[currentQuestionState.input.format] ?? '1 2')
       count++
     }
   }

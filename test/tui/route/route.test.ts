@@ -4,7 +4,7 @@ import { recommendationsOf } from '../../../src/cli/commands/progress/recommenda
 import { lessonProgress } from '../../../src/course/learner/progress.ts'
 import { pagesOfRoute } from '../../../src/course/route/route.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
-import { defaultStartup } from '../../../src/tui/app/default-startup.ts'
+import { openDefaultStartScreen } from '../../../src/tui/app/default-startup.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -34,7 +34,7 @@ it('resumes through "Continue", on home and after quitting', () => {
   expect(text(trial)).toMatch(/Continue The essentials.*page 4 of \d+/s)
   expect(place(restarted(trial).choose('continue'))).toEqual(pages[3])
   expect(place(restarted(trial).choose('route essentials'))).toEqual(pages[3])
-  expect(defaultStartup(restarted(trial).model)[1]).toMatchObject([
+  expect(openDefaultStartScreen(restarted(trial).model)[1]).toMatchObject([
     { shouldShow: false, route: { page: pages[3]?.page } },
   ])
   expect(recommendationsOf(course.index, trial.model.progress).next?.id).toBe('essentials')

@@ -10,7 +10,7 @@ const open = (name: string, size = USUAL) => new Trial(course, size).choose('san
 const textOf = (trial: Trial) => trial.rows.join('\n')
 
 test.each([SMALL, USUAL])('every key of every lab is on the screen at $columns x $rows', size => {
-  for (const { name } of course.labs) {
+  for (const { name } of course.sandboxLabs) {
     const text = textOf(open(name, size))
     for (const { letter, label } of loadLabByName(course, name).keys)
       expect(text).toContain(`${letter} ${label.slice(0, 12)}`)

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runSeedBatch } from '../../../src/lab/sweep/lab-runs.ts'
-import { currentBackgroundWork } from '../../../src/tui/app/model.ts'
+import { backgroundWorkToRun } from '../../../src/tui/app/model.ts'
 import { currentCommandMenuPage, selectableItemsByLetter } from '../../../src/tui/sandbox/sandbox-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
@@ -195,7 +195,7 @@ test('a partition stands in the timeline from the cut to the repair', () => {
 
 test('% tells broken promises from allowed behaviour, and warns of a command that was left out', () => {
   const trial = atRaft().press('%')
-  const lab = resolveLabWithBuiltIns(bundledCourse.labs.find(({ name }) => name === 'raft')!.lab)
+  const lab = resolveLabWithBuiltIns(bundledCourse.sandboxLabs.find(({ name }) => name === 'raft')!.lab)
   const commands = parseScript('k@1 p@1000 b@2000 r@3000 w@3100', lab.names)
   trial.send({
     type: 'sweep-progress',
@@ -208,7 +208,7 @@ test('% tells broken promises from allowed behaviour, and warns of a command tha
 
 test('% shows how many of a thousand runs like this one have each finding, and any key goes back', () => {
   const trial = atRaft().press('p w %')
-  const task = currentBackgroundWork(trial.model)?.job
+  const task = backgroundWorkToRun(trial.model)?.job
   expect(trial.rows.join('\n')).toContain('0 of 1,000 runs')
   expect(task?.inputs.commands).toHaveLength(2)
   if (task === null) return never()
@@ -216,24 +216,24 @@ test('% shows how many of a thousand runs like this one have each finding, and a
   const shown = stripVTControlCharacters(trial.rows.join('\n'))
   expect(shown).toMatch(/3 of 1,000 runs[\s\S]*a live machine does not serve +44 to 100 %/)
   // Reading the help does not stop it.
-  expect(currentBackgroundWork(trial.press('?').model)?.job).toBe(task)
+  expect(backgroundWorkToRun(trial.press('?').model)?.job).toBe(task)
   trial.press('escape b')
-  expect(currentBackgroundWork(trial.model)).toBeUndefined()
+  expect(backgroundWorkToRun(trial.model)).toBeUndefined()
   expect(trial.rows.join('\n')).toContain('Bob asks n4')
 })
 
 test('* looks for the nearest run with a finding, which takes the place of the one on the stage', () => {
   const trial = atRaft().press('p w *')
   expect(trial.rows.join('\n')).toContain('1 somebody reads an old value')
-  const task = currentBackgroundWork(trial.press('1').model)?.job
+  const task = backgroundWorkToRun(trial.press('1').model)?.job
   expect(task).toMatchObject({ finding: 'stale-read', requests: [], seedSweep: { inputs: { commands: [{}, {}] } } })
   trial.send({ type: 'finding-search-progress', soFar: { kind: 'searching', status: '1,234 states so far' } })
   expect(trial.rows.join('\n')).toContain('1,234 states so far')
   trial.send({ type: 'finding-search-progress', soFar: { kind: 'found', run: { seed: 7 } } })
-  expect(currentBackgroundWork(trial.model)).toBeUndefined()
+  expect(backgroundWorkToRun(trial.model)).toBeUndefined()
   expect(trial.sandbox.run.session.seed).toBe(7)
   trial.press('* 2 escape')
-  expect(currentBackgroundWork(trial.model)).toBeUndefined()
+  expect(backgroundWorkToRun(trial.model)).toBeUndefined()
 })
 
 test('* goes to the moment of a finding that the run on the screen shows already', () => {
@@ -241,7 +241,7 @@ test('* goes to the moment of a finding that the run on the screen shows already
   const { session } = trial.sandbox.run
   expect(trial.rows.join('\n')).toContain('One change overwrites another unseen')
   trial.press('left left * 6')
-  expect(currentBackgroundWork(trial.model)).toBeUndefined()
+  expect(backgroundWorkToRun(trial.model)).toBeUndefined()
   expect(trial.rows.join('\n')).toContain('It happens in this run, at 0.30 s.')
   expect(trial.rows.join('\n')).toContain('▸ 0.30 ◆ One change overwrites another unseen')
   expect(trial.sandbox.run.session.commands).toEqual(session.commands)

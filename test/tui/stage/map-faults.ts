@@ -1,7 +1,7 @@
 import { plainText } from '../../../src/tui/line.ts'
 import { directionMaskAt } from '../../../src/tui/stage/directions.ts'
 import { type BoxSize, boxesOverlap, expandBox, oneRowBox, type Point } from '../../../src/tui/stage/free-space.ts'
-import { drawMapAndReturnLayout } from '../../../src/tui/stage/map.ts'
+import { drawMapWithPositions } from '../../../src/tui/stage/map.ts'
 import type { MapView } from '../../../src/tui/stage/map-view.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
@@ -9,7 +9,7 @@ const theme = createTheme({ colour: false, unicode: true })
 
 /** Lines that miss an end, break off or run into an unrelated line, and text that something covers. */
 export const mapFaults = (view: MapView, size: BoxSize): readonly string[] => {
-  const { canvas, placement, placedLinks, messages } = drawMapAndReturnLayout(view, size, theme)
+  const { canvas, placement, placedLinks, messages } = drawMapWithPositions(view, size, theme)
   const rows = canvas.lines().map(plainText)
   const faults = new Set<string>()
   const touches = (id: string, point: Point | undefined): boolean =>

@@ -4,7 +4,7 @@ import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { drawMap, drawMapAndReturnLayout } from '../../../src/tui/stage/map.ts'
+import { drawMap, drawMapWithPositions } from '../../../src/tui/stage/map.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { clusterMapPanel } from '../../../src/tui/stage/map-panel.ts'
 import type { MapView } from '../../../src/tui/stage/map-view.ts'
@@ -49,7 +49,7 @@ const LABS = [
   ...allLessons(bundledCourse.index)
     .map(({ id }) => bundledCourse.lesson(id))
     .flatMap(({ lab, puzzle }) => (puzzle ? [lab, puzzle] : [lab])),
-  ...bundledCourse.labs.map(({ lab }) => lab),
+  ...bundledCourse.sandboxLabs.map(({ lab }) => lab),
 ]
 
 test.each(LABS)('the map of $id is whole, and keeps its height', definition => {
@@ -75,7 +75,7 @@ describe.each([3, 5, 7])('a mesh of %i', count => {
   })
 
   test('is routed once, and does not stretch', () => {
-    const routesAt = (ms: number) => drawMapAndReturnLayout(viewOf(mesh(count), '', ms), SIZE, theme).placedLinks
+    const routesAt = (ms: number) => drawMapWithPositions(viewOf(mesh(count), '', ms), SIZE, theme).placedLinks
     expect(routesAt(20)).toBe(routesAt(1000))
     expect(textOf(viewOf(mesh(count)), 154)).toBe(textOf(viewOf(mesh(count)), 100))
   })

@@ -8,11 +8,11 @@ import type { InterleavingCounts } from '../../../lab/explore/count-interleaving
 import {
   countLabInterleavings,
   type ExploreOptions,
-  explore,
+  exploreInterruptibly,
   shrinkRunInterruptibly,
 } from '../../../lab/explore/explore.ts'
-import { describeRequestShortage } from '../../../lab/explore/request-shortage.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../lab/explore/requests.ts'
+import { explainTooFewRequests } from '../../../lab/explore/too-few-requests.ts'
 import { MODEL_CHECKER_FAULT_KINDS, type ModelCheckerFaultKind } from '../../../lab/explore/transitions.ts'
 import { formatScript } from '../../../lab/language/script-text.ts'
 import { createRun } from '../../../lab/run/create-run.ts'
@@ -153,17 +153,20 @@ const searchInterleavings = (
 ): InterruptibleComputation<ExploreReport> => {
   const { lab, finding } = search
   const interleavingCounts = countsInterleavings ? (countLabInterleavings(search) ?? 'too-many') : undefined
-  const reason = describeRequestShortage(search)
+  const reason = explainTooFewRequests(search)
   if (reason !== null) return finishedComputation({ kind: 'too-few-requests', found: null, reason, interleavingCounts })
-  return mapInterruptibleComputation(explore(search), ({ found, states, depth, complete, incompleteReason }) => ({
-    kind: 'searched',
-    found: found && replayCounterexample(lab, found, finding),
-    exploredStates: states,
-    depth: found !== null && depth === 0 ? null : depth,
-    isExhaustive: complete,
-    incompleteReason,
-    interleavingCounts,
-  }))
+  return mapInterruptibleComputation(
+    exploreInterruptibly(search),
+    ({ counterexample, states, depth, complete, incompleteReason }) => ({
+      kind: 'searched',
+      found: counterexample && replayCounterexample(lab, counterexample, finding),
+      exploredStates: states,
+      depth: counterexample !== null && depth === 0 ? null : depth,
+      isExhaustive: complete,
+      incompleteReason,
+      interleavingCounts,
+    }),
+  )
 }
 
 /**

@@ -163,7 +163,7 @@ const pressKeys = (keys: readonly string[], from: StageRun): IllustrationRun => 
  * A page may tell the learner to watch a run and then try another knob value, which restarts the run. The result then
  * has both runs, so that the reader can compare their pictures.
  */
-export const playKeysNamedOnPage = (page: Page, pageRun: StageRun): readonly IllustrationRun[] => {
+export const pressKeysNamedOnPage = (page: Page, pageRun: StageRun): readonly IllustrationRun[] => {
   const runs: IllustrationRun[] = []
   for (const keys of splitKeysByRun(keysNamedBy(page), pageRun.session.lab))
     runs.push(pressKeys(keys, runs.at(-1)?.run ?? pageRun))

@@ -2,7 +2,7 @@ import { foldProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page, ShowEntry } from '../../../course/lesson/page.ts'
 import { type InlineText, type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
-import { shownNamesOfKind } from '../../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../../course/lesson/show-list.ts'
 import { takesWholeWidth } from '../../../course/lesson/to-remember-page.ts'
 import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
@@ -20,7 +20,7 @@ import { hasLiveContent } from '../../../tui/stage/requested-sections.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
 import { commandLineForPage } from '../../command-lines.ts'
-import { type IllustrationRun, playGoalSolution, playKeysNamedOnPage } from './illustration-runs.ts'
+import { type IllustrationRun, playGoalSolution, pressKeysNamedOnPage } from './illustration-runs.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 import { renderPanelsAsText } from './stage-text.ts'
 import {
@@ -105,7 +105,7 @@ const runsToShow = (state: LessonState): readonly IllustrationRun[] => {
   const { task, run, lab } = state
   if (task.kind === 'goal') return task.goals.map(goal => playGoalSolution(goal, currentPageOf(state), lab, run))
   const isWatched = task.kind === 'read' || task.kind === 'answer'
-  return isWatched && !takesWholeWidth(currentPageOf(state)) ? playKeysNamedOnPage(currentPageOf(state), run) : []
+  return isWatched && !takesWholeWidth(currentPageOf(state)) ? pressKeysNamedOnPage(currentPageOf(state), run) : []
 }
 
 /** Everything between a page's title and its "More" section (its further reading). */
@@ -165,7 +165,7 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
   const shownPanels = lesson.pages
     .slice(index, end < 0 ? undefined : end)
-    .flatMap(({ showList }) => shownNamesOfKind(showList, 'panel'))
+    .flatMap(({ showList }) => namesInShowList(showList, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
   // A prediction page needs the goals too, because `describeRelevantKnobs` reads the knob settings of their solutions.
   const needsGoals = ['goal', 'predict'].includes(pageAt(lesson, index).task.kind)

@@ -12,10 +12,10 @@ import { version } from '../../version.ts'
 import { plainParagraphsOf } from './page-notes.ts'
 import {
   activityTitle,
-  exampleGoToDestination,
   formatFileNames,
   formatGoToDestination,
   pasteableCommand,
+  sampleInputForGoToScreen,
   type WorkshopContext,
 } from './workshop-context.ts'
 
@@ -119,7 +119,7 @@ const tasksOf = (
 /** The participants' handout as paragraphs of plain text. It has the tasks, but no tips or answers. */
 export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
   const { title, launchCommand, learnArgument, plan, handedOutFiles } = workshop
-  const example = exampleGoToDestination(plan)
+  const example = sampleInputForGoToScreen(plan)
   return [
     underlinedHeading(`Handout: ${title}`, '='),
     wrapParagraph(

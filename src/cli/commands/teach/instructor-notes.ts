@@ -7,11 +7,11 @@ import { instructorNotesForPage } from './page-notes.ts'
 import { instructorNotesForExercise, instructorNotesForIncident } from './task-notes.ts'
 import {
   activityTitle,
-  exampleGoToDestination,
   formatFileNames,
   formatGoToDestination,
   formatWorkshopTime,
   pasteableCommand,
+  sampleInputForGoToScreen,
   type WorkshopContext,
 } from './workshop-context.ts'
 
@@ -32,7 +32,7 @@ const GUIDANCE_BY_ACTIVITY = {
 const contingencyAdvice = ({
   destination,
   meaning,
-}: ReturnType<typeof exampleGoToDestination>): Record<string, string> => ({
+}: ReturnType<typeof sampleInputForGoToScreen>): Record<string, string> => ({
   'All agree':
     'If the first vote is unanimous, skip the discussion. Ask one person for their reason, and the room for the best case for another answer. Do not say whether they are right. Then everybody votes again and runs it. If everybody was wrong, step through the run together.',
   'Catch up': `Every page in these notes has a number such as ${destination}, for ${meaning}. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.`,
@@ -133,7 +133,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       .filter(([kind]) => kinds.includes(kind))
       .map(formatNote),
     underlinedHeading('When something comes up'),
-    ...Object.entries(contingencyAdvice(exampleGoToDestination(plan))).map(formatNote),
+    ...Object.entries(contingencyAdvice(sampleInputForGoToScreen(plan))).map(formatNote),
     pasteableCommand({ ...workshop, lessonsArgument: null }, 'atlas'),
     underlinedHeading('0:00  Welcome'),
     formatNote([

@@ -34,7 +34,7 @@ const describeTimeSources = ({ plan, earlierGroupSize }: WorkshopContext): strin
   return `These times are estimates, and a group may well need longer. ${remedy}`
 }
 
-const describeSelection = ({ schedule, leftOut, minutesToCoverAllLessons }: WorkshopPlan): readonly string[] => {
+const describeSelection = ({ schedule, leftOut, workshopMinutesToCoverCorePages }: WorkshopPlan): readonly string[] => {
   const lessons = leftOut.flatMap(activity => (activity.kind === 'lesson' ? `"${activity.lesson.title}"` : []))
   const exercises = leftOut.flatMap(activity => (activity.kind === 'exercise' ? `"${activity.exercise.title}"` : []))
   const puzzles = leftOut.filter(({ kind }) => kind === 'puzzle').length
@@ -48,9 +48,9 @@ const describeSelection = ({ schedule, leftOut, minutesToCoverAllLessons }: Work
       ? ['A shortened lesson does not count as finished, so people can take it in full later.']
       : []),
     ...(missing.length > 0 ? [`There is no time for ${missing.join('; ')}.`] : []),
-    ...(minutesToCoverAllLessons === undefined
+    ...(workshopMinutesToCoverCorePages === undefined
       ? []
-      : [`To cover the subject, give at least --minutes ${minutesToCoverAllLessons}.`]),
+      : [`To cover the subject, give at least --minutes ${workshopMinutesToCoverCorePages}.`]),
   ]
   return [wrapParagraph(sentences.join(' '))]
 }

@@ -49,7 +49,7 @@ export const formatGoToDestination = (activity: WorkshopActivity): string =>
  * Picks a sample input with which the handout and the instructor's notes explain the tutor's "go to" screen. For
  * example, the `destination` "2.5" has the `meaning` "lesson 2, page 5".
  */
-export const exampleGoToDestination = ({
+export const sampleInputForGoToScreen = ({
   schedule,
 }: WorkshopPlan): { readonly destination: string; readonly meaning: string } => {
   const lesson = schedule.find(

@@ -6,7 +6,7 @@
  * word `recap` or `reflect` resumes on `to-remember`. For an unlisted legacy page, the lesson starts from the
  * beginning.
  */
-export const LEGACY_PAGES_BY_CURRENT_PAGE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+export const LEGACY_PAGE_PREFIXES_BY_LESSON: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'cap/availability': {
     'who-notices': 'predict-two',
     '99-8-and-a-closed-shop':

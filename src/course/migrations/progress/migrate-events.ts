@@ -1,7 +1,7 @@
 import type { ProgressEvent } from '../../learner/progress-event.ts'
 import { RETIRED_LESSON_ID, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.ts'
 import { QUESTIONS_WITH_CHANGED_OPTIONS } from './changed-questions.ts'
-import { LEGACY_PAGES_BY_CURRENT_PAGE } from './legacy-pages.ts'
+import { LEGACY_PAGE_PREFIXES_BY_LESSON } from './legacy-pages.ts'
 
 // This file migrates progress events in the legacy format, which refer to lessons that have since been rewritten. The
 // events are migrated when they are read, never on disk, so it does not matter whether they come from a progress.json,
@@ -54,7 +54,7 @@ export const migratedPageIdOf = (event: Extract<ProgressEvent, { kind: 'position
   // To stay short, the table has only the first words of each legacy id: `quiz` stands for `quiz-anything`.
   const matchesPage = (firstWords: string): boolean =>
     event.page === firstWords || event.page.startsWith(`${firstWords}-`)
-  const found = Object.entries(LEGACY_PAGES_BY_CURRENT_PAGE[event.lesson] ?? {}).find(([, legacyPages]) =>
+  const found = Object.entries(LEGACY_PAGE_PREFIXES_BY_LESSON[event.lesson] ?? {}).find(([, legacyPages]) =>
     legacyPages.split(' ').some(matchesPage),
   )
   return found?.[0] ?? event.page

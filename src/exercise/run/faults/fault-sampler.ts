@@ -1,7 +1,7 @@
 import type { Aimed, MachineFault, MessageFault } from '../../../../lessons/exercises/netsplit-judge.d.ts'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import type { Word64 } from '../../../sim/fnv.ts'
-import { RANDOM_STREAMS, randomSubstreamIdOf, sampleUniform } from '../../../sim/random.ts'
+import { RANDOM_STREAM_IDS, randomSubstreamIdOf, sampleUniform } from '../../../sim/random.ts'
 import type { ExercisePacket, PacketFate } from '../packet.ts'
 import { type ExerciseScenario, isMessageFault, type ScenarioFault, strikesAfterMachineAction } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
@@ -99,7 +99,7 @@ export class FaultSampler {
     const injectionPointId = this.#nextInjectionPointId(`${from}>${to} ${kind} ${type}`)
     const injectionPointHash = randomSubstreamIdOf(injectionPointId)
     const sampleBetween = ([min, max]: readonly [number, number], salt: number): number =>
-      min + (max - min) * sampleUniform(this.#seed, RANDOM_STREAMS.latency, injectionPointHash, salt)
+      min + (max - min) * sampleUniform(this.#seed, RANDOM_STREAM_IDS.latency, injectionPointHash, salt)
     const link = exercise.links.find(({ between }) => between.includes(from) && between.includes(to))
     const fate: PacketFate = {
       baseLatencyMs: sampleBetween((link ?? exercise).latencyMs, BASE_LATENCY_SALT),
@@ -186,7 +186,7 @@ export class FaultSampler {
     if (fault.injectionPointId !== undefined) return true
     const strikeCount = this.#strikeCounts.get(fault) ?? 0
     if (strikeCount >= (fault.times ?? defaultTimes)) return false
-    if (sampleUniform(this.#seed, RANDOM_STREAMS.loss, injectionPointHash, salt) >= (fault.chance ?? 1)) return false
+    if (sampleUniform(this.#seed, RANDOM_STREAM_IDS.loss, injectionPointHash, salt) >= (fault.chance ?? 1)) return false
     this.#strikeCounts.set(fault, strikeCount + 1)
     return true
   }

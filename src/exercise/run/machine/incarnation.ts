@@ -75,7 +75,7 @@ export class MachineIncarnation implements MachineEventHandler {
     machineProcess.wallClockUs = event.now
     realm.currentRuntime = this.#runtime
     realm.monitor.startEvent(simulation.tenSecondPeriods, simulation.nowMs)
-    if (machineProcess.isSolution) invariantMonitor?.beforeEvent(machineProcess)
+    if (machineProcess.isSolution) invariantMonitor?.trackVariableChanges(machineProcess)
     try {
       if (event.type === 'started') this.#start()
       else if (event.type === 'message') this.#messaging.receive(network.packets[event.message]!)

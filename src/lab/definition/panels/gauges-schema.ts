@@ -61,8 +61,8 @@ export const gaugesPanelSchema = z.strictObject({
 })
 
 /**
- * The source of one number in a gauge's formula (`GaugeAmountDefinition`), as written in a lab file. It is a constant,
- * a measure such as `latency of bob`, or a total of events or bytes.
+ * The source of one number in a gauge's formula (`GaugeQuantityDefinition`), as written in a lab file. It is a
+ * constant, a measure such as `latency of bob`, or a total of events or bytes.
  */
 export type GaugeOperandDefinition = DeepReadonly<z.infer<typeof operand>>
 /**
@@ -73,4 +73,4 @@ export type GaugeOperandDefinition = DeepReadonly<z.infer<typeof operand>>
  *   is 0 or the condition `when` is false;
  * - a list of these, of which the first that has a value is used.
  */
-export type GaugeAmountDefinition = DeepReadonly<z.infer<typeof amount>>
+export type GaugeQuantityDefinition = DeepReadonly<z.infer<typeof amount>>

@@ -9,7 +9,7 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Shape } from '../picture.ts'
 import { requireServiceNode } from '../require-service-node.ts'
 import type { StateBox } from '../shapes/states.ts'
-import { type DiagramStateChange, latestStateChangeOf, markLatestArrow } from '../state-change.ts'
+import { type DiagramStateChange, markLatestArrow, updateLatestStateChange } from '../state-change.ts'
 
 const statusOf = ({ circuit }: BreakerDetails, nowUs: number): string => {
   if (circuit.is === 'closed') return `timeouts: ${circuit.failures}`
@@ -68,7 +68,7 @@ export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
       // breaker.
       if (cause.type !== 'act' && cause.node !== node) return latestChange
       const breakerState = breakerOf(run)?.circuit.is
-      return latestStateChangeOf(latestChange, breakerState)
+      return updateLatestStateChange(latestChange, breakerState)
     },
     picture: (run, _, latestChange) => {
       const [details, clock] = [breakerOf(run), run.world.nodes[node]?.clock]

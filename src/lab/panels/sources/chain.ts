@@ -187,7 +187,7 @@ const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPa
  * Creates the data source of a panel that shows a blockchain as a tree of blocks, including blocks mined in secret. The
  * panel also marks the block at which each merchant (a shop that accepts coins) delivered the goods.
  */
-export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, DeliveryBlockByMerchant> = (
+export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, DeliveryBlockByMerchant> = (
   definition,
   lab,
   path,
@@ -197,7 +197,7 @@ export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'ch
   for (const node of Object.keys(displayNames)) requireNode(node, lab.nodes, [...path, 'names', node])
   return {
     observe: (deliveries, { effects }, run) => {
-      const note = effects.find(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.delivers)
+      const note = effects.find(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.deliversGoods)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
       // Ignore a delivery for a payment to somebody else. The simplified protocol lets every merchant deliver for every

@@ -2,12 +2,12 @@ import type { Lab } from '../../definition/lab.ts'
 import type { DefinitionPath } from '../../definition/lab-error.ts'
 import type { ChartUnit } from '../../definition/numbers-schema.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
-import { compileGaugeAmount, type EventAmountEvaluator, type GaugeCompileContext } from '../gauge-amount.ts'
+import { compileGaugeQuantity, type EventAmountEvaluator, type GaugeCompileContext } from '../gauge-quantity.ts'
 import { CATEGORICAL_COLOURS, tintFromLabFile } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge, GaugePart } from '../shapes/gauges.ts'
@@ -40,9 +40,9 @@ const compileParts = (
   context: GaugeCompileContext,
   path: DefinitionPath,
 ): Evaluator<GaugePart[] | null> => {
-  const singleAmount = compileGaugeAmount(definition.amount, context, [...path, 'amount'])
+  const singleAmount = compileGaugeQuantity(definition.amount, context, [...path, 'amount'])
   const sizes = definition.parts?.map(({ amount }, index) =>
-    compileGaugeAmount(amount, context, [...path, 'parts', index, 'amount']),
+    compileGaugeQuantity(amount, context, [...path, 'parts', index, 'amount']),
   )
   return (run, { colourOf }, totals) => {
     if (definition.parts === undefined) {
@@ -85,8 +85,8 @@ const compileGauge = (
     compileLiveLabel(definition[key], lab, [...path, key], context.wildcardNode)
   const [labelOf, readingOf, noteOf] = [text('label'), text('value'), text('note')]
   const partsOf = compileParts(definition, context, path)
-  const maxOf = compileGaugeAmount(definition.max, context, [...path, 'max'])
-  const limitOf = compileGaugeAmount(definition.limit, context, [...path, 'limit'])
+  const maxOf = compileGaugeQuantity(definition.max, context, [...path, 'max'])
+  const limitOf = compileGaugeQuantity(definition.limit, context, [...path, 'limit'])
   return (run, pageContext, totals) => {
     const label = labelOf(run, pageContext)
     if (label === undefined) return undefined
@@ -130,7 +130,7 @@ export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningT
   const rows = definition.gauges.flatMap((gauge, index) => {
     const gaugePath = [...path, 'gauges', index]
     const nodes =
-      gauge.each === undefined ? [undefined] : parseStaticNodeIds(gauge.each, lab.names, [...gaugePath, 'each'])
+      gauge.each === undefined ? [undefined] : parseStaticNodeSet(gauge.each, lab.names, [...gaugePath, 'each'])
     return nodes.map(node => ({
       node,
       read: compileGauge(gauge, lab, { names: lab.names, wildcardNode: node, addRunningTotal }, gaugePath),

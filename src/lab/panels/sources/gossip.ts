@@ -3,7 +3,7 @@ import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
@@ -109,7 +109,7 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
   path,
 ) => {
   const knowsByNode = new Map(
-    parseStaticNodeIds(nodes, lab.names, [...path, 'nodes']).map(node => [
+    parseStaticNodeSet(nodes, lab.names, [...path, 'nodes']).map(node => [
       node,
       withLabErrorPath([...path, 'knows'], () => parseCondition(replaceWildcardWithNode(knows, node), lab.names)),
     ]),

@@ -5,7 +5,7 @@ import { type History, isAwaitingReply, isRead, type Operation } from '../../../
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import { objectModelOfLab } from '../../run/history-check.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { outcomeNameOf } from '../../story/default-sentences.ts'
@@ -251,7 +251,7 @@ export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (def
   const chosen =
     definition.clients === undefined
       ? allClients
-      : parseStaticNodeIds(definition.clients, lab.names, [...path, 'clients'])
+      : parseStaticNodeSet(definition.clients, lab.names, [...path, 'clients'])
   requireClients(chosen, lab, [...path, 'clients'])
   for (const [name, template = ''] of Object.entries(definition.labels ?? {})) {
     const unknown = placeholdersIn(template).find(placeholder => placeholder !== 'key' && placeholder !== 'value')

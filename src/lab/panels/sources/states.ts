@@ -6,7 +6,7 @@ import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { type DiagramStateChange, latestStateChangeOf, markLatestArrow } from '../state-change.ts'
+import { type DiagramStateChange, markLatestArrow, updateLatestStateChange } from '../state-change.ts'
 
 /**
  * Creates the data source of a panel that draws a state machine from the lab file. The current state is the one whose
@@ -50,9 +50,9 @@ export const createStateDiagramDataSource: PanelDataSourceFactory<PanelDefinitio
   const currentOf = (run: RunView): string | undefined =>
     (boxes.findLast(({ when }) => when && conditionHolds(when, run)) ?? boxes.find(({ when }) => !when))?.name
   return {
-    observe: (change, _, run) => latestStateChangeOf(change, currentOf(run)),
+    observe: (change, _, run) => updateLatestStateChange(change, currentOf(run)),
     picture: (run, pageContext, before) => {
-      const change = latestStateChangeOf(before, currentOf(run))
+      const change = updateLatestStateChange(before, currentOf(run))
       const states = boxes.map(({ name, row, column, notes }) => ({
         name,
         row,

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { TintedText } from '../label.ts'
@@ -92,7 +92,7 @@ export const createTableDataSource: PanelDataSourceFactory<Definition> = (defini
         [...rowPath, 'cells'],
         `a row needs one cell for each column, here ${columns.length}; write "" for an empty cell.`,
       )
-    const nodes = row.for === undefined ? [undefined] : parseStaticNodeIds(row.for, lab.names, [...rowPath, 'for'])
+    const nodes = row.for === undefined ? [undefined] : parseStaticNodeSet(row.for, lab.names, [...rowPath, 'for'])
     return nodes.map(node => compileRow(row, lab, rowPath, node))
   })
   return {

@@ -4,7 +4,7 @@ import type { TraceEffect, TraceEvent } from '../../../kernel/trace.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { Condition } from '../../language/condition.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
@@ -124,7 +124,7 @@ const compileRows = (
   lab: Lab,
   path: DefinitionPath,
 ): readonly Row[] =>
-  (nodes === undefined ? [undefined] : parseStaticNodeIds(nodes, lab.names, [...path, 'for'])).map(node => ({
+  (nodes === undefined ? [undefined] : parseStaticNodeSet(nodes, lab.names, [...path, 'for'])).map(node => ({
     node,
     isThin: thin,
     label: compileLiveLabel(label, lab, [...path, 'label'], node),

@@ -5,7 +5,7 @@ import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { possibleProtocols } from '../../definition/possible-protocols.ts'
-import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
@@ -81,7 +81,7 @@ const compileRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): read
   if (rows === undefined) return holders.map(node => ({ node }))
   return rows.flatMap(({ at, entry, label, note }, index) => {
     const pathOf = (key: string): DefinitionPath => [...path, 'rows', index, key]
-    return parseStaticNodeIds(at, lab.names, pathOf('at')).map(node => {
+    return parseStaticNodeSet(at, lab.names, pathOf('at')).map(node => {
       if (!holders.includes(node))
         throw new LabError(pathOf('at'), `${node} keeps no entries with a TTL; name a registry or a cache.`)
       return {

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
 import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseStaticNodeIds } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import { matchesOperation, scanOperationSelector } from '../../language/operation-selector.ts'
 import { Scanner } from '../../language/scanner.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -265,7 +265,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
 ) => {
   const { title, of: selectorText, requests: maxRequests = 1, maxCalls = 10, axisMs = 0, limit: limitLine } = definition
   const { requestNames = [], callNames = [], processing: processingLabel = 'processing' } = definition
-  const clients = parseStaticNodeIds(clientsPartOf(selectorText), lab.names, [...path, 'of'])
+  const clients = parseStaticNodeSet(clientsPartOf(selectorText), lab.names, [...path, 'of'])
   requireClients(clients, lab, [...path, 'of'])
   const selector = withLabErrorPath([...path, 'of'], () => scanOperationSelector(new Scanner(selectorText)))
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))

@@ -93,7 +93,7 @@ const splitInTwoLines = (text: string): readonly string[] =>
  *
  * The size of the shift is arbitrary, as long as it is less than half a microsecond.
  */
-export const tieBrokenEndUs = ({ fromUs, toUs, isOpen }: SpanBar): number =>
+export const endUsForSorting = ({ fromUs, toUs, isOpen }: SpanBar): number =>
   toUs + (toUs > fromUs && !isOpen ? -0.25 : 0.25)
 
 /**
@@ -112,21 +112,21 @@ const packLeft = (
     ({ atUs }) => atUs,
   )
   const moments = new Set([
-    ...bars.flatMap(bar => [bar.fromUs, bar.pointUs ?? bar.fromUs, tieBrokenEndUs(bar)]),
+    ...bars.flatMap(bar => [bar.fromUs, bar.pointUs ?? bar.fromUs, endUsForSorting(bar)]),
     ...instants.filter(atUs => atUs >= firstUs),
   ])
   const columns = new Map<number, number>()
   let column = 0
   for (const atUs of [...moments].sort((a, b) => a - b)) {
     for (const [index, bar] of bars.entries())
-      if (tieBrokenEndUs(bar) === atUs)
+      if (endUsForSorting(bar) === atUs)
         column = Math.max(column, (columns.get(bar.fromUs) ?? 0) + maxTextWidth(texts[index]!) + 2)
     columns.set(atUs, column)
     column += bars.some(bar => bar.fromUs === atUs) ? 2 : 1
   }
   const placedBars = bars.map((bar, index): [SpanBar, PlacedSpanBar] => [
     bar,
-    { bar, left: columns.get(bar.fromUs)!, right: columns.get(tieBrokenEndUs(bar))!, lines: texts[index]! },
+    { bar, left: columns.get(bar.fromUs)!, right: columns.get(endUsForSorting(bar))!, lines: texts[index]! },
   ])
   return { placedBars: new Map(placedBars), hiddenBarCount, columnOf: atUs => columns.get(atUs) }
 }

@@ -16,12 +16,12 @@ import type { Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 import { type BarSubrow, drawBarSubrow, PlotCanvas } from './spans-plot.ts'
 import {
+  endUsForSorting,
   layOutSpansByOrder,
   layOutSpansByTime,
   maxTextWidth,
   type PlacedSpanBar,
   type SpansScale,
-  tieBrokenEndUs,
 } from './spans-scale.ts'
 
 const MAX_PLOT_COLUMNS = 100
@@ -42,7 +42,7 @@ const maxSubrowHeight = ({ isDense, axis }: SpansShape): number => (isDense ? 1 
 const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max: number): readonly BarSubrow[] => {
   const subrows: PlacedSpanBar[][] = [[]]
   for (const placed of bars.flatMap(bar => scale.placedBars.get(bar) ?? [])) {
-    const free = subrows.find(subrow => subrow.length === 0 || tieBrokenEndUs(subrow.at(-1)!.bar) < placed.bar.fromUs)
+    const free = subrows.find(subrow => subrow.length === 0 || endUsForSorting(subrow.at(-1)!.bar) < placed.bar.fromUs)
     if (free === undefined && subrows.length < max) subrows.push([placed])
     else (free ?? subrows.at(-1)!).push(placed)
   }
@@ -231,7 +231,7 @@ const describeSpans = ({ axis, rows, verticalLines = [], omittedCount = 0 }: Spa
     const from = formatAxisDurationUs(bar.fromUs)
     if (axis.kind === 'time') return bar.isOpen ? `since ${from}` : `from ${from} to ${formatAxisDurationUs(bar.toUs)}`
     const overlapping = bars.find(
-      candidate => candidate !== bar && candidate.fromUs <= bar.fromUs && tieBrokenEndUs(candidate) > bar.fromUs,
+      candidate => candidate !== bar && candidate.fromUs <= bar.fromUs && endUsForSorting(candidate) > bar.fromUs,
     )
     return overlapping === undefined ? '' : `overlapping with ${overlapping.who}`
   }

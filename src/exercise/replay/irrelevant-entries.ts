@@ -6,7 +6,7 @@ import type { RunLogEntry } from './run-log-entry.ts'
  * - requests and notes whose type is in `relevantTypes`, or all requests and notes if `relevantTypes` is undefined;
  * - faults, except for messages lost at a cut link or a crashed machine.
  */
-export const demoteIrrelevantEntries = (
+export const markIrrelevantEntriesAsBackground = (
   entries: readonly RunLogEntry[],
   relevantTypes: readonly string[] | undefined,
 ): readonly RunLogEntry[] =>

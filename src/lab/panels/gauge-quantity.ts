@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { type DefinitionPath, withLabErrorPath } from '../definition/lab-error.ts'
-import type { GaugeAmountDefinition, GaugeOperandDefinition } from '../definition/panels/gauges-schema.ts'
+import type { GaugeOperandDefinition, GaugeQuantityDefinition } from '../definition/panels/gauges-schema.ts'
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
@@ -81,8 +81,8 @@ const compileOperand = (
  *
  * Throws LabError.
  */
-export const compileGaugeAmount = (
-  quantity: GaugeAmountDefinition | undefined,
+export const compileGaugeQuantity = (
+  quantity: GaugeQuantityDefinition | undefined,
   context: GaugeCompileContext,
   path: DefinitionPath,
 ): GaugeQuantityEvaluator => {
@@ -91,7 +91,7 @@ export const compileGaugeAmount = (
     return compileOperand(quantity, context, path)
   if (!('of' in quantity)) {
     const alternatives = quantity.map((alternative, index) =>
-      compileGaugeAmount(alternative, context, [...path, index]),
+      compileGaugeQuantity(alternative, context, [...path, index]),
     )
     return (run, totals) =>
       alternatives.reduce<number | null>((found, alternative) => found ?? alternative(run, totals), null)

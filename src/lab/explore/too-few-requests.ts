@@ -30,7 +30,7 @@ const describeShortage = (verb: 'read' | 'write', needed: number, { length }: re
  *
  * Returns an explanation for the user, such as "nobody reads", or null if there may be enough requests.
  */
-export const describeRequestShortage = ({ lab, inputs, finding, requests }: ExploreOptions): string | null => {
+export const explainTooFewRequests = ({ lab, inputs, finding, requests }: ExploreOptions): string | null => {
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
