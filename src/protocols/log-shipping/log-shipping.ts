@@ -171,8 +171,8 @@ const view = ({ disk, memory }: LogShippingState): NodeView => {
 }
 
 /**
- * The `log-shipping` protocol, which collects application logs in a central archive, like syslog or a log shipper such
- * as Filebeat. Each node is a sender, an archive or a monitor (see `logShippingRoleOf`).
+ * The `log-shipping` protocol, which collects application logs in a central archive, like syslog. Each node
+ * is a sender, an archive or a monitor (see `logShippingRoleOf`).
  */
 export const logShipping: Protocol<
   LogShippingDisk,
