@@ -37,8 +37,8 @@ export class JournalFile {
   #fileIdentity = ''
   #readOffset = 0
   /**
-   * A random id that is stored in every event that this process writes. When the learner resets their progress, the
-   * `reset` record lists the writer ids seen so far, and all events with those ids stop counting.
+   * A random id that tags every event that this process writes. A reset of the learner's progress discards events by
+   * their writer id, so `append` replaces this id once a reset has listed it.
    */
   #writerId = randomId()
   /**
@@ -87,8 +87,8 @@ export class JournalFile {
         const records = [...missing, ...events.map(event => withWriterId(event, this.#writerId))]
         if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)
-        // Retry if another process reset the progress while we were writing. That reset discards every event tagged
-        // with `#writerId`, including the `events` just written, so the next iteration writes them again with a new id.
+        // Write the events again if a concurrent reset has discarded them. Another process may have read `#writerId`
+        // from our events in the file, and listed that id in a `reset` record. The top of the loop then picks a new id.
       } while (this.#isWriterIdDiscarded())
       if (isNew) await this.#syncFolder()
     } finally {
@@ -97,8 +97,10 @@ export class JournalFile {
   }
 
   /**
-   * Discards the events loaded so far, by appending a `reset` record that lists their writer ids. Events with other
-   * writer ids survive, such as those imported later from another computer.
+   * Resets the learner's progress, by appending a `reset` record that discards the events loaded so far.
+   *
+   * Every event carries a writer id, the random tag of the process that wrote the event, and the record lists the ids
+   * to discard. Later events still count, because a process whose id is listed switches to a new id.
    */
   async reset(): Promise<void> {
     const writerIds = [...new Set(effectiveProgressEvents(this.records).map(journalWriterIdOf))]
@@ -141,10 +143,11 @@ export class JournalFile {
     const bytes = Buffer.alloc(stats.size - this.#readOffset)
     await file.read(bytes, 0, bytes.length, this.#readOffset)
     const lineEnd = bytes.lastIndexOf('\n') + 1
-    // Read only up to the last newline, because another netsplit process may still be writing the line after it. The
-    // exception is a journal that another program, such as PowerShell, has saved as UTF-16. A newline is then the bytes
-    // 0A 00, so stopping after 0A would split the character.
+    // Detect a journal that another program, such as PowerShell, has saved as UTF-16. A newline is then the bytes 0A
+    // 00, so a zero byte follows `lineEnd`. UTF-8 text has no zero bytes.
     const isUtf16 = bytes.includes(0, lineEnd)
+    // Stop at the last newline, because another netsplit process may still be writing the next line. Read a UTF-16 file
+    // to the end, because stopping at `lineEnd` would split the two bytes of the newline.
     const end = isUtf16 ? bytes.length : lineEnd
     const { records } = parseJournal(decodeText(bytes.subarray(0, end)).text)
     this.#addRecords(records)

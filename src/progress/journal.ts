@@ -22,17 +22,20 @@ export interface Journal {
 const END_OF_RECORD_IN_MID_LINE = /\}\ufeff?(?=\{"\w)/g
 
 /**
- * Parses JSON lines. A damaged line is skipped and counted, so that the learner can be warned. After a warning,
- * netsplit appends a `damage-known` record. The count restarts at that record, so that the warning is not repeated.
+ * Parses a journal, which has one JSON record per line. Damaged lines are skipped and counted, so that the learner can
+ * be warned.
  */
 export const parseJournal = (text: string): Journal => {
   const records: JournalRecord[] = []
   let unreportedCount = 0
-  for (const row of text.replace(END_OF_RECORD_IN_MID_LINE, '}\n').split('\n')) {
+  // Separate records that share a line, as they can after somebody joins two journals with `cat`.
+  const rows = text.replace(END_OF_RECORD_IN_MID_LINE, '}\n').split('\n')
+  for (const row of rows) {
     const trimmed = row.trim()
     if (trimmed === '') continue
     const record = parseLine(trimmed)
     if (record === null) unreportedCount += 1
+    // Restart the count at this marker, which means that the learner has been warned about the damage above.
     else if (record.kind === 'damage-known') unreportedCount = 0
     else records.push(record)
   }
@@ -80,10 +83,11 @@ export const discardedWriterIds = (records: readonly JournalRecord[]): ReadonlyS
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
 /**
- * Filters out the events that the learner has discarded by resetting their progress. The `reset` records are kept.
+ * Filters out the events that the learner has discarded by resetting their progress. Unlike `effectiveProgressEvents`,
+ * this function keeps the `reset` records, so the result can be written back to a journal.
  *
- * An event is discarded if any `reset` record lists the event's writer id, the random tag of the netsplit process that
- * wrote the event. A process that keeps running after a reset takes a new id, so its later events count.
+ * A `reset` record names the events to discard by writer id (the random tag of the process that wrote them). Events
+ * that are imported later from another computer have other writer ids, and so survive the reset.
  */
 export const withoutDiscardedEvents = (records: readonly JournalRecord[]): readonly JournalRecord[] => {
   const discarded = discardedWriterIds(records)

@@ -27,8 +27,9 @@ export const legacyProgressPath = (directory: string): string => join(directory,
 export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
 
 /**
- * Reads the journal and any legacy progress file, without writing anything. A file that is unreadable or damaged gives
- * a `notice` for the learner rather than an error.
+ * Reads the journal and any legacy progress file, without writing anything. In the result, `records` is everything that
+ * was read, and `events` is the part that still counts as progress. An unreadable or damaged file gives a `notice` for
+ * the learner rather than an error.
  *
  * This runs before the home screen appears. Keep this file's imports few, because loading them delays the start.
  */
@@ -38,6 +39,7 @@ export const loadJournal = (directory: string): LoadedJournal => {
   const records = [...old.records, ...journal.records]
   return {
     records,
+    // Excludes damaged lines that the learner was warned about at an earlier start.
     unreportedDamagedLineCount: old.unreportedDamagedLineCount + journal.unreportedDamagedLineCount,
     events: effectiveProgressEvents(records),
     notice: journal.notice ?? old.notice,

@@ -33,8 +33,8 @@ export interface ProgressStoreOptions {
  */
 const TICKS_PER_SAVE_TIMEOUT = 30
 /**
- * Extends the timeout for large saves, such as an import. Each batch of this many events adds one tick (100 ms by
- * default; see `TICKS_PER_SAVE_TIMEOUT`). A batch is about 50 kB, which even a slow disk writes in that time.
+ * Gives large saves, such as an import, more time. The timeout is counted in ticks of an interval timer, normally 100
+ * ms each, and grows by one tick for every 250 events. That is about 50 kB, which even a slow disk writes in 100 ms.
  */
 const EVENTS_PER_EXTRA_TICK = 250
 

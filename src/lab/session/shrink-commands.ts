@@ -6,11 +6,11 @@ import { runLab } from '../run/run-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 
 /**
- * Whether a finding is certain enough to count as reproduced. A finding that is not `final` normally does not count: a
- * write may look lost only because the run ended while the replicas were still repairing themselves.
+ * Whether a finding is certain enough to count as reproduced. Most findings must be `final`, which means that no later
+ * event can retract them.
  *
- * The exception is `unacked-but-kept`, an unacknowledged write that took effect anyway. Its detector withholds `final`
- * in case the replicas lose the write later, but the write has taken effect either way.
+ * `unacked-but-kept` always counts, because an unacknowledged write that has reached a live replica already shows the
+ * anomaly.
  */
 export const isConclusiveFinding = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 
@@ -65,9 +65,9 @@ export const shrinkCommands = (lab: Lab, inputs: RunInputs, finding: FindingName
   runToCompletion(shrinkCommandsWithProgress(lab, inputs, finding))
 
 /**
- * The gaps to try between two commands, in order of preference. A gap is tried only if it is shorter than the present
- * one, and the first that still produces the finding is kept. 100 ms is easy to watch, so it comes first. The order of
- * the rest is a rough choice.
+ * The pauses that the shrinker tries between two commands, in place of a longer pause in the original run. The first
+ * value that still reproduces the finding wins. 100 ms comes first because it is easy to watch, and the values above
+ * 100 ms are a last resort for findings that need more time to develop.
  */
 const GAPS_MS = [100, 50, 20, 10, 200, 500, 1000]
 

@@ -17,7 +17,10 @@ const paretoWithExponentialTail = (
   ],
 })
 
-/** The latencies of a quorum store's four messages, where all but the write share one distribution. */
+/**
+ * Builds the latencies for the WARS model of a quorum store (Write, Acknowledgement, Read, reSponse; Bailis et al.).
+ * The last three message types share the distribution `others`.
+ */
 const warsLatencies = (write: DurationDistributionMs, others: DurationDistributionMs): WarsLatencies => ({
   write,
   acknowledgement: others,

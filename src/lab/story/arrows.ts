@@ -42,9 +42,9 @@ export const arrowsOfEvent = ({ cause, effects }: TraceEvent): readonly StoryArr
  * that the sequence diagram can draw both beside that sentence.
  */
 export interface RelayedReply {
-  /** The arrow for the reply that the server received (B to A). */
+  /** The first hop: the reply as it arrives at the forwarding server. */
   readonly incoming: StoryArrow
-  /** The message in which the server forwarded the reply (A to the client). */
+  /** The second hop: the message in which the forwarding server passes the reply on. */
   readonly outgoing: MessageRecord
 }
 

@@ -2,12 +2,12 @@ import type { FindingName } from '../../check/finding.ts'
 import type { Operation, Outcome } from '../../kernel/operation.ts'
 
 /**
- * The default templates for the sentences of the story, keyed by what happened. A lab file can override any of them. An
- * empty template leaves the event out of the story. A specific key (`asks write`) takes precedence over a general key
+ * The default templates for the story's sentences, by template name. A lab file can override any template, and an empty
+ * template leaves the event out of the story. A specific name (`asks write`) takes precedence over a general name
  * (`asks`).
  *
- * `{at}` is the server that the client asks. `{gets|get}` is a singular|plural choice that agrees with the preceding
- * placeholder: "Alice gets", but "Alice and Bob get".
+ * In a template, `{at}` is the server that the client asks, and `{key}` is the data key. `{gets|get}` picks the
+ * singular or the plural to agree with the preceding placeholder: "Alice gets", but "Alice and Bob get".
  */
 export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   'asks read': '{client} asks {at} for {key}',
@@ -23,8 +23,8 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   unanswered: '{client} {gives|give} up without an answer',
   // For a server that forwards a request to another server. Empty, so not narrated unless a lab supplies a template.
   'passes on': '',
-  // The `after` keys are for delayed faults and repairs. For example, if a key press schedules a crash for 1 s later,
-  // `after crash` narrates that crash. Empty, so not narrated unless a lab supplies a template.
+  // Templates named `after <command>` narrate a command that runs after a delay, such as a crash that was scheduled 1 s
+  // earlier. A lab that wants these commands in its story must supply the wording.
   'after crash': '',
   'after restart': '',
   'after pause': '',
@@ -68,7 +68,10 @@ export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: strin
   disagreement: '{nodes} {changes its decision|decide differently}',
 }
 
-/** For each kind of finding, a phrase that names no node. The sandbox's sweep and its search for a finding use them. */
+/**
+ * A general description of each kind of finding, for menus and sweep results. These phrases have no placeholders for
+ * node names, because they do not refer to any particular run.
+ */
 export const FINDING_PHRASES: { readonly [name in FindingName]: string } = {
   'stale-read': 'somebody reads an old value',
   'new-then-old': 'reads go from new to old',

@@ -91,9 +91,8 @@ export const describeCommand = (command: Command): string => {
 }
 
 /**
- * Describes a command for the learner, like `describeCommand`, but says what a key press does instead of naming the
- * key. For example, the press of a key that is bound to `crash(n1)` is described as `crash n1`. If the key runs several
- * commands, only the first is described.
+ * Describes what a command does, for the learner. A key press is described by the first command that the key runs, such
+ * as `crash n1`. If the key changes a knob or sends a request, the description is the label from the lab file.
  */
 export const describeCommandOrKeyPress = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)

@@ -48,7 +48,8 @@ export const formatRepeatedSentence = (template: string, values: TemplateValues,
   const [, repeatedForm] = template.split(REPEATED_FORM_SEPARATOR)
   if (repeatedForm !== undefined) return formatSentence(repeatedForm, { ...values, times: [`${times}`] })
   const countText = times === 2 ? 'twice' : `${times} times`
-  // "An order fails, 3 times" would suggest that the same order fails. Parentheses count the whole sentence instead.
+  // Put the count in parentheses after a subject such as "An order", because "An order fails, 3 times" would read as if
+  // a single order failed repeatedly.
   const hasIndefiniteSubject = /^(An?|One|Somebody) /.test(text)
   const endsInPunctuation = /[.?!]$/.test(text)
   return hasIndefiniteSubject || endsInPunctuation ? `${text} (${countText})` : `${text}, ${countText}`

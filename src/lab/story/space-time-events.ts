@@ -19,7 +19,11 @@ export type SpaceTimeEvent = EventLabel & { readonly node: NodeId } & (
 
 const NO_LABEL: EventLabel = { name: '', stamp: '' }
 
-/** A protocol labels an event by calling `out.note` with the label's name as `mark`, and its timestamp as `stamp`. */
+/**
+ * Extracts the event label from a protocol's note, or returns an empty list if the effect has no label. For example, a
+ * note with the data `{ mark: 'a', stamp: '[1,0]' }` labels an event with the name `a` and the vector timestamp
+ * `[1,0]`.
+ */
 const eventLabelsOf = (effect: TraceEffect): readonly EventLabel[] => {
   if (effect.type !== 'note') return []
   const { mark, stamp = '' } = Object.fromEntries(Object.entries(effect.data ?? {}))
@@ -46,9 +50,9 @@ const spaceTimeEventsOfTraceEvent = (
     ({ message }) => showBackgroundTraffic || message === undefined || !isBackgroundTraffic(message.info),
   )
   if (cause.type === 'act') return shown
-  // Attach the protocol's labels, such as vector timestamps, to the diagram's events. A label does not say which send
-  // or receipt it describes, so pair them by position. This assumes that a protocol with labels sends no background
-  // traffic. A label that is left over gets a `local` event of its own.
+  // Attach the protocol's labels, such as vector timestamps, in order: the first label goes to `shown[0]`, and so on.
+  // Extra labels become `local` events. A protocol that uses labels must not send background traffic, because filtering
+  // those messages out of `shown` would shift the labels onto the wrong events.
   const labelled = effects
     .flatMap(eventLabelsOf)
     .map((label, i): SpaceTimeEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))

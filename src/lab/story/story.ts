@@ -57,18 +57,18 @@ interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
   readonly times: number
 }
 
-/**
- * A run's sentences, plus what the sequence diagram needs to illustrate them. Immutable.
- *
- * The sentences stay templates until they are shown, so that a later event can be merged into an earlier sentence.
- */
+/** A run told in sentences, plus the data that the sequence diagram needs to illustrate the sentences. Immutable. */
 export interface Story {
+  /**
+   * One entry per sentence. An entry holds a template and its values instead of finished text, so that a later event
+   * can still be merged into the sentence.
+   */
   readonly entries: readonly StoryEntry[]
   /**
    * Replies that servers recently forwarded, so that the sequence diagram can draw each hop on the way to the client.
    */
   readonly relayedReplies: readonly RelayedReply[]
-  /** Each change in the cut links or node statuses, oldest first, so that the sequence diagram can show past states. */
+  /** The history of faults, oldest first: a snapshot of the cut links and the node statuses after each change. */
   readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
 }
 

@@ -64,13 +64,17 @@ export interface LabSweepResults {
   readonly writeMs: LatencyHistogram
 }
 
-type Skipped = { [command: string]: LabSweepResults['skippedCommands'][string] }
+type SkipsByCommand = { [command: string]: LabSweepResults['skippedCommands'][string] }
 
 /**
  * Adds to the number of runs in which a command was skipped. Of the reasons for skipping it, the alphabetically first
  * is kept, so that the result does not depend on the order of the runs.
  */
-const countSkipped = (skippedCommands: Skipped, command: string, { runs, why }: Skipped[string]): void => {
+const countSkipped = (
+  skippedCommands: SkipsByCommand,
+  command: string,
+  { runs, why }: SkipsByCommand[string],
+): void => {
   const previous = skippedCommands[command] ?? { runs: 0, why }
   skippedCommands[command] = { runs: previous.runs + runs, why: previous.why < why ? previous.why : why }
 }
@@ -92,9 +96,10 @@ export const runSeedBatch = (
 ): LabSweepResults => {
   const findings: OccurrencesByName<FindingName> = {}
   const verdicts: OccurrencesByName<ConsistencyVerdict['answer']> = {}
-  const skippedCommands: Skipped = {}
-  const readMs = createLatencyHistogram()
-  const writeMs = createLatencyHistogram()
+  const skippedCommands: SkipsByCommand = {}
+  const readLatencies = createLatencyHistogram()
+  const writeLatencies = createLatencyHistogram()
+  // To save time, turn off the checks after every event, and check linearizability once at the end of each run.
   for (let seed = inputs.seed + first; seed < inputs.seed + first + count; seed++) {
     const {
       findings: runFindings,
@@ -108,9 +113,9 @@ export const runSeedBatch = (
     for (const [text, why] of skipReasons) countSkipped(skippedCommands, text, { runs: 1, why })
     for (const op of history)
       if (op.outcome === 'ok' && op.returnedUs !== null)
-        addToHistogram(isRead(op) ? readMs : writeMs, (op.returnedUs - op.invokedUs) / 1000)
+        addToHistogram(isRead(op) ? readLatencies : writeLatencies, (op.returnedUs - op.invokedUs) / 1000)
   }
-  return { count, findings, verdicts, skippedCommands, readMs, writeMs }
+  return { count, findings, verdicts, skippedCommands, readMs: readLatencies, writeMs: writeLatencies }
 }
 
 /** Combines the results of two batches of a sweep. Their order does not matter. */
@@ -154,9 +159,8 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): Prop
 export interface ProportionOfRunsWithFinding extends ProportionOfRuns {
   readonly finding: FindingName
   /**
-   * True if this kind of finding cannot occur in a correct, linearizable database (see
-   * `isRuledOutByStrongConsistency`). The value does not depend on the lab. The field's name is fixed by the JSON
-   * output of `netsplit sweep`.
+   * True if `finding` violates the promise of strong consistency, as a stale read does. Included so that scripts that
+   * read the JSON of `netsplit sweep` can tell consistency violations from other findings.
    */
   readonly breaksPromise: boolean
 }
@@ -170,6 +174,7 @@ export const proportionsOfFindings = ({ count, findings }: LabSweepResults): rea
   allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),
+    // The promise in question is strong consistency.
     breaksPromise: isRuledOutByStrongConsistency(name),
   }))
 

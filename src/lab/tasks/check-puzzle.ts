@@ -183,14 +183,15 @@ const naiveAttempts = (
 }
 
 /**
- * Validates a lab's puzzle for a page on which the learner can press `offeredKeys`. Returns the errors, if any.
+ * Validates a lab's puzzle by simulating attempts at it, and returns the author's errors. `offeredKeys` are the keys
+ * that the learner can press on the puzzle's page.
  *
  * - The solution must work, and not by luck. A `hold` solution is tried again with a second seed, and a `break`
  *   solution with its key presses shifted a little.
  * - The lab file's wrong attempts must fail, and so must naive ones such as doing nothing.
  * - The solution and the wrong attempts may use only the keys and knobs that the page offers. No scenario may override
  *   one of those knobs.
- * - If the explanation names a decisive moment at which to stop the replay, the solution's run must get there.
+ * - If the puzzle has an `explanation.decisiveMoment`, that condition must become true in the solution's run.
  */
 export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly LabError[] => {
   const { puzzle } = lab

@@ -17,11 +17,10 @@ export const timedKeyPressesIn = (commands: readonly ScheduledCommand[]): readon
   )
 
 /**
- * The commands that the tutor would record if a learner made these presses.
+ * Converts key presses into the commands that the tutor would record for them.
  *
- * The tutor advances the clock by 1 µs before each press, so that the press is not concurrent with the latest event.
- * The waits between presses stay the same, so these shifts add up: presses at 100, 100 and 500 µs become commands at
- * 101, 102 and 503 µs.
+ * The tutor inserts an extra 1 µs before every press, so that the press is not concurrent with the latest event. The
+ * first command is therefore 1 µs late, the second 2 µs, and so on.
  */
 export const commandsOfKeyPresses = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
@@ -68,9 +67,9 @@ export const firstScenarioFailure = (
 const SIMULTANEOUS_US = 100
 
 /**
- * The author's explanation of why the learner's `moves` fail, if they repeat one of the puzzle's `wrongAttempts`. The
- * moves repeat an attempt if they have the same knob settings and the same sequence of keys. Returns null if they
- * repeat none, or if it is unclear which one they repeat.
+ * Finds the entry of `wrongAttempts` that the learner's `moves` repeat, and returns the author's explanation of why
+ * that attempt fails. Attempts are matched by their knob settings and sequence of keys, and timing breaks ties. Returns
+ * null unless exactly one wrong attempt matches.
  */
 export const explainKnownMistake = (
   lab: Lab,
@@ -82,19 +81,19 @@ export const explainKnownMistake = (
       ...lab.knobs.map(({ name, initial }) => settings[name] ?? initial),
       ...timedKeyPressesIn(commands).map(({ key }) => key),
     ].join()
-  // For each key press, whether simulated time passed since the previous press (or since the lab opened). Pressing two
-  // keys at once and a third key a second later gives "false,false,true".
+  // Describes where an attempt waits, ignoring for how long. For example, "press a and b at once, wait, press c" gives
+  // "false,false,true", because only the third press follows a wait.
   const waitPatternOf = ({ commands }: PuzzleMoves): string =>
     timedKeyPressesIn(commands)
       .map(({ atUs }, index, all) => atUs - (all[index - 1]?.atUs ?? lab.openAtMs * 1000) > SIMULTANEOUS_US)
       .join()
-  // Compare the learner's moves with the solution too, because one of the author's `wrongAttempts` may differ from the
-  // solution only in timing. If the moves match the solution, `because: null` makes this function report no mistake.
-  const knownAttempts = [{ ...solution, because: null }, ...wrongAttempts]
+  // Include the solution as a candidate, with no explanation. Otherwise a learner who presses the right keys at the
+  // right times could be told about a wrong attempt that has the same keys but different timing.
+  const solutionWithoutExplanation = { ...solution, because: null }
+  const knownAttempts = [solutionWithoutExplanation, ...wrongAttempts]
   const similar = knownAttempts.filter(attempt => settingsAndKeysOf(attempt) === settingsAndKeysOf(moves))
-  // If several known attempts have the learner's settings and keys, narrow them down by timing: keep the attempts that
-  // let time pass before the same key presses as the learner did.
-  const [match, secondMatch] =
+  // Break a tie by keeping the attempts that wait at the same points in the key sequence as the learner did.
+  const matches =
     similar.length > 1 ? similar.filter(attempt => waitPatternOf(attempt) === waitPatternOf(moves)) : similar
-  return secondMatch === undefined ? (match?.because ?? null) : null
+  return matches.length === 1 ? (matches[0]?.because ?? null) : null
 }

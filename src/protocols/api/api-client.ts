@@ -40,8 +40,8 @@ import { type ApiCall, type ApiMessage, type ApiReply, describeApiMessage } from
  * The option names are keys in lab files.
  */
 export const apiClientOptions = defineOptions({
-  servers: nodeListOption({ doc: 'The servers that the client may call; it uses the first.' }),
-  // A program without a network, as the baseline against which remote calls are compared.
+  servers: nodeListOption({ doc: 'The client calls the first server in this list, and ignores any others.' }),
+  // The data is already "at hand", so no network is needed. This is the baseline for the cost of remote calls.
   atHand: booleanOption({ default: false, doc: 'The client keeps all data in local memory and makes no calls.' }),
   items: numberOption({ integer: true, min: 1, default: 1, doc: 'How many items a page has.' }),
   itemsPerCall: numberOption({
@@ -55,7 +55,7 @@ export const apiClientOptions = defineOptions({
     default: false,
     doc: 'Each item names the next, so the client can only ask for one after the other.',
   }),
-  // Unlike `itemsPerCall: 0`, this option needs only one call even if each item names the next (`chained`).
+  // Use a coarse-grained API: one call returns the whole page, even if the items are `chained`.
   coarse: booleanOption({
     default: false,
     doc: 'The client makes one call per page, and the server collects the items.',
@@ -105,8 +105,8 @@ type PendingOperation = {
   readonly key: string
   readonly input: Json
   /**
-   * How many data items the operation must request from the server, or 0 for a read of cached or local data. For a
-   * write this is 1, because `sendCalls` sends calls only while items remain, and a write needs exactly one call.
+   * How many of the page's items (such as the entries of a list) a read must fetch; 0 if the page is cached or local. A
+   * write counts as one item, so that `sendCalls` sends exactly one call for the write.
    */
   readonly itemsToFetch: number
   phase: 'connecting' | 'fetching' | 'processing'

@@ -339,10 +339,10 @@ export const apiServer: Protocol<ApiDisk, ApiMemory, ApiMessage, ApiTimer, ApiCo
       config,
       cpuNs: 0,
       calls: 0,
-      waiting: [],
-      working: {},
-      sending: {},
-      encoded: {},
+      waiting: [], // Requests that are queued for a CPU core.
+      working: {}, // The job on each busy core.
+      sending: {}, // Replies that TCP slow start has only partly sent.
+      encoded: {}, // The cache of encoded reply bodies.
       peakBytes: 0,
     },
   }),

@@ -31,7 +31,7 @@ export interface HandshakeWelcome {
  */
 export interface ApiCall {
   readonly t: 'ask'
-  /** Identifies this HTTP request. One operation (`op`) sends several requests if it fetches a page in batches. */
+  /** Identifies this HTTP request. One operation (`op`) may split its items over several requests. */
   readonly id: string
   readonly op: RequestId
   readonly kind: 'read' | 'write'
@@ -73,7 +73,10 @@ export interface ApiReply {
   readonly op: RequestId
   readonly status: HttpStatus
   readonly key: string
-  /** The value that clients last wrote to the resource. Every reply to a read includes it, even a 304. */
+  /**
+   * The resource's current value, which the client records in the history as the result of the read. This field is the
+   * simulation's bookkeeping and is not part of the HTTP body, so a 304 reply has it too.
+   */
   readonly value: Json
   readonly version: number
   /** How many of the resource's items the request asked for; 0 for a write. */
@@ -83,7 +86,7 @@ export interface ApiReply {
    * `SlowStartChunk`s are not included.
    */
   readonly bytes: number
-  /** The decoding cost: how much CPU time the client spends on decompressing and parsing the body. */
+  /** The CPU time that the client needs to read the body, that is, to decompress and parse it. */
   readonly readNs: number
 }
 
@@ -116,8 +119,10 @@ const formatCondition = ({ have: cachedVersion }: ApiCall): string =>
 export const bytesFact = (label: string, bytes: number): Fact =>
   bytes < 1000 ? numberFact(label, bytes, ' B') : decimalFact(label, bytes / 1000, bytes < 10_000 ? 1 : 0, ' kB')
 
-/** A size as `512 B`, `1.5 kB` or `351 kB`, where a kB is 1000 bytes. It reuses a fact's text, so that both agree. */
-export const formatBytes = (bytes: number): string => bytesFact('', bytes).value
+/** Formats a size as `512 B`, `1.5 kB` or `351 kB`, where a kB is 1000 bytes. */
+export const formatBytes = (bytes: number): string =>
+  // Reuse `bytesFact`, so that sizes look the same in message labels as on a node's card.
+  bytesFact('', bytes).value
 
 const STATUS_LABELS: { readonly [status in HttpStatus]: string } = {
   200: '200',
@@ -127,9 +132,8 @@ const STATUS_LABELS: { readonly [status in HttpStatus]: string } = {
 }
 
 /**
- * The label, purpose and size of an API message. Calls and replies are labelled in compact HTTP, such as `GET x`, `200
- * 1.5 kB` or `226 delta 800 B`. The other labels use everyday words instead of the messages' tags: `open 1` and `opened
- * 1` for a handshake's first round trip, and `part` and `ack` for slow start.
+ * Returns the display label, purpose and size of an API message. Calls and replies are labelled in abbreviated HTTP,
+ * such as `GET x` or `200 1.5 kB`.
  */
 export const describeApiMessage = (m: ApiMessage): MessageInfo => {
   switch (m.t) {

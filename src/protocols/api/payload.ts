@@ -113,11 +113,11 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
  */
 const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number => {
   const sizeIfIncompressible = interpolateGzipSize(INCOMPRESSIBLE_CONTENT, formattedBytes)
-  const isShrunkByBinaryFormat = formattedBytes < jsonBytes
-  // Treat an image in the binary format as incompressible, because image files are already compressed. In JSON an image
-  // is base64 text, which gzip can shrink.
-  if (content === IMAGE_CONTENT && isShrunkByBinaryFormat) return sizeIfIncompressible
-  // We assume that the JSON and the binary form of the same content compress to the same size.
+  const isBinaryImage = content === IMAGE_CONTENT && formattedBytes < jsonBytes
+  // Treat a binary image as incompressible, because image files are already compressed.
+  if (isBinaryImage) return sizeIfIncompressible
+  // Estimate from the JSON size in either format, because both formats carry the same information. Cap the estimate,
+  // because a small binary part cannot come out larger than incompressible data of the same size.
   return Math.min(interpolateGzipSize(content, jsonBytes), sizeIfIncompressible)
 }
 

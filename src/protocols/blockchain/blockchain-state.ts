@@ -61,8 +61,9 @@ export type BlockchainMemory = {
   delivered: string[]
   attack: DoubleSpendAttack | null
   /**
-   * The local time at which the miner last set its `draw` timer, which serves as a random number generator. The
-   * simulator gives that timer a random delay, and the miner measures the delay from this time.
+   * The local time at which the miner set its `draw` timer. Mining times are random, but a protocol's only source of
+   * randomness is a timer with a random delay. The miner therefore sets such a timer, and uses `now - drawTimerSetAtUs`
+   * as its random number when the timer fires.
    */
   drawTimerSetAtUs: number
 }

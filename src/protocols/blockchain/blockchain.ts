@@ -70,9 +70,10 @@ type Timer = 'draw' | 'mine' | 'publish'
 type Out = Outbox<BlockchainMessage, Timer>
 
 /**
- * Protocols have no random number generator. To get a random number, a miner sets a timer with a random delay between 1
- * µs and this limit, and measures how long it takes to fire. A higher limit would give more possible values, but would
- * delay every block for longer.
+ * The longest delay of the timer from which a miner gets the random number for its next mining time. Protocols have no
+ * random number generator, so the miner sets a timer with a random delay and measures that delay.
+ *
+ * Keep this limit small, because mining does not begin until the timer has fired.
  */
 const MAX_RANDOM_DELAY_US = 10_000
 const MAX_MEMPOOL_PAYMENTS = 64
@@ -130,8 +131,8 @@ const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => 
 }
 
 /**
- * Starts mining the next block, unless the node has no hash power. The first step is to draw a random number for the
- * mining time. Mining times are memoryless, so there is no need to start again when the tip changes.
+ * Starts mining the next block, unless the node has no hash power. Mining is simulated in two steps: the `draw` timer
+ * yields a random mining time, and the `mine` timer then waits for that long.
  */
 const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
   out.cancelTimer('mine')
@@ -152,15 +153,17 @@ const requestRandomNumber = (memory: BlockchainMemory, now: number, out: Out): v
 }
 
 /**
- * Returns a uniformly random number strictly between 0 and 1. Call this when the timer set by `requestRandomNumber`
- * fires. The simulator chose that timer's delay at random, so the elapsed time is random too.
+ * Returns a random number strictly between 0 and 1, by measuring the random delay of the timer that
+ * `requestRandomNumber` set. Call this function when that timer fires. Timer delays are a protocol's only source of
+ * randomness.
  */
 const readRandomNumber = ({ drawTimerSetAtUs }: BlockchainMemory, now: number): number =>
   Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
 
 /**
  * Sets the timer that fires when this miner finds its next block. `uniform` is a random number between 0 and 1, which
- * inverse transform sampling turns into an exponentially distributed mining time.
+ * inverse transform sampling turns into an exponentially distributed mining time. That distribution is memoryless, so
+ * the timer can keep running when another miner's block arrives.
  */
 const scheduleNextBlock = ({ blockMs, power: hashPowerPercent }: BlockchainConfig, uniform: number, out: Out): void => {
   const meanUs = (blockMs * 1000 * 100) / hashPowerPercent
@@ -358,7 +361,7 @@ const describe = (m: BlockchainMessage): MessageInfo => {
  * hash power is a merchant, which delivers goods once their payment is confirmed.
  */
 export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMessage, Timer, BlockchainConfig> = {
-  name: 'chain',
+  name: 'chain', // The protocol's name in lab files.
   revision: 1,
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { chain: { blocks: {}, tip: genesisId, height: 0, spent: {} }, mined: 0, deepestReorg: 0 },
@@ -368,9 +371,11 @@ export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMe
       config,
       mempool: [],
       orphans: [],
-      delivered: [], // The payments for which a merchant has delivered the goods.
+      delivered: [], // The ids of the payments for which this merchant has handed over the goods.
       attack: null,
-      drawTimerSetAtUs: 0, // When a miner last set the timer that it uses as a random number generator.
+      // Protocols have no random number generator. To draw a random mining time, a miner sets a timer with a random
+      // delay, stores the start time here, and measures how long the timer took to fire.
+      drawTimerSetAtUs: 0,
     },
   }),
   on,

@@ -307,8 +307,8 @@ const view = ({ disk }: CausalState): NodeView => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
     return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // Show held-back writes on the node's card. For a held-back write of x=5, add a fact with the label `x` and the text
-  // `held: 5`. A card that displays `x` shows this text as long as the replica has no value for `x`.
+  // Provide a placeholder for each key that has a held-back write, such as `held: 5` for x=5. When a card is asked to
+  // show `x`, it looks in `values` first, and falls back to the fact labelled `x`.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',

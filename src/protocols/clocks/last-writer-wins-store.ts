@@ -213,7 +213,7 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
  * and use Spanner's commit wait.
  */
 export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config> = {
-  name: 'stamped-store',
+  name: 'stamped-store', // The protocol's name in lab files.
   revision: 1,
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { writes: [] },
@@ -225,9 +225,9 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config>
       uncertaintyUs: 0,
       earliestUs: 0, // The lower bound on the true time, as in Spanner's TrueTime.
       recentStamps: [],
-      timeRequests: 0,
-      lastDroppedText: 'nothing',
-      pending: [],
+      timeRequests: 0, // How many requests have been sent to the time server.
+      lastDroppedText: 'nothing', // For display: the last value that lost to the stored write.
+      pending: [], // The writes that are in their commit wait.
     },
   }),
   on(state, event, out) {

@@ -22,10 +22,13 @@ import { type ConfigOf, defineOptions, enumOption } from '../options.ts'
 
 const CLOCK_KINDS = ['wall', 'lamport', 'vector', 'hybrid'] as const
 
-/** A write to this key makes the node send its versions to the node that the value names: `write(alice to bob)`. */
+/**
+ * A special key with which a lab tells one node to send a message to another. Writing the value `bob` to this key
+ * stores nothing, and instead makes the node send its copy of the data to Bob.
+ */
 const SEND_KEY = 'to'
 
-/** A note's `mark` names its event in the space-time diagram. With this one, only the timestamp is shown. */
+/** The name for an event that should appear in the space-time diagram with only its timestamp. */
 const NO_EVENT_NAME = ''
 
 export const logicalClocksOptions = defineOptions({
@@ -64,8 +67,8 @@ type Memory = {
 }
 
 /**
- * The timestamps of the node's next event. For a receive, pass the message's timestamps as `received`, and the logical
- * clocks first catch up with them. The default changes nothing, because a clock has already caught up with itself.
+ * Computes the timestamps of the node's next event, by ticking every clock. If the event is the receipt of a message,
+ * pass the message's timestamps as `received`. For any other event, omit `received`.
  */
 const nextStamps = ({ self, nodes, stamps: current }: Memory, nowUs: number, received = current): Stamps => {
   const wall = Math.floor(nowUs / 1e6)

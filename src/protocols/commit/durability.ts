@@ -41,10 +41,11 @@ type Out = Outbox<TwoPhaseCommitMessage, never>
  * its recipient, and a `DecisionNote` is added to the trace. Notes share the queue with messages so that the trace
  * never shows a decision that a crash could still undo.
  */
-const messageOrNoteSender = ({ self }: Memory, out: Out) => ({
+const heldItemDispatcher = ({ self }: Memory, out: Out) => ({
   send: (to: NodeId, m: MessageOrNote): void => {
     if (m.t === 'decided') out.note(NOTE_TEXTS.decided, { about: m.op, value: m.commits ? 'commit' : 'abort' })
-    // Use `replyToCall` for a reply, because the client may be this node itself.
+    // A lab can start an operation directly on this node, with no client. `replyToCall` then completes the operation
+    // locally instead of sending a message.
     else if (m.t === 'answer') replyToCall(self, out, to, m, m.result)
     else out.send(to, m)
   },
@@ -55,33 +56,34 @@ const messageOrNoteSender = ({ self }: Memory, out: Out) => ({
  * `sendMessageWhenDurable`. Otherwise that function would see no unsynced change, and would send the message at once.
  */
 export const requestDiskSync = ({ config, diskSync }: Memory, out: Out): void => {
-  // With `awaitSync`, set `dirty`, which delays outgoing messages and starts a sync at the end of the current event.
+  // Both branches lead to an asynchronous sync. Setting `dirty` also holds back outgoing messages until the sync has
+  // finished. That sync starts at the end of the current event, so that it covers all of the event's writes.
   if (config.awaitSync) diskSync.dirty = true
   else out.sync()
 }
 
 /**
- * Sends a message once all changes to the disk so far have been synced, so that a crash cannot undo a vote or a
- * decision that another node has seen. If the option `awaitSync` is off, sends the message at once.
+ * Sends a two-phase commit message once all changes to the disk so far have been synced, so that a crash cannot undo a
+ * vote or a decision that another node has seen. If the option `awaitSync` is off, sends the message at once.
  */
 export const sendMessageWhenDurable = (memory: Memory, out: Out, to: NodeId, message: TwoPhaseCommitMessage): void =>
-  sendWhenDurable(memory, messageOrNoteSender(memory, out), to, message)
+  sendWhenDurable(memory, heldItemDispatcher(memory, out), to, message)
 
 /**
  * Records a transaction's commit or abort in the trace, but only after the disk has synced, because until then a crash
  * could undo the decision.
  */
-export const traceDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId, commits: boolean): void => {
-  const note: DecisionNote = { t: 'decided', op, commits }
+export const traceDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId, isCommit: boolean): void => {
+  const note: DecisionNote = { t: 'decided', op, commits: isCommit }
   const unusedRecipient = memory.self
-  // Queue the note as if it were a message, so that it waits for the sync. `messageOrNoteSender` then adds the note to
-  // the trace instead of sending it.
-  sendWhenDurable(memory, messageOrNoteSender(memory, out), unusedRecipient, note)
+  // Queue the note as if it were a message, because only messages can wait for a sync. After the sync,
+  // `heldItemDispatcher` adds the note to the trace instead of sending it.
+  sendWhenDurable(memory, heldItemDispatcher(memory, out), unusedRecipient, note)
 }
 
 /**
- * Handles the `synced` event. The node's votes and decisions can now survive a crash, so this function sends the
- * messages that were waiting for the sync, and records the decisions in the trace.
+ * Handles the `synced` event for a two-phase commit node. The shared `handleSyncCompleted` releases everything that was
+ * waiting for the disk, and `heldItemDispatcher` sends the released messages and traces the released decisions.
  */
 export const handleDiskSynced = (memory: Memory, out: Out): void =>
-  handleSyncCompleted(memory, messageOrNoteSender(memory, out))
+  handleSyncCompleted(memory, heldItemDispatcher(memory, out))

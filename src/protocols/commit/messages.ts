@@ -22,11 +22,11 @@ export type TwoPhaseCommitMessage =
    */
   | { readonly t: 'prepare'; readonly work: TwoPhaseCommitOperation }
   | { readonly t: 'vote'; readonly op: RequestId; readonly yes: boolean }
-  /** Phase two: the decision to commit or abort. */
+  /** Phase two: the coordinator announces the transaction's outcome, which is commit or abort. */
   | { readonly t: 'outcome'; readonly op: RequestId; readonly commits: boolean }
-  /** A participant's acknowledgement of the decision. */
+  /** A participant acknowledges the `outcome` message. */
   | { readonly t: 'done'; readonly op: RequestId }
-  /** A prepared participant asks the coordinator whether the transaction was committed or aborted. */
+  /** A participant that has voted yes asks the coordinator for the outcome. */
   | { readonly t: 'ask'; readonly op: RequestId }
 
 /**

@@ -113,8 +113,8 @@ export type CrdtMemory = {
   readonly peers: readonly NodeId[]
   config: CrdtConfig
   /**
-   * The index in `peers`, modulo the number of peers, of the peer to contact in the next round of anti-entropy
-   * (gossip). Each round adds 1.
+   * A counter that grows by 1 in each round of anti-entropy (gossip). A round contacts `peers[gossipRound %
+   * peers.length]`, so the peers take turns.
    */
   gossipRound: number
   /**
@@ -131,8 +131,8 @@ const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null =>
   Object.hasOwn(items, key) ? (items[key] ?? null) : null
 
 /**
- * Merges two replicas' states of one key. A state is the set of all changes that the replica knows for the key, and the
- * result is the union of the two sets. No change is ever dropped, not even an overwritten value of a register.
+ * Merges two replicas' copies of one key, and returns the union of their changes. Each change is stored as a version
+ * that supersedes no other version, so the `siblings` rule sees all changes as concurrent and keeps them all.
  */
 export const mergeCrdtItems = (a: VersionedItem | null, b: VersionedItem | null): VersionedItem | null =>
   mergeVersionedItems('siblings', a, b)
@@ -194,9 +194,8 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
       ? undefined
       : local?.versions.find(({ value }) => (value as CrdtChange).name === idempotencyKey)
   if (duplicate !== undefined) return { outcome: 'ok', output: null, context: withDot(seen, duplicate.dot) }
-  // Make the client retry an overwrite if this replica lacks changes that the client has seen. Except in a register, an
-  // overwrite is stored as a difference from the value that the client read: reading 5 and writing 7 adds 2 to a
-  // counter. Without the missing changes, the replica cannot compute the value that the client read.
+  // Make the client retry if this replica lacks changes that the client has seen. For example, a client that read 5
+  // from a counter and now writes 7 means "add 2". The replica needs all the changes behind the 5 to work out the 2.
   if (isWholeValueWrite(call) && type !== 'register' && !containsAllSeen(local, seen)) {
     // Reply `redirect`, which leaves the operation open. A `fail` would promise that the write never takes effect, but
     // the network may deliver a duplicate of this call later, when the write can succeed.
@@ -340,8 +339,8 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', CrdtCon
       self,
       peers: [...peers],
       config,
-      // Choose a different first peer for anti-entropy on each replica, so that the replicas do not all contact the
-      // same peer at once. For example, n2 has the peers [n1, n3] and starts at index 1, with n3.
+      // Start the counter at a different value on each replica. Each round of gossip contacts `peers[gossipRound %
+      // peers.length]`, so with equal values nearly all replicas would contact the same peer.
       gossipRound: peers.filter(peer => peer < self).length,
       caughtUpUs: {}, // For each peer, when this replica was last known to have all of the peer's changes.
     },

@@ -12,40 +12,41 @@ export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
  * One update to a CRDT, such as adding 2 to a counter. Replicas exchange changes, and compute a key's value from all of
  * the key's changes.
  *
- * Do not rename the fields. Their names count towards a message's size and so its simulated transmission time, which
- * means that saved runs would replay differently.
+ * The field names are part of the wire format. A message's simulated delay depends on its size as JSON, so renaming a
+ * field could change how saved runs replay.
  */
 export type CrdtChange = {
   /**
-   * The change's unique id. This is the request's idempotency key, so that a request accepted by two replicas counts
-   * only once. If the request has no idempotency key, the id is the replica's id plus a sequence number.
+   * A name that identifies the change on all replicas. The name is the request's idempotency key if there is one, so
+   * that a request accepted by two replicas counts only once. Otherwise the name is the replica's id plus a sequence
+   * number.
    */
   readonly name: ChangeId
   readonly type: CrdtTypeName
-  /** The change's effect: a register's new value, the amount to add to a counter, or an edit to a set or text. */
+  /** What the change does: the value to store in a register, the amount to add to a counter, or a set or text edit. */
   readonly does: ChangeEffect
 }
 type ChangeId = string
 type ChangeEffect = Json
 
-/** Casts a change's payload, without checking, to the type that the caller expects, such as `number` for a counter. */
+/** Returns the change's effect (the field `does`), with an unchecked cast to `Effect`, such as `number`. */
 const effectAs = <Effect extends ChangeEffect>(change: CrdtChange): Effect => change.does as Effect
 
 /**
- * Returns the changes that have been made to a key, oldest first and without duplicates. `item` is the key's stored
- * state, in which each entry of `versions` wraps one change.
+ * Returns a key's changes, without duplicates. A CRDT reuses the storage format of versioned values, with one change in
+ * each entry of `item.versions`. Those entries are already sorted by timestamp, so the result is oldest first.
  */
 export const crdtChangesOf = (item: VersionedItem | null, dataType: CrdtTypeName): readonly CrdtChange[] => {
-  const changesById = new Map<ChangeId, CrdtChange>()
+  const changesByName = new Map<ChangeId, CrdtChange>()
   for (const { value } of item?.versions ?? []) {
     const change = value as CrdtChange
-    const { name: id, type } = change
+    const { name, type } = change
     // Skip changes for another data type, which exist if the `type` option was switched during the run.
     if (type !== dataType) continue
-    // Keep only the first change with each id. An id appears twice if two replicas accepted the same request.
-    if (!changesById.has(id)) changesById.set(id, change)
+    // Keep only the first change with each name. A name appears twice if two replicas accepted the same request.
+    if (!changesByName.has(name)) changesByName.set(name, change)
   }
-  return [...changesById.values()]
+  return [...changesByName.values()]
 }
 
 type UpdateRequest = Pick<Call, 'kind' | 'input'>
@@ -75,8 +76,8 @@ interface DataType {
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
 /**
- * A last-writer-wins register (Shapiro et al., section 3.2.1). Each change carries a whole new value in `does`.
- * `valueOf` receives the changes sorted by timestamp, so the last change gives the register's value.
+ * A last-writer-wins register (Shapiro et al., section 3.2.1). `effectOf` returns the value to write, which is stored
+ * in the change as `does` (what the change does). The changes are sorted by timestamp, so the last change wins.
  */
 const register: DataType = {
   valueOf: changes => changes.at(-1)?.does ?? null,

@@ -29,9 +29,10 @@ import { msToDelay, timerSubject } from '../shared/timer.ts'
 import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs } from './messages.ts'
 
 /**
- * The options of a database client. By default the client sends every request to the main database, the first of
- * `servers`. To use a nearby replica instead, name the replica in `at`, and choose in `beside` which requests go there.
- * For example, `at: n2` with `beside: reads` sends read-only transactions to n2.
+ * The options of a database client. By default, every request goes to the main database, the first of `servers`.
+ *
+ * A client can also be located `at` a replica, and send some requests to this replica `beside` it. For example, with
+ * `at: n2` and `beside: reads`, read-only transactions go to n2.
  */
 export const databaseClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The databases. The first one is the main one.' }),
@@ -331,7 +332,13 @@ export const databaseClient: Protocol<null, Memory, DatabaseMessage, Timer, Conf
   revision: 3,
   boot: (self, _peers, _disk, config) => ({
     disk: null,
-    memory: { self, config, open: {}, withdrawn: {}, wasReverted: false },
+    memory: {
+      self,
+      config,
+      open: {},
+      withdrawn: {}, // For display: the amount that this client has subtracted from each key, as from a bank account.
+      wasReverted: false, // For display: whether the database undid a withdrawal that left a key negative.
+    },
   }),
   on,
   view,

@@ -135,9 +135,9 @@ const applyTransaction = (
 ): void => {
   const { disk } = state
   disk.lastCommitNumber += 1
-  // Mark a peer's transaction with `keeps: true` in the trace, because its deltas add to this replica's values instead
-  // of replacing them. Otherwise the detectors could report the previous write as lost. A local commit gets no mark,
-  // because it sets each key to exactly the value that the client wrote.
+  // Tell the detectors that a peer's transaction `keeps` the effect of the previous write, because its delta is added
+  // on top. Otherwise they could report the previous write as lost. A local transaction does overwrite: its delta was
+  // computed here, so that `before.value + delta` equals the value that the client wrote.
   const keepsField = wasCommittedHere ? {} : { keeps: true }
   for (const [key, delta] of Object.entries(changes)) {
     const before = latestVersion(state, key)
@@ -383,9 +383,8 @@ const view = (state: Node): NodeView => {
 }
 
 /**
- * A transactional database of numbers, with a choice of isolation levels. It grants locks to clients that ask for them,
- * and ships its commits to the other replicas asynchronously. If withdrawals at several replicas overdraw a key, it can
- * undo one and apologise to the client.
+ * A transactional database whose keys hold numbers, such as account balances. The database offers a choice of isolation
+ * levels, grants locks to clients, and replicates its commits asynchronously.
  */
 export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Config> = {
   name: 'database',
@@ -398,7 +397,7 @@ export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Config> =
       lastCommitNumber: 0,
       versions: {},
       transactionsByOrigin: {},
-      unlocked: {},
+      unlocked: {}, // The operations that have released their locks, so that a late `lock` message is ignored.
     },
     memory: {
       self,

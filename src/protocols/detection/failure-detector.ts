@@ -29,10 +29,10 @@ export const failureDetectorOptions = defineOptions({
   to: nodeListOption({ doc: 'The monitors to which this node sends a heartbeat every second.' }),
   watches: nodeOption({
     default: '',
-    doc: 'The node that this node monitors; empty for none. A monitor shows whether that node `seems` alive, the heartbeats `heard`, the current timeout (`limit`), the `silence` so far, its false suspicions (`mistakes`) and `phi`.',
+    doc: 'The node that this node monitors; empty for none. The card of a monitor can show these facts: `seems` (alive or not), `heard` (heartbeats received), `limit` (the current timeout), `silence` (so far), `mistakes` (false suspicions) and `phi`.',
   }),
   detector: enumOption(['fixed', 'adaptive', 'phi'], {
-    doc: 'How long a silence the monitor tolerates: timeoutMs, the mean gap plus four times its deviation, or until phi reaches the threshold.',
+    doc: 'How long a silence the monitor tolerates. `fixed` waits for `timeoutMs`. `adaptive` waits for the mean gap between heartbeats plus four times its deviation. `phi` waits until phi reaches `threshold`.',
   }),
   timeoutMs: numberOption({
     min: 1,
@@ -120,8 +120,8 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
   // restart, because a sender that has lost its disk counts from 1 again.
   const isSameIncarnation = latest?.starts === beat.starts
   const isStale = isSameIncarnation && beat.number <= latest.number
-  // Ignore a duplicate or overtaken heartbeat, but only while the sender is trusted. A sender that has lost its disk
-  // may reuse old heartbeat numbers. If we always ignored old numbers, that sender would stay suspected although alive.
+  // Ignore a duplicate or overtaken heartbeat, unless we suspect the sender. A sender that loses its disk resets both
+  // `starts` and `number`, so its new heartbeats can look stale. Ignoring them would keep a live sender suspected.
   if (isStale && !memory.suspects) return
   if (isSameIncarnation) {
     const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)

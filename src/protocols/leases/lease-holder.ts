@@ -88,7 +88,7 @@ export type LeaseHolderDisk = {
    * Numbers the requests to the lock service and the store. It is on disk so that no number is reused after a crash.
    */
   lastRequestNumber: number
-  /** The attempts of the clients' calls that this holder has accepted, so that it ignores network duplicates. */
+  /** Remembers which calls from clients this holder has accepted, so that it can ignore a duplicate of a call. */
   attempts: AdmissionRecord
 }
 export type LeaseHolderMemory = {
@@ -97,8 +97,8 @@ export type LeaseHolderMemory = {
   queuedJobs: ClientJob[]
   activeJob: ActiveJob | null
   /**
-   * The clients' reads that have been forwarded to the store and await its reply, keyed by request number. A read needs
-   * no lease.
+   * All client reads that await the store's reply, by request number. The holder takes a lease only for updates, and
+   * forwards every read straight to the store.
    */
   readsWithoutLease: { [requestNumber: string]: ClientJob }
   /**
@@ -109,8 +109,7 @@ export type LeaseHolderMemory = {
 }
 /**
  * The timers of a lease holder, which carries out one client's update at a time:
- * - `again` retries the step that the update is waiting on. Until the holder has the lease, it asks for the lock again.
- *   After that, it resends its read or write to the store.
+ * - `again` sends the update's current request again, to the lock service or to the store.
  * - `work` fires when the simulated computation (`workMs`) is done, so that the holder can write to the store.
  * - `renew` renews the lease.
  * - `release:<token>` resends a release.

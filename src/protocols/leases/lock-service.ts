@@ -10,9 +10,12 @@
  * released. Nothing then depends on time, but a slow holder blocks the others and a dead one blocks them for ever,
  * which is the problem that leases solve.
  *
- * A real lock service is replicated; here it is one node, with its locks and tokens on disk. It needs `syncMs: 0`,
- * because a grant does not wait for the sync. After a crash the service gives each lease its full duration again,
- * because the lease may only just have been granted (Gray and Cheriton, section 2).
+ * A real lock service is replicated; here it is one node, with its locks and tokens on disk. After a crash the service
+ * gives each lease its full duration again, because the lease may only just have been granted (Gray and Cheriton,
+ * section 2).
+ *
+ * A lab must give this node a disk that syncs instantly (`syncMs: 0`), because the service sends a grant without
+ * waiting for the disk. Otherwise a crash could erase a grant, and the same token could be issued twice.
  *
  * When a lock becomes free, the service does not grant it to a waiter directly. A holder counts its lease from the time
  * of its request, so after a long wait the lease would be partly or wholly over on arrival. Instead the service
@@ -32,6 +35,7 @@ import { msToDelay, timerSubject } from '../shared/timer.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
 
 export const lockServiceOptions = defineOptions({
+  // The "term" of a lease is its duration, as in a rental contract.
   termMs: numberOption({
     min: 0,
     default: 1000,

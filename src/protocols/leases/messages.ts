@@ -21,7 +21,7 @@ export type LockServiceMessage =
       readonly key: string
       readonly n: RequestNumber
       readonly token: FencingToken
-      /** How long the lease lasts. Null if the lease lasts until it is released. */
+      /** The lease's term, that is, its duration. Null if the lease lasts until it is released. */
       readonly termUs: number | null
       /**
        * When the lease ends, by the lock service's clock. Null if the lease lasts until it is released. A holder with
@@ -35,6 +35,7 @@ export type LockServiceMessage =
   | { readonly t: 'lost'; readonly key: string; readonly n: RequestNumber; readonly token: FencingToken }
   /** Tells a waiter that the lock is free again. */
   | { readonly t: 'free'; readonly key: string }
+  /** The holder gives up its lease with `release`, and the lock service acknowledges with `released`. */
   | { readonly t: 'release' | 'released'; readonly key: string; readonly token: FencingToken }
 
 /**

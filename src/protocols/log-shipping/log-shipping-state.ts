@@ -74,8 +74,8 @@ export type LogShippingMemory = {
 }
 /**
  * The timers of a log-shipping node:
- * - `again:<seq>` makes a sender retransmit a record.
- * - `ask:<sender>` makes an archive request missing records.
+ * - `again:<seq>` fires at a sender when it is time to send a record again.
+ * - `ask:<sender>` fires at an archive when it is time to ask the sender for missing records.
  * - `silent:<archive>` fires at the monitor when an archive's heartbeat is overdue.
  * - `heartbeat` makes an archive send its next heartbeat.
  * - `count` makes a sender tell the archive and the monitor how many records it has sent.

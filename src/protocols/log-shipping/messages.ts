@@ -11,8 +11,9 @@ import { formatSeqs, intactRecordBody, type LogRecord } from './records.ts'
 export type LogShippingMessage =
   | Call
   | CallReply
-  /** `again` marks a retransmission. */
+  /** The sender ships a log record to the archive. `again` is true if the record has been sent before. */
   | { readonly t: 'record'; readonly record: LogRecord; readonly again: boolean }
+  /** The archive acknowledges a record. `op` links the message to the client's operation in the trace. */
   | { readonly t: 'ack'; readonly seq: number; readonly op: LogRecord['op'] }
   /** The archive asks the sender for records that have not arrived. */
   | { readonly t: 'resend'; readonly seqs: readonly number[] }

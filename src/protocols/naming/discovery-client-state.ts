@@ -15,11 +15,11 @@ export type DiscoveryClientConfig = ConfigOf<typeof discoveryClientOptions>
  */
 export type PendingServiceOperation = {
   /**
-   * The key in `pendingCalls`, normally the operation's id, such as `alice#1`. A load balancer appends the id of the
-   * incoming connection, as in `alice#1@alice/3`, to keep a client's retry apart from the earlier attempt.
+   * Identifies this pending operation, normally by the operation's id, such as `alice#1`. A load balancer appends the
+   * id of the incoming connection, as in `alice#1@alice/3`, to keep a client's retry apart from the earlier attempt.
    */
   readonly id: string
-  /** The request that every attempt sends to the service. */
+  /** What the operation asks the service to do. Every attempt sends this same content. */
   readonly call: ClientRequest
   /**
    * On a load balancer, the client and the connection to which the reply is relayed. Null for the node's own operation.

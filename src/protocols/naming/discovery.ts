@@ -35,8 +35,8 @@ export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClien
 }
 
 /**
- * Subscribes to the service's addresses at the registry, and schedules the renewal. Does nothing unless the `discovery`
- * option is `subscription`.
+ * Subscribes to the service's addresses by sending `watch` to the registry, and schedules the renewal. Does nothing
+ * unless the `discovery` option is `subscription` and the `directory` option names a registry.
  */
 export const subscribeAtRegistry = ({ config }: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
   const { discovery, directory: registry, name } = config

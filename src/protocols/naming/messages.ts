@@ -15,9 +15,10 @@ export type Address = NodeId
 
 /** An instance tells a registry that it serves the service `name` at `address`. */
 export type InstanceHeartbeat = {
+  /** The name of the service, which all of its instances share. */
   readonly name: string
   readonly address: Address
-  /** The time of the heartbeat in µs, by the instance's clock. It tells a newer heartbeat from an older one. */
+  /** When the instance sent this beat, in µs by its own clock. A registry uses the time to find the newest beat. */
   readonly beat: number
 }
 

@@ -38,7 +38,7 @@ import {
 /** The options of a registry, the node that keeps a list of each service's addresses and answers lookups from it. */
 export const nameRegistryOptions = defineOptions({
   keptBy: enumOption(['hand', 'heartbeats', 'health-checks'], {
-    doc: 'How the list of addresses is kept up to date. With `hand`, somebody writes it in `records`. With `heartbeats`, instances register themselves periodically. With `health-checks`, they register too, and the registry leaves out those that do not answer its probes.',
+    doc: 'How the list of addresses is kept up to date. With `hand`, the list is kept by hand, in the option `records`. With `heartbeats`, instances register themselves periodically. With `health-checks`, they register too, and the registry leaves out those that do not answer its probes.',
   }),
   records: nodeMappingOption({ doc: 'With `keptBy: hand`: the addresses of the services, as name=address.' }),
   ttlMs: numberOption({ min: 0, default: 300_000, doc: 'How long an answer may be cached.' }),
@@ -50,7 +50,7 @@ export const nameRegistryOptions = defineOptions({
   gossipMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'How often the registry sends its list to another registry with the same role; 0 for never.',
+    doc: 'How often the registry sends its list to one of its peer registries; 0 for never.',
   }),
   signOfLife: enumOption(['report', 'mention'], {
     doc: 'Which gossip from another registry renews a registration. With `report`, the gossip must report a newer heartbeat from the instance. With `mention`, any mention of the instance is enough, even after it has died.',

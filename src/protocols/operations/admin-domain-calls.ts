@@ -81,8 +81,8 @@ const isBlockedByBreakingChange = (
 }
 
 /**
- * Refuses a write that the service's new, stricter default settings forbid. The refusal is intentional, so it does not
- * count towards the service's error rate.
+ * Refuses a write because of a simulated breaking change: the service's owner has changed a default setting, and the
+ * new default forbids all writes. The refusal is intentional, so it does not count towards the service's error rate.
  */
 const refuseWrite = (
   state: AdministrativeDomainState,
@@ -109,9 +109,8 @@ const startHandshake = (
 }
 
 /**
- * Handles a call that has reached this service. Services form a chain: the last service executes the call, and every
- * other service forwards the call to `next` over TLS. A service that is currently blocking writes refuses a write
- * instead.
+ * Handles a call that has reached this service. Services form a chain. The last service executes the call, and every
+ * other service starts a TLS handshake with `next` in order to forward the call.
  */
 export const executeOrForwardCall = (
   state: AdministrativeDomainState,
@@ -120,6 +119,7 @@ export const executeOrForwardCall = (
   out: AdministrativeDomainOutbox,
 ): void => {
   const { next } = state.memory.config
+  // A lab can simulate a breaking change to the service, after which the service refuses all writes.
   if (isBlockedByBreakingChange(state, pendingCall, now)) refuseWrite(state, pendingCall, out)
   else if (next === '') executeCall(state, pendingCall, now, out)
   else startHandshake(state, next, pendingCall, out)
