@@ -24,6 +24,7 @@ export const unknownNameError = (
   known: readonly string[],
   listingCommand: string,
 ): UsageError => {
+  // If the user left out a lesson's track, as in `cp-or-ap` for `cap/cp-or-ap`, suggest the full id.
   const fullName = known.find(candidate => candidate.split('/')[1] === name)
   const advice = formatSuggestion(fullName ?? name, known, `"${listingCommand}" lists the choices`)
   return new UsageError(`there is no ${noun} ${quoted(name)}; ${sanitizeLine(advice)}`)
@@ -82,8 +83,8 @@ export const loadNamesOfAllLabs = async (course: Course): Promise<readonly strin
  */
 export const requireLab = async (argument: string, course: Course): Promise<void> => {
   if (looksLikeRunCode(argument) || looksLikeLabFilePath(argument)) return
-  // Accept `RETIRED_LESSON_ID`, although `loadNamesOfAllLabs` omits that name. The lesson was removed from the course,
-  // but its lab still ships because users' scripts may run the lab.
+  // Also accept the unlisted lab of `start/how-to-use-the-lab` (`RETIRED_LESSON_ID`). That lesson was removed from the
+  // course, but users' scripts may still run its lab.
   if (argument !== RETIRED_LESSON_ID)
     requireKnownName('lab', argument, await loadNamesOfAllLabs(course), 'netsplit lab --list')
 }

@@ -25,7 +25,10 @@ export const wrapParagraph = (text: string, prefix = ''): string =>
 
 export const underlinedHeading = (text: string, rule = '-'): string => `${text}\n${rule.repeat(stringWidth(text))}`
 
-/** Removes control characters, and replaces symbols with ASCII ones unless `unicode` is set. */
+/**
+ * Makes text safe to print by removing control characters. If `unicode` is false, also replaces symbols with the same
+ * ASCII substitutes that the screens use.
+ */
 export const sanitizeWithAsciiFallback = (text: string, unicode: boolean): string =>
   sanitize(text)
     .split('\n')

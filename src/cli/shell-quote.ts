@@ -14,9 +14,8 @@ const SPECIAL_IN_SH = /["$`!]|\\(?:\\|$)/
 /**
  * Quotes a path as one argument of a command for the user to paste.
  *
- * Double quotes are preferred, because they are the only kind that works in cmd.exe too. Single quotes are used if a
- * shell would interpret part of the path within double quotes. On Windows that shell is PowerShell, and elsewhere
- * either sh or PowerShell.
+ * Uses double quotes where possible, because they work in sh, PowerShell and cmd.exe alike. A path with a character
+ * such as `$` needs single quotes instead, and is then escaped for PowerShell on Windows and for sh elsewhere.
  */
 export const shellQuote = (path: string, platform: NodeJS.Platform = process.platform): string => {
   const safe = sanitizeLine(path)

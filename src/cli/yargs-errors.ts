@@ -4,8 +4,8 @@ import { globalOptionNames, STDIN_PLACEHOLDER } from './options.ts'
 import { quoted } from './usage-error.ts'
 
 /**
- * Separates the `%s` values in `YARGS_ERROR_TEMPLATES`. It cannot occur in a value, because command-line arguments
- * never contain its first character, NUL.
+ * The delimiter at which `describeYargsError` splits a yargs error message into its values. It includes NUL, which no
+ * command-line argument can contain, so a value is never split by accident.
  */
 const SEPARATOR = '\0|'
 

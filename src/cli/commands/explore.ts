@@ -101,14 +101,15 @@ const formatInterleavingCounts = (
 }
 
 /**
- * How many `states` were explored, to what `depth` in steps, and whether the work is `complete`. The JSON output always
- * has these three fields, so a report without a search gets fixed numbers: a shrunk run counts as one state.
+ * Returns the search statistics for the JSON output: the number of `states` explored, the `depth` in steps, and whether
+ * the command ran to its end (`complete`).
  */
 const searchFiguresOf = (report: ExploreReport) => {
   switch (report.kind) {
     case 'searched':
       return { states: report.exploredStates, depth: report.depth ?? 0, complete: report.isExhaustive }
     case 'shrunk':
+      // Shrinking a run involves no search, so `states` and `depth` are only placeholders.
       return { states: 1, depth: 0, complete: report.hasFinished }
     case 'too-few-requests':
       return { states: 0, depth: 0, complete: true }

@@ -69,9 +69,9 @@ interface LearnRequest {
 /**
  * Resolves what `netsplit learn` opens: the course to show, and the screen to start on.
  *
- * A lesson or a route normally opens within the full `course`. For a workshop, a track or a path, the result is a
- * smaller course with only the requested material. The result then also has `watchCourse`, which reloads the smaller
- * course when its source files change.
+ * A lesson or a route normally opens within the full `course`. If the user runs a workshop, or names a track, file or
+ * folder, the result is a smaller course with only that material. `watchCourse` then reloads the smaller course when
+ * its files change.
  */
 export const resolveLearnTarget = async (
   request: LearnRequest,
@@ -83,7 +83,8 @@ export const resolveLearnTarget = async (
 }> => {
   const { name, from, pageIdOrNumber, isWorkshop } = request
   const isLesson = allLessons(course.index).some(({ id }) => id === name)
-  // If `--from` names anything but the lesson itself, fall through to `startInCourse`, which validates `--from`.
+  // `--from` names the lesson to start at. If that is not the lesson being opened, fall through to `startInCourse`,
+  // which validates `--from`.
   const startsElsewhere = from !== undefined && from !== name
   if (isLesson && !isWorkshop && !startsElsewhere)
     return {

@@ -14,7 +14,7 @@ export const teachCommand = defineCommand({
     minutes: stringOption('The length of the workshop (default 90, or as long as a route needs)'),
     times: {
       ...repeatableOption('Plan with the times recorded in these progress exports from an earlier group'),
-      // Lets one --times take several files.
+      // Accept `--times a.jsonl b.jsonl` as well as `--times a.jsonl --times b.jsonl`.
       array: true,
     },
     only: choiceOption('Print only this part', ['plan', 'notes', 'handout']),

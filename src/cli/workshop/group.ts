@@ -57,9 +57,8 @@ const mayBeExport = (file: string): boolean =>
 /**
  * Lists the progress files that are in a folder or match a glob pattern. Returns null if `path` is a plain file.
  *
- * The .jsonl and .json files directly in a folder are always listed. If there is a .jsonl file among them, the folder
- * is taken to hold one class. Its subfolders are then skipped, because they may belong to another class. Otherwise the
- * files in the subfolders are listed too, as when each person has a subfolder.
+ * Subfolders are searched too, because each participant may have a subfolder, unless the folder has .jsonl files of its
+ * own. `commandLinePaths` is all the paths that the user gave, including `path`.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
   const direct = expandProgressFolderOrGlob(path)

@@ -27,13 +27,17 @@ const outermostFolder = (parts: PathParts) => parts[0]
 const innermostFolder = (parts: PathParts) => parts.at(-2) ?? parts[0]
 
 interface ParticipantFiles {
+  /** The path of one progress file for each participant. */
   readonly filePerParticipant: readonly string[]
   /**
-   * Every file that was handed in. The leading folders that all these paths share, such as "downloads/", are left out
-   * of the names. Duplicate files are included, because their paths also help to show which folders are shared.
+   * The paths of all progress files, including any extra files of the same participant. Leading folders that all these
+   * paths share, such as "downloads/", do not become part of a participant's name.
    */
   readonly allFiles: readonly string[]
-  /** Whether ada/monday.jsonl gives "ada" rather than "monday", if either would tell everybody apart. */
+  /**
+   * Whether to name a participant after their folder in preference to their file. If true, the owner of
+   * ada/monday.jsonl is called "ada" rather than "monday".
+   */
   readonly prefersFolderNames: boolean
 }
 

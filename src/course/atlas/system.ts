@@ -8,9 +8,12 @@ export interface AtlasPreset {
   readonly pacelcClass: string
   /** A sentence or two for the learner about how this configuration behaves during a partition. */
   readonly description: string
-  /** How long a partition must last for all of the system's timeouts to expire. */
+  /** The duration of a partition that is long enough for all of the system's timeouts to expire. */
   readonly timeoutsExpireMs: number
-  /** False if the server that the client Alice uses is read-only, as a DNS cache is. */
+  /**
+   * Whether the server n1 accepts writes from its client, Alice. If n1 is read-only, as a DNS cache is, only the other
+   * client, Bob, writes.
+   */
   readonly aliceWrites: boolean
   readonly lab: LabDefinition
 }
@@ -87,8 +90,10 @@ export const explainPacelcClasses = (presets: readonly AtlasPreset[]): string =>
 }
 
 /**
- * A paragraph for the learner on how the atlas's simulations were checked against the real products, such as etcd. It
- * is shown with a system's `comparedWith` results.
+ * A paragraph for the learner on how the atlas's simulations were checked against real products, such as etcd.
+ *
+ * The "two experiments" are those that the atlas simulates: reads and writes with a partition, and without. "The
+ * machine" is the computer that hosted the real servers.
  */
 export const HOW_REAL_SYSTEMS_WERE_TESTED =
   'Real servers, 10 ms apart in network namespaces, went through the same two experiments. For each setting, n1 was cut off three times. The machine was busy, so times are given as ranges.'

@@ -65,10 +65,11 @@ export interface TrackQuizSummary {
   /** The ids of its questions. Their answers are saved under the track's id. */
   readonly questionIds: readonly string[]
   /**
-   * The questions that describe a failure and ask which of the track's lessons covers it, such as "Which fallacy is
-   * behind it?"
+   * The ids of the questions whose options are the titles of the track's lessons, such as "Which fallacy is behind this
+   * failure?" `pickQuizRound` includes some of these questions in every round.
    */
   readonly lessonTitleQuestionIds: readonly string[]
+  /** For each question, the lesson page that covers its material. */
   readonly teachingPageByQuestion: TeachingPageByQuestion
 }
 

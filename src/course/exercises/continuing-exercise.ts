@@ -11,12 +11,12 @@ import { exerciseSchema } from './exercise-schema.ts'
  */
 export const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
   const {
-    // These are not YAML keys.
+    // Leave these fields out of `inherited`, because they do not come from exercise.yaml.
     id,
     mapPositions,
     files,
     earlierExercisesInProject,
-    // These YAML keys describe a single exercise.
+    // Leave these out too, because each exercise of a project needs its own title, task and so on.
     title,
     about,
     task,

@@ -57,7 +57,7 @@ export const exerciseSchema = z.strictObject({
   stormMs: ms
     .default(3000)
     .describe(
-      'How long the initial period of random faults lasts. Faults that wait for a note in the trace are also limited to this period',
+      'The length of the storm, the initial period in which random faults strike. A fault that is triggered by a note in the trace also strikes only during the storm',
     ),
   settleMs: ms
     .default(1000)

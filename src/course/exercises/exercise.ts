@@ -54,8 +54,9 @@ export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, brokenRuleId: stri
 /** The name of the learner's file without `.ts`. All exercises of a project use the same file. */
 export const exerciseFileStem = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
 
-/** A solution that tests the judge. `breaks` is the rule that it must break, or null if it must pass. */
+/** A sample solution, correct or deliberately faulty, with which an author checks that the exercise's judge works. */
 export interface JudgeTestSolution extends TextFile {
+  /** The id of the rule that the judge must report as violated, or null if the solution must pass. */
   readonly breaks: string | null
 }
 
@@ -66,7 +67,8 @@ export interface JudgeTestSolution extends TextFile {
 export const LEARNER_CODE_KEYWORD = 'solution'
 
 /**
- * The id that is reported in place of a broken rule's id if the learner's code does not compile, throws, hangs or
- * misuses the API. Saved progress and exercise files contain this word for a code error, so it must not change.
+ * The rule id that the judge reports if the learner's code violates no actual rule, but fails to compile, throws, hangs
+ * or misuses the API. The value means a slip-up, and cannot change because saved progress and exercise files contain
+ * it.
  */
 export const CODE_ERROR_PSEUDO_RULE = 'slip'

@@ -96,7 +96,11 @@ const readWithEarlierExercises = (folder: string, visitedIds: readonly string[])
   return { ...definition, id, mapPositions: mapPositionsOf(definition, yaml), files, earlierExercisesInProject }
 }
 
-/** Throws ContentError if the exercise's `after` key names a lesson that is not in `lessonIds`. */
+/**
+ * Checks the `after` key in exercise.yaml, which names the lesson after which the exercise is offered. Throws
+ * ContentError if that lesson is not in `lessonIds`. This is separate from `readExercise`, which does not know the
+ * course's lessons.
+ */
 export const validatePrecedingLesson = (folder: string, lessonIds: readonly string[]): void => {
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)

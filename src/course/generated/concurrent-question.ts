@@ -25,7 +25,8 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
     const hasTwoPairsLinkedByMessages = (otherChains[0]?.causalPath.length ?? 0) >= 2
     if (concurrent.length === 0 || !hasTwoPairsLinkedByMessages) continue
     const right = random.choose(concurrent)
-    // Keep the first two options in order of time, so that the right answer is not always in the same position.
+    // Offer the concurrent pair, and up to three causally related pairs as wrong options. The quiz screen shuffles the
+    // options.
     const offered = [...pairs.filter(pair => pair === right || pair === longestChain), ...otherChains.slice(0, 2)]
     return {
       id: `concurrent-${seed}`,

@@ -37,13 +37,12 @@ export const createConversationLab = (random: SeededRandom, loss: number): Lab =
 export const simulateRandomConversation = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
   let lastInvolved = random.choose(CONVERSATION_NODE_IDS)
   // Pick the order of the steps. For example, 'AB---CD' means: write A, write B, send three messages, write C, write D.
-  // Every pattern puts the messages between writes, so that a message can link an earlier write to a later write.
   const commands = [...random.choose(['AB---CD', 'A-B--CD', 'A-B-C-D', 'AB--C-D'])].map((step, index) => {
-    // Often the person who made the last write, or received the last message, acts next. This creates causal chains.
+    // Often let the phone that made the last write, or received the last message, act next. This creates causal chains.
     const actor = random.next() < 0.5 ? lastInvolved : random.choose(CONVERSATION_NODE_IDS)
-    lastInvolved = step === '-' ? random.choose(CONVERSATION_NODE_IDS.filter(person => person !== actor)) : actor
-    // Express a message as a write, because lab scripts have no "send" command. The `logical-clocks` protocol treats
-    // `write(alice to bob)` as Alice sending a message to Bob.
+    lastInvolved = step === '-' ? random.choose(CONVERSATION_NODE_IDS.filter(phone => phone !== actor)) : actor
+    // The `logical-clocks` protocol gives the key `to` a special meaning: `write(alice to bob)` sends a message from
+    // Alice to Bob. A write to an ordinary key, here `note`, stays local.
     const keyAndValue = step === '-' ? `to ${lastInvolved}` : `note ${step}`
     return `write(${actor} ${keyAndValue})@${2000 * (index + 1)}`
   })

@@ -163,13 +163,14 @@ export const simulatePartitionedWrite = (
     title: 'A cut',
     nodes: { [`n1..n${nodes.length}`]: { role: 'store' }, alice: { role: 'client', at: coordinator } },
     roles: {
+      // `stick` keeps Alice from trying any node but `coordinator`.
       client: { protocol: 'client', config: { stick: true, timeoutMs: CLIENT_TIMEOUT_MS } },
       store: scheme.role,
     },
     network: { latencyMs: { uniform: { min: 10, max: 25 } }, fifo: true },
-    // Record the write's outcome as unknown if Alice has no reply within `deadlineMs`. The run lasts a little longer
-    // than this deadline, so that the write always has an outcome.
+    // Stop waiting for Alice's write just before her client times out, and record the outcome as unknown.
     deadlineMs: CLIENT_TIMEOUT_MS - 100,
+    // End the run after `deadlineMs` has passed, so that the write always has an outcome.
     untilMs: WRITE_AT_MS + CLIENT_TIMEOUT_MS + 100,
   })
   const cut = sides.map(side => side.join(',')).join('|')

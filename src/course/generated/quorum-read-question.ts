@@ -35,13 +35,14 @@ const replyOfReplica = (
 ) => ({
   roundTripMs: 2 * fromCoordinatorMs,
   /** How much earlier Alice's write reaches the replica than Bob's read does. Negative if the read arrives first. */
-  writeLeadMs: readAfterWriteMs + fromCoordinatorMs - fromN1Ms,
+  writeArrivesEarlierByMs: readAfterWriteMs + fromCoordinatorMs - fromN1Ms,
 })
 
 /**
- * Calculates, without simulating, whether the read returns the old value 1 or the new value 2. The newest value among
- * the fastest `r` replies wins. Returns null if two arrivals whose order could decide the answer are less than
- * `MIN_ARRIVAL_GAP_MS` apart.
+ * Calculates the answer to a quiz question without simulating. Alice overwrites the value 1 with 2 at n1, and then Bob
+ * reads at `setup.coordinator`. Returns the value that Bob gets, which is the newest among the fastest `r` replies.
+ *
+ * Returns null if the answer could depend on two messages that arrive less than `MIN_ARRIVAL_GAP_MS` apart.
  */
 export const expectedReadValue = (setup: QuorumReadSetup): 1 | 2 | null => {
   const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
@@ -53,8 +54,8 @@ export const expectedReadValue = (setup: QuorumReadSetup): 1 | 2 | null => {
   const quorum = replies.slice(0, setup.r)
   const [last, next] = [replies[setup.r - 1], replies[setup.r]]
   if (last && next && next.roundTripMs - last.roundTripMs < MIN_ARRIVAL_GAP_MS) return null
-  if (quorum.some(({ writeLeadMs }) => Math.abs(writeLeadMs) < MIN_ARRIVAL_GAP_MS)) return null
-  return quorum.some(({ writeLeadMs }) => writeLeadMs > 0) ? 2 : 1
+  if (quorum.some(({ writeArrivesEarlierByMs }) => Math.abs(writeArrivesEarlierByMs) < MIN_ARRIVAL_GAP_MS)) return null
+  return quorum.some(({ writeArrivesEarlierByMs }) => writeArrivesEarlierByMs > 0) ? 2 : 1
 }
 
 const RANDOM_SEQUENCE_NAME = 'what reads'

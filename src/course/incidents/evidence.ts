@@ -103,8 +103,8 @@ const machineMetrics = ({ incident, telemetry, nowMs, run }: IncidentSimulation)
 })
 
 /**
- * Messages younger than this may still be in flight, so the network metrics do not count them. It is as long as the
- * shop's web server waits for a database.
+ * The network metrics ignore messages younger than this, because a message that is still in flight would otherwise be
+ * counted as lost.
  */
 const IN_FLIGHT_GRACE_MS = 600
 

@@ -23,9 +23,8 @@ import {
 } from './telemetry.ts'
 
 /**
- * The length of a round, the stretch of time that is simulated at once. One round is simulated before the learner is
- * alerted, and another after each of the learner's actions. The value is a rough choice. It gives an action some
- * seconds to take effect before the round's last `METRICS_WINDOW_MS`, on which recovery is judged.
+ * How much time is simulated before the learner is alerted, and again after each of the learner's actions. The value is
+ * a rough choice: an action gets 8 s to take effect, and recovery is judged on the remaining 6 s (`METRICS_WINDOW_MS`).
  */
 export const INCIDENT_ROUND_MS = 14_000
 /** The length of the sliding window over which metrics are computed and recovery is judged. */
@@ -207,8 +206,9 @@ export const applyOrUndoRemedy = (
 type Mitigation = OperatorAction & { readonly drains?: string }
 
 /**
- * Lists the actions with which the learner can try to relieve the symptoms before diagnosing the root cause. The
- * learner can stop sending requests to one database node, or undo a colleague's recent change, such as a release.
+ * Lists the stopgaps that the learner can try before diagnosing the root cause: taking a database node out of rotation,
+ * or undoing a colleague's recent change. The undo actions are decoys, because the colleagues' changes did not cause
+ * the incident.
  */
 export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => {
   const wasApplied = (action: OperatorAction): boolean =>
@@ -219,7 +219,7 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
       script: `set(drained=${db})`,
       drains: db,
     })),
-    // Offer to undo each of the colleagues' harmless changes, unless the change has no `undo` or is already undone.
+    // Offer the decoys, except those that the learner has already tried.
     ...incident.falseLeads.flatMap(({ undo }) => (undo === undefined || wasApplied(undo) ? [] : undo)),
   ]
 }

@@ -95,8 +95,8 @@ const dailyIncident = (date: string): Incident => {
   // also be the first of the next, and come up two days in a row.
   const order = [all.slice(0, middle), all.slice(middle)].flatMap(half => random.shuffle(half))
   const index = order[day % order.length] ?? 0
-  // Change the `variant`, which selects the faulty db, each time a cause comes up again. A learner then cannot simply
-  // reuse the previous answer.
+  // Move the fault to another database node (`variant`) each time a cause comes up again, so that a learner cannot
+  // reuse the previous answer. Adding `index` also varies the node among the days of one cycle.
   const variant = (cycle + index) % DAILY_VARIANT_COUNT
   return generateIncident({ id: date, seed: day, cause: INCIDENT_CAUSES[index], variant })
 }

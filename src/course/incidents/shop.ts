@@ -76,11 +76,11 @@ export interface OperatorAction {
 }
 
 /**
- * The fixes for a root cause, among which the learner chooses in every incident. `OperatorAction.script` explains the
- * `$` placeholders.
+ * All the fixes that the learner can try. Every incident offers the same list, whatever its cause.
+ * `OperatorAction.script` explains the `$` placeholders.
  *
- * A remedy stays in effect even if it was the wrong choice, so a remedy that can do harm has an `undo`. For example, if
- * the network loses the bank's replies, payments keep failing for as long as `noRetries` is in effect.
+ * A wrongly chosen remedy stays in effect, so a remedy that can do harm has an `undo`. The learner runs the `undo` by
+ * choosing the remedy again.
  */
 export const REMEDIES = {
   restart: { description: 'Restart $db', script: 'crash($db) restart($db)' },
@@ -127,7 +127,10 @@ export const isRemedyForOneDb = (name: RemedyName): boolean => REMEDIES[name].de
 export const fillDbPlaceholders = (text: string, db: string, dbs: readonly string[] = []): string =>
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
-/** Applies `fillDbPlaceholders` to an action's description, script and undo. */
+/**
+ * Returns a copy of `action` that targets the database node `db`. `$db` is replaced with `db`, and `$others` with the
+ * rest of `dbs`, which lists all the database nodes.
+ */
 export const fillDbPlaceholdersInAction = (
   action: OperatorAction,
   db: string,
@@ -139,8 +142,8 @@ export const fillDbPlaceholdersInAction = (
 })
 
 /**
- * Starts a backup with no rate limit. The backup uses the same network line as the shop's requests to its databases, so
- * it slows them down and causes an incident.
+ * The cause of one incident: a data backup that saturates the network line to the shop's databases. `backup` is a
+ * client node, and a write by that client starts a bulk transfer.
  */
 export const DAILY_BACKUP: OperatorAction = { description: 'The daily backup starts', script: 'write(backup all)' }
 
@@ -167,7 +170,7 @@ export const FALSE_LEADS: readonly OperatorAction[] = [
     script: 'clock($db stepMs=20)',
     undo: { description: 'Give $db its old time server', script: 'clock($db stepMs=-20)' },
   },
-  // A harmless backup, whose rate is limited. Do not give this entry an `undo`: the backup that really causes an
-  // incident has no `undo`, so the learner could tell the two backups apart from the menu alone.
+  // A harmless, rate-limited backup. Do not give this entry an `undo`, because the backup that causes an incident has
+  // none. Otherwise the offer to undo a backup would tell the learner that the backup is harmless.
   { description: DAILY_BACKUP.description, script: `set(throttleBackups=on) ${DAILY_BACKUP.script}` },
 ]

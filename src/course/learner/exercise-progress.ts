@@ -5,7 +5,7 @@ export interface ExerciseProgress {
   /** Stays true after a pass, whatever the learner saves later. */
   readonly passed: boolean
   /**
-   * The id of the rule that stopped the most recent failed attempt, or null if no attempt has ever failed. If that
+   * The id of the rule that the most recent failed attempt violated, or null if no attempt has ever failed. If that
    * attempt threw or did not compile, the id is `CODE_ERROR_PSEUDO_RULE`.
    */
   readonly stoppedBy: string | null

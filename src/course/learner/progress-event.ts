@@ -9,7 +9,7 @@ export type NewProgressEvent =
   | {
       readonly kind: 'answered'
       readonly lesson: string
-      /** The id of the question, which is an item of a quiz. */
+      /** The id of the question that was answered. */
       readonly item: string
       readonly answer: QuizAnswer
       readonly right: boolean
@@ -20,7 +20,7 @@ export type NewProgressEvent =
        * Where the question was asked; absent if it was asked within a lesson. The value is one of:
        *
        * - a quiz topic, such as `cap`.
-       * - a numbered round of a topic, such as `cap#2`.
+       * - one batch of a long quiz, such as `cap#2` for the second batch of questions on `cap`.
        * - `review`.
        * - `retry`, for a second try at the mistakes straight after a quiz.
        */

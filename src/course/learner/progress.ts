@@ -48,7 +48,7 @@ export interface QuestionProgress {
   readonly history: readonly Extract<ProgressEvent, { kind: 'answered' }>[]
 }
 
-/** What a learner has done in one lesson. Its maps are keyed by the id of a prediction, goal, question or incident. */
+/** What a learner has done in one lesson. */
 export interface LessonProgress {
   readonly lesson: string
   readonly status: LessonStatus
@@ -57,7 +57,10 @@ export interface LessonProgress {
    * selected pages, in a short workshop or on a route, does not change it.
    */
   readonly page: string | null
-  /** The id of the page at which to resume the shortened lesson in a short workshop; null if none was opened. */
+  /**
+   * The id of the page at which to resume the shortened lesson in a short workshop; null if none was opened. A route
+   * keeps its resume page in `Progress.routes` instead.
+   */
   readonly excerptPage: string | null
   /** Page ids, in the order in which the pages were first read. */
   readonly pagesRead: readonly string[]
@@ -175,8 +178,8 @@ export const toSortedProgressEvents = (events: readonly JournalRecord[], nowMs?:
 /**
  * Computes a learner's progress by applying the events in order of time.
  *
- * If `nowMs` is given, events dated in the future are first moved back to a plausible time. Pass `nowMs` for events
- * read from a file, because the computer that wrote the file may have had a wrong clock.
+ * If `nowMs` is given, an event dated in the future is moved back to just after the events that precede it. Pass
+ * `nowMs` for events read from a file, because the computer that wrote the file may have had a wrong clock.
  */
 export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): Progress => {
   const sortedEvents = toSortedProgressEvents(events, nowMs)
@@ -287,9 +290,8 @@ const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration =
 /**
  * Returns what the learner has done in the lesson with the id `lesson`, or an empty record if there is no activity.
  *
- * The journal files answers and incidents under a lesson id, even if they belong to no lesson. So `lesson` may also be
- * a track id, for the track's own quiz, or `INCIDENTS_PSEUDO_LESSON_ID`. Neither can clash with a real lesson id, which
- * always contains a slash.
+ * Activity outside lessons is stored in the same form. Pass a track's id to get the answers to the track's own quiz, or
+ * `INCIDENTS_PSEUDO_LESSON_ID` to get the incidents.
  */
 export const lessonProgress = (progress: Progress, lesson: string): LessonProgress =>
   progress.lessons.get(lesson) ?? emptyLessonProgress(lesson)

@@ -32,8 +32,8 @@ export interface LessonParts {
   /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
   /**
-   * The prefix by which to find a page's script in `lesson.md` when reporting the line of a syntax error. Only legacy
-   * lessons set this, to `> lab:`. By default the prefix is the name of the faulty setting, `start:` or `at:`.
+   * The text that begins a line of lab commands in `lesson.md`, used to find the line number for a syntax error. Legacy
+   * lessons set this to `> lab:`. Other lessons omit it, and their lines begin with `start:` or `at:`.
    */
   readonly scriptLinePrefix?: string
 }
@@ -53,6 +53,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   validatePredictionOrder(pages, file)
   validateOptionalPages(pages, file)
   validateCorePages(frontMatter, pages, yaml.frontMatter)
+  // Validating the lab also yields the names that it defines, such as node ids, which the pages' scripts may use.
   const labNames = labEvaluator.validate(lab)
   validatePageScripts(pages, labNames, files.lesson, parts.scriptLinePrefix)
   return {

@@ -153,10 +153,11 @@ const tradeoffErrors = (target: GoalWithControls): readonly LabError[] => {
 }
 
 /**
- * Reports goals that a learner could reach without grasping their point, by simulating some careless attempts:
- * - A goal that lists knobs under `needs` is reported if a run reaches the goal without changing one of those knobs.
- * - A goal marked `tradeoff` is reported if setting every knob to its last value (usually the strongest) reaches the
- *   goal, or if pressing every offered key once does.
+ * Returns an error for each goal that a learner could reach without grasping its point. It simulates these careless
+ * attempts:
+ * - For each knob that a goal lists under `needs`: leaving that knob unchanged.
+ * - For a goal marked `tradeoff`: setting every knob to its last value (usually the strongest), and pressing every
+ *   offered key once.
  */
 export const bypassableGoalErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
   pages.flatMap(({ task, offeredKeys }, index) => {

@@ -13,12 +13,11 @@ export const mainPathWithoutPuzzle = (pages: readonly Page[]): readonly Page[] =
   mainPath(pages).filter(({ task }) => task.kind !== 'puzzle')
 
 /**
- * The lesson's core pages, which are the pages that a short workshop shows. The author lists them under `core` in the
- * front matter.
+ * The lesson's core pages, which are the pages that a short workshop shows. The author can list them under `core` in
+ * the front matter.
  *
- * By default, the core goes from the first page to the end of the first task, and adds the page "To remember". A task
- * here is a goal, or a prediction with its answer page. A lesson without one keeps every page. The puzzle and the
- * optional pages are never in the core.
+ * By default, the core is the main path up to and including the first goal page or answer page, plus the page "To
+ * remember". If there is no goal page or answer page, the core is the whole main path. The puzzle is always left out.
  */
 export const corePagesOf = ({ core, pages }: Lesson): readonly SelectedPage[] => {
   if (core !== undefined) return core.map(toSelectedPage)

@@ -57,8 +57,8 @@ export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): L
       ],
     }),
   )
-  // Set `isExcerpt` only if a page of the main path is skipped. Reading an excerpt never marks the lesson as finished,
-  // and a learner who reads the whole main path should get that mark.
+  // A selection that covers the whole main path does not count as an excerpt. Otherwise a learner could read every main
+  // page and still not have the lesson marked as finished, because excerpts never get that mark.
   const isExcerpt = mainPath(lesson.pages).some(({ id }) => pages.some(page => page.id === id && page.skipped))
   return { ...promoted, pages: inReadingOrder(pages), isExcerpt, isRenumbered: true }
 }

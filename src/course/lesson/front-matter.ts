@@ -38,7 +38,7 @@ export const frontMatterSchema = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      'The pages that a short workshop shows, each as an id, or as `{ page, scene }` to add an introductory sentence (default: up to the first goal or the answer to the first prediction, and "To remember").',
+      'The pages that a short workshop shows. Each is an id, or `{ page, scene }`, where `scene` is a sentence that sets the scene. By default the workshop shows the pages up to the first goal page or answer page, and then "To remember".',
     ),
   supplementary: z
     .boolean()
@@ -63,8 +63,8 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
       { file, line: 1 },
       'the front matter is missing; begin the file with a line ---, the keys, and another line ---',
     )
-  // Take the YAML from line 2 up to the closing fence. If the file begins with blank lines, the opening fence falls in
-  // that range too. Replace the fence with an empty line, because removing it would shift the line numbers in errors.
+  // Extract the YAML between the fences. Blank lines may precede the opening fence, so blank out the fence instead of
+  // cutting there. The YAML then always starts at line 2, which keeps the line numbers in errors right.
   const yamlText = lines.with(start, '').slice(1, end).join('\n')
   return {
     head: parseYamlFile(file, yamlText, 2),

@@ -13,13 +13,13 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizQuestion[]
   /**
-   * True for a shortened copy of the lesson, which `excerptOf` makes for a route or a short workshop. Reading a
-   * shortened copy does not mark the lesson as finished, and does not change the page at which the full lesson resumes.
+   * True for a copy of the lesson that skips pages of the main path, as in a route or a short workshop. Reading an
+   * excerpt does not mark the lesson as finished, and does not change the page at which the full lesson resumes.
    */
   readonly isExcerpt?: boolean
   /**
-   * Whether the screen numbers only the pages that a route or workshop shows, as 1, 2, 3 and so on. `Page.number` is
-   * unchanged.
+   * Whether the screen numbers only the pages that a route or workshop selected, as 1, 2, 3 and so on. True for every
+   * copy that `excerptOf` makes, even if the copy skips no main page.
    */
   readonly isRenumbered?: boolean
   /** The id of the route that selected this lesson's pages, if any. */

@@ -61,8 +61,8 @@ export const validateOptionalPages = (pages: readonly Page[], file: string): voi
 }
 
 /**
- * The 1-based position of the page at `index`, for "page 3 of 9". The main path and the optional pages are counted
- * separately. The optional pages must come last in `pages`.
+ * Returns both numbers for the label "page 3 of 9" of `pages[index]`. The main path and the optional pages are counted
+ * separately, each from 1. The optional pages must come last in `pages`.
  */
 export const pagePosition = (
   pages: readonly Page[],

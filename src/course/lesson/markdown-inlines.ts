@@ -3,13 +3,13 @@ import { ContentError } from '../loading/content-error.ts'
 import { indexOfControlCharacter } from '../loading/control-character.ts'
 import type { InlineText } from './prose.ts'
 
-/** Where a Markdown token is, for error messages. */
+/** Where a Markdown token is: its file and line, and whether it is nested in another block. */
 export interface MarkdownLocation {
   readonly file: string
   readonly line: number
   /**
-   * Whether the token is inside a quote or a list. Unsupported Markdown is shown there as plain text instead of being
-   * rejected. Released versions accepted it there, so teachers' lessons may contain it.
+   * Whether the token is inside a block quote or a list, where unsupported Markdown becomes plain text instead of an
+   * error. Earlier releases of netsplit were this lenient, so users' lessons may rely on it.
    */
   readonly isNested?: boolean
 }
@@ -32,8 +32,7 @@ export const locateTokens = (
  * `[words](glossary:entry)`, and `[words](stage:n1)`, which highlights n1 on the stage. `style` is that of the
  * enclosing token, and the innermost style wins.
  *
- * Other syntax throws ContentError. Inside emphasis, a quote or a list it becomes plain text instead, because released
- * versions accepted it there, and teachers' lessons must still load.
+ * Throws ContentError for unsupported Markdown at the top level of a paragraph.
  */
 export const parseInlines = (
   tokens: readonly Token[],
@@ -41,6 +40,8 @@ export const parseInlines = (
   style?: InlineText['style'],
 ): InlineText[] =>
   locateTokens(tokens, start).flatMap(([token, where]): InlineText[] => {
+    // Inside emphasis, a block quote or a list, show unsupported Markdown as plain text instead of throwing. Earlier
+    // releases of netsplit did the same, and users' lessons must still load.
     const isNested = style !== undefined || where.isNested
     switch (token.type) {
       case 'text':
@@ -83,9 +84,9 @@ const GLOSSARY_LINK = /^glossary:([a-z0-9-]+)$/
 const linkAsText = ({ text, href }: Tokens.Link | Tokens.Image): string => (text === href ? href : `${text} (${href})`)
 
 /**
- * Matches emphasis that CommonMark does not recognise, such as `**Note:**text`. Languages without spaces between words
- * normally write emphasis that way. The Unicode ranges are CJK and full-width punctuation. Text between single
- * stars must end in one of those, so the stars in ordinary text stay as they are.
+ * Matches emphasis that CommonMark does not recognise, such as `**Note:**text`, which is common in languages without
+ * spaces between words. Single stars also occur in text such as `2*3*4`, so they match only if the text between them
+ * ends in CJK or full-width punctuation.
  */
 const MISSED_EMPHASIS = /(\*\*[^\s*](?:[^*]*[^\s*])?\*\*|\*[^\s*]+[\u3001-\u3011\uff01-\uff1f]\*)/
 

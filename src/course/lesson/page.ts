@@ -13,7 +13,7 @@ export type PageTask =
   | { readonly kind: 'predict'; readonly prediction: string }
   /** Read the answer to the previous page's prediction: what happened in the run, and why. */
   | { readonly kind: 'answer'; readonly prediction: string }
-  /** Solve these incidents (simulated outages that the learner must diagnose), given by their numbers. */
+  /** Solve these incidents (simulated outages that the learner must diagnose), given by their ids, such as `'3'`. */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[] }
   /** Answer the lesson's quiz questions one by one: the optional ones if `optional` is set, or else the others. */
   | { readonly kind: 'questions'; readonly optional?: boolean }
@@ -43,8 +43,9 @@ export interface Page {
    */
   readonly id: string
   /**
-   * An alternative to `id` in workshop files and for `--page`. By default it is the page's position in the file. An
-   * author can set it with `number:`, so that inserting a page does not renumber the others.
+   * A number by which workshop files and `--page` can refer to the page, instead of by `id`. It defaults to the page's
+   * position in the file, and can differ from the number on the screen. An author can fix it with `number:`, so that
+   * inserting a page does not renumber the others.
    */
   readonly number: number
   readonly title: string
@@ -58,7 +59,10 @@ export interface Page {
    * presses `p` at 500 ms. If null, the page continues the previous page's run.
    */
   readonly startScript: string | null
-  /** When the page opens, the run jumps to the moment at which this condition, such as `alice ok`, first holds. */
+  /**
+   * A condition, such as `alice ok` (a request of Alice's has succeeded). When the page opens, the run jumps to the
+   * moment at which the condition first holds.
+   */
   readonly jumpToCondition: string | null
   /**
    * Whether background traffic, such as heartbeats, is shown too. An author turns this on by adding `chatter` to the
@@ -98,7 +102,7 @@ type PageSettings = ReadonlyMap<string, SettingLine>
  * from this.
  */
 export const PAGE_SETTING_DOCS = {
-  goal: { example: 'goal: charged-twice', means: 'The learner has to reach this goal of the lab, or several.' },
+  goal: { example: 'goal: charged-twice', means: 'The learner has to reach the listed goals of the lab.' },
   predict: { example: 'predict: lost-question', means: 'The learner says what will happen, before the run.' },
   answer: {
     example: 'answer: lost-question',
@@ -123,7 +127,7 @@ export const PAGE_SETTING_DOCS = {
       '`map` draws the machines, and `story` tells the run in sentences. `lanes` is a space-time diagram.',
       "`bars` shows the lab's charts, and `chart=ID` picks one. `tradeoff` plots latency against stale reads.",
       "`panel=NAME` shows one of the lab's `panels`, and `cards=NAME` picks one of its `cardSets`.",
-      "`logs` sorts the story by each machine's own `clock`, and adding `ids` groups it by request instead.",
+      "`logs` shows the story as the machines' merged logs, sorted by each machine's own `clock`. `logs ids` groups the lines by request instead.",
       '`causes` marks what may have led to the current sentence. `chatter` adds heartbeats and the like.',
       '`nothing` gives the text the whole width.',
     ].join(' '),

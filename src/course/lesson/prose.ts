@@ -8,11 +8,11 @@ import type { CategoricalColour } from '../../lab/panels/label.ts'
 export interface InlineText {
   readonly text: string
   readonly style?: 'strong' | 'emphasis' | 'code' | 'term' | 'highlight'
-  /** The target of a `highlight` link, such as `n1` in `[the leader](stage:n1)`. */
+  /** For a link that points at something on the stage, the name of that thing: `n1` in `[the leader](stage:n1)`. */
   readonly highlight?: string
   /**
-   * The colour of a `highlight` link's text, which matches its target. Absent if the lab's `colours` have no entry for
-   * the target.
+   * The text colour of a link such as `[the leader](stage:n1)`, which is the colour that n1 has on the stage. Absent if
+   * the lab's `colours` have no entry for n1.
    */
   readonly colour?: CategoricalColour
   /** The target of a `term` link to the glossary: the entry's id. */

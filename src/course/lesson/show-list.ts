@@ -1,6 +1,6 @@
 /**
- * An entry of a page's `show:` that selects something defined by the lab: a panel (`panel=queue`), a chart, or an
- * alternative set of texts for the nodes' cards.
+ * An entry in a page's `show:` list that names something from the lab file: a panel (`panel=queue`), a chart
+ * (`chart=ID`), or one of the `cardSets` (`cards=NAME`), which decide what the nodes' boxes on the map say.
  */
 export type LabDefinedShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
 

@@ -12,12 +12,13 @@ const unparsedLinkTargetOf = ({ text, style }: InlineText): string | undefined =
   style === 'code' ? undefined : /\]\(stage:([^)]*)\)/.exec(text)?.[1]
 
 /**
- * A stage link, such as `[the leader](stage:n1)`, points from the prose at something in the pictures beside it. This
- * gives each such link the colour that its target has in the lab. Throws ContentError if one is malformed.
+ * Colours each stage link on the page like its target. A stage link, such as `[the leader](stage:n1)`, points from the
+ * prose at something in the pictures beside it. Throws ContentError if a link is malformed.
  */
 export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
   const inlines = [...page.blocks, ...page.more].flatMap(inlinesOfBlock).flat()
   const [unparsedTarget] = inlines.flatMap(inline => unparsedLinkTargetOf(inline) ?? [])
+  // Assume that the target contains a space, which is the usual reason why the Markdown parser rejects a link.
   if (unparsedTarget !== undefined)
     throw new ContentError(
       { file, line: page.line },

@@ -27,12 +27,12 @@ export interface LessonCheckResult {
   readonly errors: readonly ContentError[]
 }
 
-/** The checks of a lesson that need the screens. They are passed in because `course/` cannot import `tui/`. */
+/** What `checkLesson` needs from the UI. The caller passes these in, because `course/` cannot import `tui/`. */
 export interface LessonUiChecks {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
   /**
-   * Opens each page that is not skipped, and reports:
+   * Opens each page that the lesson shows, and reports:
    * - content that does not fit the screen;
    * - a `stage:` link in the prose whose target is not on the stage;
    * - a puzzle that needs faster reactions than a person has.

@@ -21,11 +21,11 @@ const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 export type CourseWatcher = (listener: (result: Course | Error) => void) => void
 
 /**
- * Creates a watcher for the course in `folder`, which the app starts once it has a listener. After each change, the
- * watcher reloads the course with `read`. `initial` is the course as it is loaded now, whose tracks and lessons each
- * have a subfolder to watch.
+ * Returns a function that starts watching the course in `folder`. After each change, the course is reloaded with `read`
+ * and passed to `listener`. `initial` is the course as loaded now, and determines which subfolders are watched at
+ * first.
  *
- * It watches folders rather than files, because many editors save by replacing the file. Watching does not keep the
+ * Folders are watched rather than files, because many editors save by replacing the file. Watching does not keep the
  * process alive.
  */
 export const createCourseFolderWatcher =

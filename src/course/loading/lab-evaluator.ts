@@ -31,8 +31,8 @@ export interface LabEvaluator {
 }
 
 /**
- * Creates a `LabEvaluator`. Simulating a claim is slow, so `checkClaim` and `measureFigure` share each claim's result
- * through the cache `memoize`.
+ * Creates the object that validates labs and simulates their claims while a course is loaded or checked. Simulating a
+ * claim is slow, so the results are cached with `memoize`.
  */
 export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvaluator => {
   const checkClaimWithCache = (lab: Lab, claim: Claim): ClaimResult => {
@@ -43,6 +43,7 @@ export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvalu
   }
   return {
     checkClaim: checkClaimWithCache,
+    // Resolving throws if the lab is invalid. The caller needs the lab's `names`, such as node ids, to parse scripts.
     validate: definition => resolveLabWithBuiltIns(definition).names,
     measureFigure: (definition, id, selector) => {
       const [name = '', label] = selector.split(':')

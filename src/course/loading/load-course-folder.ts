@@ -41,8 +41,8 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   optionalPages: lesson.pages.flatMap(({ id, title, task, optional, skipped }, index): OptionalPageSummary | [] =>
     optional && !skipped ? { id, title, position: index + 1, revealsPredictionAnswer: task.kind === 'answer' } : [],
   ),
-  // If the screen numbers only the shown pages, as 1, 2, 3, record their positions in the full lesson. The positions
-  // are needed to find the page when a user types its number.
+  // A route or workshop may show only pages 2, 5 and 6 of a lesson, and number them 1, 2 and 3. Record [2, 5, 6], so
+  // that a page number that the user types can be mapped back to the page.
   ...(lesson.isRenumbered && {
     shownPagePositions: lesson.pages.flatMap(({ skipped }, index) => (skipped ? [] : index + 1)),
   }),

@@ -25,12 +25,16 @@ const toValidatedDefinition = (
   ...(migration && { migration }),
 })
 
-/** Loads a lab file in the current or the legacy format. Throws ContentError. */
+/**
+ * Parses a lab file in the current or the legacy format. `identity` supplies the lab's id and default title.
+ * `labEvaluator` checks that the lab can run, and simulates any figures that the lab's charts show. Throws
+ * ContentError.
+ */
 export const loadLabDefinition = (
-  text: TextFile,
+  labFile: TextFile,
   identity: LabIdentity,
   labEvaluator: LabEvaluator,
-): LoadedLabDefinition => toValidatedDefinition(parseAndMigrateLabYaml(text), identity, labEvaluator)
+): LoadedLabDefinition => toValidatedDefinition(parseAndMigrateLabYaml(labFile), identity, labEvaluator)
 
 /** Loads a lesson's own lab, and the lab of its puzzle if the lesson has a `puzzleFile`. Throws ContentError. */
 export const loadLessonLabs = (

@@ -7,8 +7,8 @@ import type { LabMigrationReport } from './lab/migrate-lab.ts'
 export type LoadedLabDefinition = LabDefinition & { readonly migration?: LabMigrationReport }
 
 /**
- * A line to print for each `MigrationNotice` of the lab, except for those about mere changes of display. There are none
- * for a lab in the current format.
+ * Returns the warnings to print for a lab that was migrated from the legacy format: one line for each part that was
+ * dropped or now runs differently. Changes that affect only how the lab is drawn are omitted.
  */
 export const formatMigrationNotices = ({ id, definition }: Lab): readonly string[] => {
   const { migration }: LoadedLabDefinition = definition

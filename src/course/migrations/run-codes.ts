@@ -30,8 +30,8 @@ export const findFirstReleaseLab = (code: ParsedRunCode, labs: readonly FirstRel
  * binding that was dropped when its lab was migrated to the current format.
  */
 export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLabDefinition): void => {
-  // Skip codes that were made after the migration, because the dropped values were no longer on offer by then. Those
-  // codes have a `labHash` of the form `OLD_HASH.NEW_HASH`, whereas older codes have only `OLD_HASH`.
+  // Skip a code that was made with the migrated lab, because that lab no longer offers the dropped values. Such a
+  // code's `labHash` joins two hashes: one to find the legacy lab, and one to detect changes to the migrated lab.
   const wasMadeAfterMigration = code.labHash.includes(HASH_SEPARATOR)
   if (migration === undefined || wasMadeAfterMigration) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)

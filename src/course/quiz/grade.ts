@@ -21,13 +21,16 @@ export type QuizAnswer =
   | { readonly kind: 'order'; readonly order: readonly number[] }
   | { readonly kind: 'number'; readonly value: number }
 
-/** One option of a graded question, as the feedback shows it. */
+/**
+ * One option of a graded question, as the feedback shows it. For a question that asks to put steps in order, `right`
+ * and `chosen` are always true, and only `AnswerGrade.right` says whether the order was correct.
+ */
 export interface OptionFeedback {
   /** What the option says, as shown to the learner. YAML: `say`. */
   readonly say: string
-  /** Whether the option is part of the right answer, as every step of an `order` question is. */
+  /** Whether the option is part of the right answer. */
   readonly right: boolean
-  /** Whether the option is part of the learner's answer, as every step of an `order` question is. */
+  /** Whether the option is part of the learner's answer. */
   readonly chosen: boolean
   /** Why the option is right or wrong. */
   readonly why: string

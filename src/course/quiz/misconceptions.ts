@@ -16,10 +16,7 @@ export const misconceptionsSchema = z.record(
 /** What people wrongly believe and what is true instead, by the name of the misconception. */
 export type Misconceptions = z.infer<typeof misconceptionsSchema>
 
-/**
- * A question or one of its options. An option in a quiz names one `misconception`, whereas a question, or an option in
- * a lab, has a list of `misconceptions`.
- */
+/** The fields by which a question, or one of its options, can refer to misconceptions in a YAML file. */
 interface QuestionOrOption {
   readonly misconception?: string | undefined
   readonly misconceptions?: readonly string[] | undefined

@@ -16,7 +16,8 @@ export type QuestionRef =
 export type HandWrittenQuestionRef = Extract<QuestionRef, { kind: 'hand-written' }>
 
 /**
- * What a quiz can be about: a track, a lesson, a route, the whole course, or an endless supply of generated questions.
+ * What a quiz can be about: a track, a lesson, a route, the whole course, questions generated from simulator runs, or
+ * the review of missed questions (`SPACED_REVIEW_TOPIC`).
  */
 export interface QuizTopic {
   /**

@@ -46,10 +46,10 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
 }
 
 /**
- * Returns how many questions must still be added to `picked` to meet both of these minimums:
- * - Half of the round comes from `lessonTitleQuestions`, whose right answer is the title of a lesson. If there are too
- *   few for that, all of them are asked.
- * - Every lesson that `lessonTitleQuestions` cover gets at least one question, of any kind.
+ * Returns how many more questions are needed before `picked` makes a balanced round of a track's quiz.
+ * `lessonTitleQuestions` describe a failure and ask which lesson it belongs to. A balanced round has:
+ * - `HALF_ROUND` of the `lessonTitleQuestions`, or all of them if there are fewer;
+ * - at least one question about each lesson that they cover.
  */
 const questionsNeededForMinimums = (
   lessonTitleQuestions: readonly Candidate[],
@@ -88,14 +88,15 @@ const penaltiesOf = (
   const isMissed = candidate.status === 'missed'
   const isMissedBeyondHalf = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND
   const rank = RANKS[isMissedBeyondHalf ? 'missedBeyondHalf' : candidate.status]
-  // Spread the questions evenly over tracks and lessons, but not in a quiz where lesson titles are answers. An even
-  // spread would make each title the right answer only once, so the learner could answer by elimination.
+  // Prefer tracks and lessons with few picks so far, unless the quiz asks "Which lesson does this failure belong to?"
+  // If such a quiz picked one question per lesson, the learner could rule out every lesson that had already been the
+  // answer.
   const picksFromSameTrackAndLesson =
     lessonTitleQuestions.length > 0
       ? []
       : [count(other => trackOf(other) === trackOf(candidate)), count(other => other.lesson === candidate.lesson)]
-  // Prefer questions whose answer is a lesson title until they fill half of the round, and then prefer other questions.
-  // A track has only a few lesson-title questions, so some must be saved for later rounds.
+  // Aim for an even mix: half of the round asks which lesson a failure belongs to, and half asks other questions. A
+  // track has only a few of the first kind, so using more would leave none for later rounds.
   const wantsLessonTitleQuestion = count(({ isLessonTitleQuestion }) => isLessonTitleQuestion) < HALF_ROUND
   const isUnwantedKind = candidate.isLessonTitleQuestion !== wantsLessonTitleQuestion
   return [
@@ -114,8 +115,7 @@ const compareLexicographically = (a: readonly number[], b: readonly number[]): n
 /**
  * Picks the questions for the next round of a long quiz, up to `QUESTIONS_PER_ROUND`. Questions that the learner got
  * wrong or has never seen are preferred, going by the earlier `answers`. See `penaltiesOf` for the full criteria.
- *
- * `seed` breaks ties, and shuffles the round so that the order does not reveal which lesson a question comes from.
+ * `seed` breaks ties.
  */
 export const pickQuizRound = (
   course: CourseIndex,
@@ -124,6 +124,7 @@ export const pickQuizRound = (
   seed: string,
 ): readonly HandWrittenQuestionRef[] => {
   const all = shuffle(candidatesOf(course, topic, answers), seed)
+  // These questions describe a failure and offer the titles of lessons as their options.
   const lessonTitleQuestions = all.filter(({ isLessonTitleQuestion }) => isLessonTitleQuestion)
   const picked: Candidate[] = []
   // Pick one question at a time, and rank the rest afresh, because the penalties depend on what is already picked.
@@ -134,6 +135,8 @@ export const pickQuizRound = (
       .sort((a, b) => compareLexicographically(a.penalties, b.penalties))
     picked.push(...ranked.slice(0, 1).map(({ candidate }) => candidate))
   }
+  // Ask missed and unseen questions first, then guessed, then known. Shuffle within each group, so that the order does
+  // not reveal which lesson a question comes from.
   return shuffle(picked, seed)
     .sort((a, b) => RANKS[a.status] - RANKS[b.status])
     .map(({ ref }) => ref)

@@ -95,8 +95,8 @@ interface TooFewRequestsReport {
   /** What is missing, such as "nobody reads". It is worded to follow "No run shows stale-read, because". */
   readonly reason: string
   /**
-   * The number of interleavings, if the user asked for it with `--count`. The requests that the clients do make can
-   * still interleave, even though no interleaving can show the finding.
+   * The number of ways in which the clients' requests can interleave, and how many of those ways show the finding.
+   * Undefined without `--count`.
    */
   readonly interleavingCounts: InterleavingCountResult | undefined
 }
@@ -172,9 +172,8 @@ const searchInterleavings = (
 /**
  * Looks for a run that shows the finding, for `netsplit explore`. The caller can stop the computation at a time limit.
  *
- * Normally it searches all interleavings of the clients' requests. The user can instead describe one particular run,
- * for example with a run code or with `--do` commands that include times or faults. The function then shrinks that run
- * to the steps that cause the finding.
+ * Given only client requests, it searches all their interleavings. Given one particular run, such as a run code, it
+ * shrinks that run to the steps that cause the finding.
  *
  * Throws UsageError for invalid options at once, before the computation starts.
  */
@@ -186,6 +185,8 @@ export const exploreLabInterruptibly = (
   const findings = allDetectors.map(({ name }) => name)
   const finding = requireOneOf(options.finding, findings, 'finding')
   const requests = options.isRunCodeGiven ? null : requestsToInterleave(lab, commands)
+  // There are no requests to interleave if the user has spelt out one run: with a run code, or with `--do` commands
+  // that say when something happens or what fails.
   const isOneFixedRun = requests === null
   if (!isOneFixedRun) requireNoWorkload(run)
   const faults = options.faults.map(fault =>

@@ -4,11 +4,11 @@ import { keysThatLabsCannotBind } from '../../../tui/keymap.ts'
 import { findPageProblems } from '../../../tui/lesson/page-problems.tsx'
 
 /**
- * Prepares the checks of `netsplit lesson check`. Returns one entry for each lesson, route and sandbox lab in `folder`,
- * with a `check` function for the caller to run.
+ * Lists the lessons, routes and sandbox labs in `folder` for `netsplit lesson check`. Each entry has a `check` function
+ * that looks for errors in that part of the course.
  *
- * The checks include two rules that need the UI's code: a lab must not bind a reserved key, and a page must fit the
- * screen.
+ * This wraps `coursePartsToCheck` to add the rules that need the UI's code: a lab must not bind a reserved key, and a
+ * page must fit the screen.
  *
  * `bundled` is the course that ships with netsplit, whose glossary and misconceptions the lessons may use.
  */

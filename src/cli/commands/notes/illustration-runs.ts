@@ -94,8 +94,8 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
     changedKnobLetters,
     presses.toSorted((a, b) => a.atUs - b.atUs),
   )
-  // Keep the solution's commands out of `script`, the list of commands that a restart replays. Otherwise, if the next
-  // page continues this run and restarts it, that page's picture would show the solution again.
+  // Make a restart of this run replay only the page's own commands (`pageRun.script`). Otherwise, if the next page asks
+  // the learner to restart the run, that page's picture would show this goal's solution again.
   const run = stageRunWithSession({ ...solutionRun, script: pageRun.script }, session)
   return { run, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_TIME_RUN_PHRASE] }
 }
@@ -140,10 +140,10 @@ const pressKeys = (keys: readonly string[], from: StageRun): IllustrationRun => 
   const keysBeforeFinalPlay = keys.slice(0, keys.findLastIndex(key => key !== 'space') + 1)
   for (const key of keysBeforeFinalPlay) {
     const { lab, nowUs, settings } = run.session
-    // The space key plays the run. Stop halfway to the end, so that the remaining keys have time to take effect.
+    // Space plays the run. Stop halfway to the end, so that the remaining keys have time to take effect.
     if (key === 'space') run = playUntil(run, (nowUs + lab.untilUs) / 2)
-    // The u key undoes one step, but the page's text may ask for several presses ("Press u. Press it again."). We
-    // cannot count those presses, so undo everything by restarting the run.
+    // Treat u (undo) as undoing everything, by restarting the run. `keys` comes from the bold words in the page's
+    // prose, so it misses repeats such as "Press it again".
     else if (key === 'u') run = restartStageRun(run, settings)
     else run = onLabKey(run, key).run
     presses.push({ letter: key, atUs: nowUs })

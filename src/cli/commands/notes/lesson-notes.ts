@@ -90,14 +90,15 @@ const predictionBlocks = (
   const hasFinishedRun = showList.includes('logs')
   const hasSetupCommands =
     predictionCommandsAfterSetup(context.state.lab, prediction).length < prediction.run.commands.length
-  // If nothing has happened in the run when the page opens, draw only the panels that are fixed illustrations.
+  const hasRunStarted = hasFinishedRun || hasSetupCommands
+  // Before the run has started, only the panels that are fixed illustrations have anything to draw.
   const stillPanels = showList.filter(
     entry => entry.startsWith('panel=') && !hasLiveContent([entry], context.state.lab),
   )
   return [
     ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
     ...listBlockUnlessEmpty(task.order.flatMap(option => prediction.options[option]?.say ?? [])),
-    ...initialPictureBlocks(context, hasFinishedRun || hasSetupCommands ? showList : stillPanels),
+    ...initialPictureBlocks(context, hasRunStarted ? showList : stillPanels),
   ]
 }
 

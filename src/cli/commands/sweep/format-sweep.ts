@@ -27,12 +27,11 @@ export interface LabSweepReport {
   readonly trials: number
   /** How often each kind of finding, such as a stale read, occurred in the runs. */
   readonly findings: readonly ProportionOfRunsWithFinding[]
-  /** The latency of successful reads, or null if none succeeded. `writeMs` is the same for writes. */
+  /** Percentiles of the latency of successful reads, or null if none succeeded. */
   readonly readMs: LatencyPercentiles | null
+  /** Percentiles of the latency of successful writes, or null if none succeeded. */
   readonly writeMs: LatencyPercentiles | null
-  /**
-   * The commands that could not be carried out in some runs. Each entry counts those runs, and gives an example reason.
-   */
+  /** The script's commands that could not be carried out, each with the number of `runs` that skipped the command. */
   readonly skipped: readonly { readonly command: string; readonly runs: number; readonly why: string }[]
   /** How many runs, and what fraction of all, were not linearizable. Null if the lab does not check this. */
   readonly notLinearizable: NonLinearizableProportion | null

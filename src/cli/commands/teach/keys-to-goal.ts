@@ -51,8 +51,9 @@ export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: G
       if (isLastPress) steps.push(`${advice.key} until it says "${value}"`)
       continue
     }
-    // A key is due now, after a certain line of the story, or 'later', at a moment that nothing on the screen marks.
     const { key, when } = advice
+    // Give up if the key must be pressed at a moment that no line of the story marks, because written instructions
+    // could not say when to press the key.
     if (when === 'later') break
     if (when !== 'now') {
       steps.push(`→ until you read "${when.afterLine}"`)

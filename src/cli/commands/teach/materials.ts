@@ -67,11 +67,10 @@ interface MaterialsRequest {
 }
 
 /**
- * Works out which files the instructor has to give to the participants, and under which names. No file is copied or
- * renamed here.
+ * Lists the files that the instructor has to give to the participants, and the names by which the handout's commands
+ * refer to those files. The instructor copies and renames the files by hand.
  *
- * `toOutputText` is the conversion that the handout's text goes through, such as to ASCII. The file names get the same
- * conversion, so that they match the commands in the handout.
+ * `toOutputText` converts a file name as the handout will print it, for example to ASCII.
  */
 export const workshopMaterialsOf = (
   { teachArgument, lessonsFolder, plannedSelection, exerciseIds = [] }: MaterialsRequest,
@@ -102,13 +101,13 @@ export const workshopMaterialsOf = (
   // Records the file or folder that participants need in order to open the lessons at `path`. Returns the argument that
   // the participants then pass to `netsplit learn`.
   const addFilesToLearnFrom = (path: string): string => {
-    // For a lesson at COURSE/TRACK/LESSON, give participants the whole COURSE folder, because the lesson may use the
-    // course's glossary and misconceptions.
+    // Prefer to hand out the whole course that contains the lesson (COURSE/TRACK/LESSON), because the lesson may use
+    // the course's glossary and misconceptions.
     const courseFolder = join(path, '..', '..')
     const trackAndLesson = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')
-    // Fall back to the lesson's folder alone if the name of the track's or the lesson's folder is unsafe in a shell
-    // command. The instructor is only ever asked to rename the outermost folder.
+    // Hand out the course only if the names TRACK and LESSON are safe in a shell command. `addFile` can give a safe
+    // name to the folder that is handed out, but not to the folders inside.
     const areSubfolderNamesSafe = trackAndLesson.every(name => toSafeName(name) === name)
     if (isInCourse && areSubfolderNamesSafe) return [addFile(courseFolder), ...trackAndLesson].join('/')
     const name = addFile(path)

@@ -90,7 +90,7 @@ const row = (startMinute: number, minutes: number, title: string, destination = 
 export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[] => {
   const { title, learnArgument, plan } = workshop
   const { minutes, schedule, spareMinutes } = plan
-  const closing = minutes - WORKSHOP_PLANNING_MINUTES.closing
+  const closingStartMinute = minutes - WORKSHOP_PLANNING_MINUTES.closing
   const rows = [
     '  start  length @     activity',
     row(0, WORKSHOP_PLANNING_MINUTES.welcome, 'Welcome'),
@@ -103,8 +103,8 @@ export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[]
         formatGoToDestination(activity),
       )
     }),
-    ...(spareMinutes > 0 ? [row(closing - spareMinutes, spareMinutes, 'Spare time, open questions')] : []),
-    row(closing, WORKSHOP_PLANNING_MINUTES.closing, 'Closing'),
+    ...(spareMinutes > 0 ? [row(closingStartMinute - spareMinutes, spareMinutes, 'Spare time, open questions')] : []),
+    row(closingStartMinute, WORKSHOP_PLANNING_MINUTES.closing, 'Closing'),
   ]
   const incidents = schedule.some(({ kind }) => kind === 'incident') ? ' Incidents have a command in the handout.' : ''
   const extras = schedule.some(({ isOptional }) => isOptional)

@@ -57,9 +57,9 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
   const placed = Object.values(nodesByPlace).flat()
   const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // Work out which nodes to list for each place in the migrated `links`. Leave out a client that sits next to a node of
-  // the same place (`at: n1`), because the client already uses n1's links. Otherwise a link within the place, such as
-  // `eu` to `eu`, would override the client's fast connection to n1.
+  // List the nodes of each place (a legacy region, such as `eu`) for use in `links`. If both n1 and a client with `at:
+  // n1` are in `eu`, omit the client. Otherwise the slower `eu` to `eu` link would replace the client's direct
+  // connection to n1.
   const endpoints = new Map(
     Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
@@ -147,7 +147,11 @@ const reportLostDisplays = ({ lamps, cards }: LegacyLabDefinition, log: Migratio
     log.addNotice('display-changed', ['cards'], `clients (${cards.join(', ')}) are drawn without cards`)
 }
 
-/** Migrates a lab file from the legacy format. Throws ContentError if it is not a valid legacy file. */
+/**
+ * Converts a lab file from the legacy format to the current format. Knob values, keys, goals, predictions and claims
+ * that need a feature which netsplit no longer has are dropped, and the result lists them. Throws ContentError if the
+ * file is not a valid legacy lab.
+ */
 export const migrateLab = (original: YamlFile): MigratedLab => {
   const lab = parseYamlWithSchema(original, legacyLabSchema)
   const log = new MigrationLog(original)

@@ -18,9 +18,8 @@ interface Context {
   readonly lab: LegacyLabDefinition
   readonly log: MigrationLog
   /**
-   * Called when the YAML at `path` uses a feature that netsplit no longer has. The default handler throws, which
-   * rejects the whole lab. `migrateKnobs` substitutes its own handler, which drops only the affected knob value unless
-   * that is the knob's initial value.
+   * Called when the YAML at `path` uses a feature that netsplit no longer has. Normally it throws, which rejects the
+   * whole lab. If only a knob's non-initial value uses the feature, it drops that value instead.
    */
   readonly onRemovedFeature: (path: YamlKeyPath, feature: string) => void
 }
@@ -76,9 +75,10 @@ const migrateConfig = (
 const nodesWithRemovedProtocol = (lab: LegacyLabDefinition): readonly { id: string; role: string; feature: string }[] =>
   legacyNodesOf(lab).flatMap(({ id, role }) => {
     const protocol = lab.roles[role]?.protocol ?? ''
-    // A node that runs the removed `resolver` matters only if another node queries it, which `migrateConfig` reports.
-    const isRemoved = REMOVED_PROTOCOLS.includes(protocol) && protocol !== 'resolver'
-    return isRemoved ? { id, role, feature: `the protocol ${protocol}` } : []
+    // Tolerate the removed protocol `resolver`: a resolver does nothing until it is queried, so the node can run
+    // `IDLE_PROTOCOL` instead. `migrateConfig` reports any node that does query a resolver.
+    const preventsRunning = REMOVED_PROTOCOLS.includes(protocol) && protocol !== 'resolver'
+    return preventsRunning ? { id, role, feature: `the protocol ${protocol}` } : []
   })
 
 /** Whether a knob value takes the node `id` out of the lab. */
@@ -122,8 +122,9 @@ const migrateKnobOverrides = (
 }
 
 /**
- * Why the migration dropped each knob value or keyboard shortcut. Maps `KNOB=VALUE`, or the shortcut's letter, to a
- * required feature that netsplit no longer has, as in `{ 'finds=dns': 'the protocol resolver' }`.
+ * Maps each dropped knob value (`KNOB=VALUE`) or key (its letter) to the removed feature that it needed. For example,
+ * `{ 'finds=dns': 'the protocol resolver' }` says that setting the knob `finds` to `dns` needed the removed protocol
+ * `resolver`.
  */
 type RemovedFeatures = UnsupportedInputs['removedFeatureByInput']
 

@@ -15,14 +15,16 @@ const optionalCondition = (condition: Json | undefined): string | undefined =>
   condition === undefined ? undefined : migrateCondition(condition)
 
 /**
- * Explains why a run, or a condition that judges it, needs a removed feature. Returns undefined if neither does. A
- * condition such as `knob pool=kept` can hold only if the knob has that value, so it counts as setting the knob.
+ * Returns an error message if `run` or its `conditions` use a knob value or key that the migration dropped, and
+ * otherwise undefined.
  */
 const whyUnsupported = (
   unsupportedInputs: UnsupportedInputs,
   run: LegacyRunDefinition,
   conditions: readonly (string | undefined)[],
 ): string | undefined => {
+  // Check a condition such as `knob pool=kept` as if it were the command `set(pool=kept)`. If that value was dropped,
+  // the condition can never hold.
   const knobTests = [...conditions.join(' ').matchAll(/\bknob ([\w-]+=[\w-]+)/g)]
   const setScript = knobTests.map(([, setting]) => `set(${setting})`).join(' ')
   return (
@@ -32,8 +34,9 @@ const whyUnsupported = (
 }
 
 /**
- * Returns the inputs to check for removed features in one variant of a claim. A claim's `over` repeats `run` once for
- * each `value` of `name`, which is either a knob or a `$name` placeholder in the script.
+ * A claim can repeat its `run` with several values of a knob, or of a `$name` placeholder in the script. Returns the
+ * knob setting or the script that results when `name` has this `value`, so that the caller can search it for removed
+ * features.
  */
 const inputsOfClaimVariant = (
   lab: LegacyLabDefinition,
@@ -41,7 +44,7 @@ const inputsOfClaimVariant = (
   name: string,
   value: string,
 ): LegacyRunDefinition => {
-  // For a knob, return only the new value, because the caller has already checked the rest of `run`.
+  // Return just the knob's setting. The caller has already found that the rest of `run` uses no removed feature.
   if (Object.hasOwn(lab.knobs, name)) return { knobs: { [name]: value } }
   return { ...run, do: run.do?.replaceAll(`$${name}`, value) }
 }

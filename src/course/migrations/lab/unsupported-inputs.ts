@@ -35,7 +35,7 @@ const timeOf = ({ when }: ScheduledCommand): number =>
   when.type === 'at' ? when.atUs : when.type === 'soon' ? 0 : Number.MAX_SAFE_INTEGER
 
 /**
- * Returns an error message if a run of a legacy lab uses a knob value or keyboard shortcut that the migration dropped.
+ * Returns an error message if a run of a legacy lab uses a knob value or key that the migration dropped.
  * Returns undefined if the run is still supported.
  */
 export const whyLegacyRunIsUnsupported = (
@@ -44,6 +44,7 @@ export const whyLegacyRunIsUnsupported = (
   commands: readonly ScheduledCommand[],
 ): string | undefined => {
   const current = new Map(Object.entries(settings))
+  // Collect every input that the run uses: a knob value as `KNOB=VALUE`, and a key press as the key's letter.
   const usedInputs = [...current].map(pair => pair.join('='))
   const setKnob = (knob: string, value: string): void => {
     current.set(knob, value)

@@ -31,8 +31,9 @@ const goalOrQuestionIdOf = (event: ProgressEvent): string =>
  */
 export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
   if (!isLegacyEvent(event) || !('lesson' in event)) return event
-  // The retired lesson's successor inherits only whether it was opened (`position`) or finished, because its goals and
-  // questions are different. The other events keep the retired id, and so count for no current lesson.
+  // The lesson `start/how-to-use-the-lab` was replaced by `start/one-click`. Credit the new lesson with opened pages
+  // (`position`) and with completion, but not with goals or answers, because the new lesson has different goals and
+  // questions.
   if (event.lesson === RETIRED_LESSON_ID && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: RETIRED_LESSON_SUCCESSOR }
   const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${goalOrQuestionIdOf(event)}`) ?? event.lesson
@@ -44,14 +45,14 @@ export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
 }
 
 /**
- * The id of the page at which to resume after a `position` event, which records that a page was opened. For a page of
- * the first release, this is the current page that replaced it.
+ * Returns the id of the page at which to resume after a `position` event, which records that a page was opened. If the
+ * event names a page of the first release, returns the id of the page that replaced it.
  *
- * Use it only for resuming. The replacement has other content, so the time spent on the old page says nothing about it.
+ * Use the result only for resuming, because the learner may never have seen the replacement page.
  */
 export const migratedPageIdOf = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page
-  // To stay short, the table has only the first words of each legacy id: `quiz` stands for `quiz-anything`.
+  // `LEGACY_PAGE_PREFIXES_BY_LESSON` has only the first words of each legacy id: `quiz` stands for `quiz-anything`.
   const matchesPage = (firstWords: string): boolean =>
     event.page === firstWords || event.page.startsWith(`${firstWords}-`)
   const found = Object.entries(LEGACY_PAGE_PREFIXES_BY_LESSON[event.lesson] ?? {}).find(([, legacyPages]) =>
