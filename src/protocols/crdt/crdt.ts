@@ -113,8 +113,8 @@ export type CrdtMemory = {
   readonly peers: readonly NodeId[]
   config: CrdtConfig
   /**
-   * A counter that grows by 1 in each round of anti-entropy (gossip). A round contacts `peers[gossipRound %
-   * peers.length]`, so the peers take turns.
+   * A counter that grows by 1 in each round of anti-entropy (gossip). A round contacts
+   * `peers[gossipRound % peers.length]`, so the peers take turns.
    */
   gossipRound: number
   /**
@@ -339,8 +339,8 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', CrdtCon
       self,
       peers: [...peers],
       config,
-      // Start the counter at a different value on each replica. Each round of gossip contacts `peers[gossipRound %
-      // peers.length]`, so with equal values nearly all replicas would contact the same peer.
+      // Start the counter at a different value on each replica. Each round of gossip contacts
+      // `peers[gossipRound % peers.length]`, so with equal values nearly all replicas would contact the same peer.
       gossipRound: peers.filter(peer => peer < self).length,
       caughtUpUs: {}, // For each peer, when this replica was last known to have all of the peer's changes.
     },
