@@ -5,10 +5,11 @@ import { DEFAULT_JUDGE_SEED } from './judge/verdict.ts'
 import { runJudgeJob } from './process/run-job.ts'
 
 /**
- * Checks the exercise in `folder` for its author, and returns one message per problem.
+ * Checks the exercise in `folder` for its author's mistakes, and returns one message per problem.
  *
- * This executes the exercise's code: the starter code, the reference solution and any sample solutions. A solution that
- * is wrong on purpose declares which rule it breaks, and must break that rule in at least `minFailingRuns` runs.
+ * The check tests the exercise's judge on solutions whose correct verdict is known (`samples`). The judge must pass a
+ * right solution. For a deliberately wrong solution, at least `minFailingRuns` of the judge's runs must break the rule
+ * that the author intended.
  */
 export const findExerciseProblems = async (
   folder: string,

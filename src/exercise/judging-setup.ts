@@ -4,11 +4,14 @@ import type { ExerciseVerdict } from './judge/verdict.ts'
 /** The default name of the learner's workspace: the folder with the exercise files that they edit. */
 export const DEFAULT_WORKSPACE_NAME = 'netsplit-exercises'
 
-/** What the judge needs to test a learner's solution: the exercise, the solution file, and which runs to try. */
+/** What the judge needs to test a learner's solution. */
 export interface JudgingSetup {
   readonly exercise: Exercise
+  /** The path of the solution file. */
   readonly file: string
+  /** The master seed, from which the judge derives the scenario of every run. */
   readonly seed: number
+  /** How many runs the solution must pass. */
   readonly runs: number
 }
 

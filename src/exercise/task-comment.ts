@@ -112,10 +112,10 @@ export const hasOutdatedInstructions = (exercise: Exercise, solutionText: string
   const isGeneratedHeader = headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))
   if (!isGeneratedHeader) return false
   const currentLines = taskLines(exercise)
-  // The hashes have the form `<header hash>.<code hash>`.
+  // Look up the hash that the header had when netsplit generated the file. The format is `<header hash>.<code hash>`.
   const [originalHeaderHash] = originalHashesOf(exercise, solutionText)?.split('.') ?? []
-  // If the original hash is unknown, check only that the header contains every line of the current instructions. An
-  // exact comparison would mistake lines that the learner has added for outdated instructions.
+  // Without the hash, we cannot tell whether the learner has edited the header. Report the header as outdated only if a
+  // line of the current instructions is missing, so that lines added by the learner do no harm.
   if (originalHeaderHash === undefined) return currentLines.some(line => !headerWords.includes(normalizeText(line)))
   // Report only an unedited header. In an edited header, any difference could be the learner's own change.
   const isUnedited = headerHashOf(header) === originalHeaderHash

@@ -106,7 +106,10 @@ export const writeCache = (name: string, computeData: () => Buffer, maxFiles: nu
   const temporary = `${file}.${process.pid}.tmp`
   try {
     makeDirectory(directory, MAX_PARENTS_TO_CREATE)
+    // Skip caching if other users can write to the directory, because they could tamper with the cached data.
     if (!isWritableOnlyByUser(fs.lstatSync(directory))) return
+    // Store the data twice, so that a reader can detect corruption. Comparing the copies is faster than loading
+    // `node:crypto` for a checksum.
     fs.writeFileSync(temporary, withVerificationCopy(computeData()), { mode: 0o600, flag: 'wx' })
     fs.renameSync(temporary, file)
     evictOldest(directory, path.extname(name), maxFiles)

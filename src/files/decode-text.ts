@@ -11,10 +11,11 @@ export interface DecodedText {
 }
 
 /**
- * Decodes UTF-8, and UTF-16 in either byte order, with or without a byte order mark. Never throws.
+ * Decodes a file in UTF-8 or UTF-16, converts its line endings to `\n`, and removes byte order marks. Never throws: if
+ * the bytes are not text in either encoding, `isValidText` is false.
  *
- * The encoding may change within a file: people concatenate exports from several machines, and netsplit appends UTF-8
- * to its progress journal even if PowerShell has saved that file as UTF-16.
+ * A file may mix encodings, as when exports from several machines were concatenated. The file is then split at each
+ * byte order mark and around each line of UTF-8 JSON, and the parts are decoded separately.
  */
 export const decodeText = (bytes: Buffer): DecodedText => {
   const asUtf8 = fromUtf8(bytes)
@@ -64,12 +65,12 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   const leftoverBytes = bytes.length % 2
   const units = Buffer.from(bytes.subarray(0, bytes.length - leftoverBytes))
   const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
-  // Treat an odd number of bytes as truncated UTF-16, unless the extra byte is a newline. netsplit appends a newline
-  // and then JSON to its progress journal, both in UTF-8. `splitByEncoding` splits at the start of the JSON, and so
-  // leaves the newline at the end of the UTF-16 part.
+  // Treat an odd number of bytes as truncated UTF-16, unless the extra byte is a newline. The extra newline arises when
+  // a user saves netsplit's progress file as UTF-16 (with PowerShell, say), and netsplit then appends a one-byte UTF-8
+  // newline before its next record.
   const isComplete = leftoverBytes === 0 || bytes.at(-1) === NEWLINE_BYTE
-  // Reject this part if it still contains UTF-8 prose, as when two logs in different encodings were concatenated.
-  // Decoding the prose as UTF-16 would silently produce nonsense.
+  // Detect UTF-8 words within this UTF-16 part, as when two logs in different encodings were concatenated. The part
+  // must then count as invalid, because the words were decoded as nonsense.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))
   return {
     text: index === parts.length - 1 || /[\r\n]$/.test(text) ? text : `${text}\n`,

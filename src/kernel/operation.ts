@@ -39,8 +39,8 @@ export interface Operation {
   /** When the reply arrived. Null if the outcome is `unknown`, which includes an operation that is still pending. */
   readonly returnedUs: number | null
   /**
-   * When the client gave up waiting for a reply, leaving the outcome `unknown`. Null while the client is still waiting,
-   * and absent once the operation has returned.
+   * When the client gave up waiting for a reply, leaving the outcome `unknown`. Null or absent if the client has not
+   * given up. Both mean the same.
    */
   readonly gaveUpUs?: number | null
   /** The node that replied, if the client's protocol reports it. */

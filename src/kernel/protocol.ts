@@ -63,8 +63,8 @@ export interface Outbox<Message, Timer extends string> {
   /**
    * Adds a note to the trace. `text` says what happened. The anomaly detectors understand the following texts:
    *
-   * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`. `over` is the id of the write
-   *   whose value the replica held before.
+   * - `applied` with `{key, op, over}`: this replica applied a write to `key`. `op` is the id of the write, and
+   *   `over` is the id of the earlier write that was overwritten.
    * - `rolled back` with `{key, op}`: this replica undid the write `op` to `key`.
    * - `suspect` and `trust` with `{node}`: this node's failure detector now believes that `node` is down, or up.
    * - `decided` with `{about, value}`: this node decided `value` in a consensus protocol. `about` names the question
@@ -143,13 +143,13 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   on(state: ProtocolState<Disk, Memory>, event: NodeEvent<Message, Timer, Config>, out: Outbox<Message, Timer>): void
   view(state: ProtocolState<Disk, Memory>): NodeView
   /**
-   * Structured data about the node, for panels only. It is separate from `view`, because `view` runs after every event
-   * and must be cheap. The result must share nothing mutable with `state`.
+   * Structured data about the node, for panels only. Put data that is costly to compute here, because `view` is called
+   * far more often. The result must share nothing mutable with `state`.
    */
   details?(state: ProtocolState<Disk, Memory>): NodeDetails
   /**
-   * A quicker way to get `view(state).authority`: the node's belief that it is a leader or lock holder. The belief is
-   * read after every event, so a protocol with a costly `view` should have this method.
+   * Returns the same value as `view(state).authority`: the node's belief that it is a leader or lock holder. The belief
+   * is read after every event, so implement this shortcut to avoid building the whole view each time.
    */
   authority?(state: ProtocolState<Disk, Memory>): NodeView['authority']
   describe(message: Message): MessageInfo

@@ -11,10 +11,7 @@ export interface MessageRecord {
   readonly info: MessageInfo
   /** The simulated time at which the message was sent. */
   readonly sentUs: number
-  /**
-   * The position in the trace (`TraceEvent.index`) of the event that sent the message. The name is part of the exported
-   * trace format.
-   */
+  /** The index in the trace (`TraceEvent.index`) of the event that sent the message. For the time, see `sentUs`. */
   readonly sentAt: number
 }
 
@@ -45,7 +42,7 @@ export type LossReason =
  */
 export type TraceCause =
   | { readonly type: 'start'; readonly node: NodeId; readonly restarted: boolean; readonly diskKept: boolean }
-  /** The node handles a message. This is the only event for a message that is handled as soon as it arrives. */
+  /** The node handles a message. If the message had to wait in the node's inbox, an `arrive` event came earlier. */
   | { readonly type: 'deliver'; readonly node: NodeId; readonly message: MessageRecord }
   /**
    * A message reaches a node that cannot handle it now. If the node is paused or busy, the message waits in the inbox

@@ -89,23 +89,20 @@ type RoleOrState = (typeof SELECTABLE_ROLES_AND_STATES)[number]
 
 /** A summary of a node's state, for its card, the panels and the anomaly detectors. */
 export interface NodeView {
+  /** One word for what the node is doing: a protocol role (`leader`), a state (`waiting`), or `down` after a crash. */
   readonly role: RoleOrState | 'down'
   /**
    * Set while the node believes that it is a leader or lock holder. `over` is the key that it controls (`*` for all
    * keys), and `term` is the term or epoch in which it does so.
    */
   readonly authority?: { readonly over: string; readonly term: number }
-  /**
-   * The node's current term or epoch, if its protocol has them. Followers have this field too, whereas only leaders
-   * have `authority.term`.
-   */
+  /** The node's current term or epoch, if its protocol has them. Set whether or not the node is a leader. */
   readonly term?: number
   /** For a client, or a service that calls others: the server that it is talking to. Null or absent if none. */
   readonly currentServer?: NodeId | null
   /**
-   * The correction that a clock synchronisation protocol adds to the node's clock. The stage computes the remaining
-   * error by comparing the corrected clock with simulation time, which no node knows. A card's template can show that
-   * error as `{clock}`.
+   * The correction that a clock synchronisation protocol adds to the node's clock. A card's template can show the error
+   * that remains after the correction, as `{clock}`.
    */
   readonly clockCorrectionUs?: number
   /** The node's copies of the stored data, by key. */

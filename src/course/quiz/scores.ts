@@ -82,8 +82,10 @@ export const whereQuestionIsTaught = (
 }
 
 /**
- * The score of each lesson that these answers cover, in order of first appearance. A question from a track's
- * `quiz.yaml` counts for the lesson that teaches it or, if there is none, for the track.
+ * Groups quiz answers by the lesson that teaches each question, and returns one score per lesson. A score's `page` is
+ * the page to reread: the page with the most wrong answers.
+ *
+ * A question that no lesson teaches counts towards a score for its track.
  */
 export const lessonScores = (
   course: CourseIndex,
@@ -124,12 +126,9 @@ export const latestLessonScores = (course: CourseIndex, progress: Progress): rea
 export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 
 /**
- * Returns a score for each lesson that the learner seems to know without having started it. A lesson qualifies if it
- * appears in `endedQuizScores`, the result of the quiz that has just ended, and the learner has never missed or guessed
- * any of its questions.
- *
- * Each returned score covers all quizzes so far, but may still rest on a single answer. Check
- * `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising the learner to skip the lesson.
+ * Finds the lessons that the learner seems to know without having started them, and returns their scores. A lesson
+ * qualifies if the quiz that has just ended asked about the lesson, and the learner has never missed or guessed any of
+ * its questions. A single right answer is enough to qualify.
  */
 export const perfectScoresOfUnstartedLessons = (
   course: CourseIndex,
@@ -141,11 +140,11 @@ export const perfectScoresOfUnstartedLessons = (
     scores.some(score => score.id === id && score.rightWithoutGuessing === score.asked)
   // Leave out the scores of tracks. `lessonScores` creates those scores for questions that belong to no lesson.
   const isTrackScore = ({ id }: LessonOrTrackScore): boolean => course.tracks.some(track => track.id === id)
-  // Check every attempt, not only the latest. A right answer after a wrong one proves little, because the answer had
-  // been shown.
+  // Include earlier attempts when looking for mistakes, because a learner who missed a question was then shown the
+  // answer.
   const scoresOfAllAttempts = lessonScores(course, answers.map(toScorableAnswer))
-  // Build the result from the latest answers only, so that a question that was asked twice counts once.
-  return lessonScores(course, latestScorableAnswers(answers))
+  const scoresCountingEachQuestionOnce = lessonScores(course, latestScorableAnswers(answers))
+  return scoresCountingEachQuestionOnce
     .filter(score => !isTrackScore(score) && lessonProgress(progress, score.id).status === 'new')
     .filter(({ id }) => isPerfectIn(endedQuizScores, id) && isPerfectIn(scoresOfAllAttempts, id))
 }

@@ -47,8 +47,8 @@ const isLessonTitleQuestion = (question: QuizQuestion, lesson: Lesson): boolean 
   question.kind === 'single' && question.options.some(({ say, right }) => right && say === lesson.title)
 
 /**
- * Builds the course index's entry for the questions in a track's own `quiz.yaml`. Questions whose right answer is a
- * lesson title are also listed separately, because a quiz on the track reserves room for them.
+ * Builds the course index's entry for a track's `quiz.yaml`. The entry lists the ids of the questions, and the page
+ * that teaches each question.
  */
 export const summariseTrackQuiz = (
   track: string,
@@ -60,6 +60,8 @@ export const summariseTrackQuiz = (
     const lesson = lessons.find(candidate => pageIdOfTrackQuestion(question, candidate) !== undefined)
     return lesson === undefined ? [] : { question, lesson }
   })
+  // Find the questions that ask the learner to name a lesson, such as "Which fallacy is behind this outage?". The quiz
+  // needs their ids in order to fill half of each round with these questions.
   const lessonTitleQuestions = withLesson.filter(({ question, lesson }) => isLessonTitleQuestion(question, lesson))
   return {
     questionIds: questions.map(({ id }) => id),

@@ -10,8 +10,8 @@ export interface ScheduledQuestion {
   /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
   /**
-   * True if the learner said "sure" but was wrong in their most recent attempt at the question. Further attempts on the
-   * same day as a mistake are ignored.
+   * True if the learner answered wrongly while claiming to be "sure", on the last day on which they attempted the
+   * question. If they made several mistakes that day, the first mistake decides.
    */
   readonly wasConfidentlyWrong: boolean
 }

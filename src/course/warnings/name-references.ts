@@ -6,16 +6,16 @@ import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
 /**
- * A place where a lab file mentions a name that exists only while the lab runs, such as the fact `commitIndex` in `n1
- * shows commitIndex=3`. No list of such names exists. To find a typo, the lab is simulated to see whether the name ever
- * turns up.
+ * A name in a lab file that can only be checked by running the lab, such as the fact `commitIndex` in
+ * `n1 shows commitIndex=3`. If no run ever produces the name, the name is probably a typo.
  */
 export interface RuntimeNameReference {
   /**
-   * - `fact`: the label of a value that a node reports, as used in a condition or measure.
-   * - `card`: the `x` of `{x}` in a card template, which is a fact or a data key.
-   * - `field`: the `x` of `{n1.x}` in a panel, which is also a fact or a data key.
-   * - `story`: a key of the lab file's `story` section, which names the event to narrate, such as `asks write`.
+   * Where in the lab file the name appears:
+   * - `fact`: in a condition or measure, like `commitIndex` in `n1 shows commitIndex=3`
+   * - `card`: in a card template, like `x` in `{x}`
+   * - `field`: in a panel's text, like `x` in `{n1.x}`
+   * - `story`: as a YAML key in the `story` section
    */
   readonly kind: 'fact' | 'card' | 'field' | 'story'
   readonly name: string

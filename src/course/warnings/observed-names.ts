@@ -22,10 +22,11 @@ export interface ObservedNames {
 }
 
 /**
- * Every run that a lab file describes:
- * - the solution and the wrong attempts of each goal, including the goal that a `break` puzzle is stored as;
- * - the runs of its predictions and claims;
- * - each scenario of a `hold` puzzle, with the knob settings of its solution and of each wrong attempt.
+ * Returns the inputs of every run that a lab file describes:
+ * - the solution and the wrong attempts of each goal;
+ * - the run of each prediction;
+ * - the runs of each claim, with one variant per choice of knob settings;
+ * - each scenario of a `hold` puzzle, with the knob settings of the puzzle's solution and of each wrong attempt.
  */
 export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
   ...goals.flatMap(({ solution, wrongAttempts }) => [solution, ...wrongAttempts]),

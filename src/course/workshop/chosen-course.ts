@@ -102,13 +102,14 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
   allLessons(index).some(lesson => lesson.id === id)
 
 /**
- * Places each exercise whose `after` names an unknown lesson after the last lesson of `chosen`. A lesson is unknown if
- * `wholeCourse` does not have it, as when an exercise in a user's own course names a bundled lesson.
+ * Moves exercises to the end of `chosen` if the lesson that they should follow does not exist in `sourceCourse`, the
+ * course from which `chosen` was taken. For example, an exercise in a user's own course may be set to follow one of
+ * netsplit's built-in lessons.
  */
-const withExercisesOfUnknownLessonsAtEnd = (chosen: ChosenCourse, wholeCourse: Course = chosen): ChosenCourse => {
+const withExercisesOfUnknownLessonsAtEnd = (chosen: ChosenCourse, sourceCourse: Course = chosen): ChosenCourse => {
   const after = allLessons(chosen.index).at(-1)?.id ?? NO_PRECEDING_LESSON_ID
   const exercises = chosen.index.exercises.map(exercise =>
-    hasLesson(wholeCourse, exercise.after) ? exercise : { ...exercise, after },
+    hasLesson(sourceCourse, exercise.after) ? exercise : { ...exercise, after },
   )
   return { ...chosen, index: { ...chosen.index, exercises } }
 }
@@ -189,9 +190,9 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
         return lesson.pages.indexOf(page)
       }),
     )
-    // Lock each page listed under `locked`, and all later pages, with the code that the instructor will announce. Do
-    // this before `inReadingOrder` moves optional pages to the end. Otherwise an optional page would get the code of
-    // the lesson's last locked page, even if lesson.md has the optional page earlier.
+    // Give each page listed under `locked` its own unlock code, which the instructor will announce. Every other page
+    // inherits the code of the nearest locked page before it. Assign the codes before `inReadingOrder` moves optional
+    // pages to the end, so that an optional page inherits from its original position.
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageShown(page, at, wanted)
       if (locked?.includes(at)) {
@@ -284,11 +285,11 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 
 /**
- * Narrows a course to the lessons and exercises in `selectionText`, a dot-separated list such as `2.4-6.e1`. That
- * example has three entries: lesson 2, lessons 4 to 6, and exercise 1.
+ * Narrows a course to the lessons and exercises in `selectionText`. For example, `2.4-6.e1` selects lesson 2, lessons 4
+ * to 6, and exercise 1.
  *
- * Throws ContentError if the list is invalid, or if `course.hasFixedSequence` is set. The error quotes `wholeArgument`,
- * the command-line argument that contains the list, such as `fallacies:2.4-6.e1`.
+ * Throws ContentError if the text is invalid, or if a workshop file or route has already fixed the course's pages
+ * (`hasFixedSequence`). In place of a file name, the error shows `wholeArgument`, such as `fallacies:2.4-6.e1`.
  */
 export const narrowCourseToSelection = (
   course: ChosenCourse,
@@ -302,7 +303,7 @@ export const narrowCourseToSelection = (
     )
   const { lessons, exercises } = resolveWorkshopSelection(selectionText, course, wholeArgument)
   const ids = lessons.map(({ id }) => id)
-  // An exercise is placed after its own lesson or, if that is not selected, after the last one.
+  // Place each exercise after its own lesson. If that lesson is not selected, use the last selected lesson.
   const precedingLessonOf = ({ after }: ExerciseSummary): string | undefined =>
     ids.find(id => id === after) ?? ids.at(-1)
   const listedExercises = ids.flatMap(id =>

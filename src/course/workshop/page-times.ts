@@ -48,9 +48,11 @@ export const selfStudyMinutes = (lesson: Lesson): number => {
 }
 
 /**
- * Returns the lesson's pages, each with the minutes that a workshop should allow for it. Optional and skipped pages are
- * left out. The duration is the median time that the participants of `pastWorkshop` took, or an estimate if no
- * participant finished the page.
+ * Returns the lesson's pages, each with the minutes that a workshop should allow for the page. Leaves out optional
+ * pages, and pages that were not chosen for the workshop (`skipped`).
+ *
+ * The minutes are the median time that the participants of `pastWorkshop` took, or an estimate if nobody finished the
+ * page. For a prediction, time for a discussion is added unless the measured time already includes a discussion.
  */
 export const pagesWithDurationsOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly PageWithDuration[] => {
   const people = pastWorkshop.map(events => ({

@@ -191,12 +191,11 @@ const pageCount = (activities: readonly WorkshopActivity[]): number =>
   sum(activities.map(activity => ('pages' in activity ? activity.pages.length : 0)))
 
 /**
- * Builds the timetable for a workshop of `minutes` on `course`. If the course is too long,
- * `selectActivitiesWithinBudget` decides what to keep. A course with `hasFixedSequence` is instead taught in order
- * until time runs out.
+ * Builds the timetable for a workshop that lasts `minutes`. Leaves out material if there is too much, and adds optional
+ * exercises and incidents if there is time to spare.
  *
- * `fullIndex` lists every lesson, including lessons outside `course`. Page times measured in `pastWorkshop` replace the
- * estimates.
+ * `course` holds only the lessons that the instructor has chosen, such as one track, whereas `fullIndex` lists all
+ * available lessons. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const planWorkshop = (
   course: ChosenCourse,
@@ -208,8 +207,13 @@ export const planWorkshop = (
   const budgetMinutes = usableMinutes(minutes)
   // Builds the plan, and fills any spare time with optional exercises and incidents.
   const buildPlanAndFillSpareTime = (activitySplit: ActivitySplit): WorkshopPlan => {
-    const latest = activitySplit.taken.findLast((activity): activity is LessonOrPuzzleActivity => 'pages' in activity)
-    const exercises = without(exerciseActivitiesUpToLesson(latest?.lesson.id ?? '', course, fullIndex), candidates)
+    const lastLessonActivity = activitySplit.taken.findLast(
+      (activity): activity is LessonOrPuzzleActivity => 'pages' in activity,
+    )
+    const exercises = without(
+      exerciseActivitiesUpToLesson(lastLessonActivity?.lesson.id ?? '', course, fullIndex),
+      candidates,
+    )
     // Add no optional activities if nothing from the course fits. The schedule must then stay empty, so that
     // `netsplit teach` reports that the workshop is too short.
     const minutesLeft = activitySplit.taken.length > 0 ? budgetMinutes - totalMinutes(activitySplit.taken) : 0
@@ -233,9 +237,9 @@ export const planWorkshop = (
   const leftOut = without(candidates, selectedActivities)
   const dropsOnlyExercises = pageCount(selectedActivities) === pageCount(candidates)
   if (dropsOnlyExercises) {
-    // Return a plan without a selection string, because every page is kept and participants can simply open the whole
-    // course. Take the activities from `candidates`, where each exercise has the same number as in the whole course. In
-    // `selectedActivities`, the exercises are renumbered from 1.
+    // Leave `selectionText` out of the plan, because every page is kept and participants can open the whole course. Use
+    // `candidates` so that the plan shows the same exercise numbers as the participants will see. `selectedActivities`
+    // renumbers the exercises from 1.
     return buildPlanAndFillSpareTime({
       taken: candidates.filter(activity => isAmong(activity, selectedActivities)),
       leftOut,

@@ -147,9 +147,9 @@ export const selectActivitiesWithinBudget = (
     // Select nothing more, because later lessons build on the lesson that did not fit.
     return builder.selection
   }
-  // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages.
+  // Reserve time for one exercise. Choose the shortest, because participants may have read only the core pages.
   const [shortest] = mainLessons.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
-  // In a course of one lesson, finishing the lesson has priority. Its exercises are added further below, if they fit.
+  // Reserve nothing if the course has only one lesson. The time then goes to that lesson's remaining pages first.
   const isSingleLessonCourse = lessons.length <= 1
   if (shortest !== undefined && !isSingleLessonCourse) builder.selectExerciseIfItFits(shortest)
 

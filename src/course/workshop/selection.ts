@@ -8,8 +8,8 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * A lesson chosen for a workshop. `withCorePages` and `upToPage` each name some pages, and the workshop shows the union
- * of them. If neither is set, it shows the whole lesson, with its puzzle.
+ * A lesson chosen for a workshop. By default, the workshop shows the whole lesson. The two optional fields shorten the
+ * lesson, and can be combined: `{withCorePages: true, upToPage: 3}` shows pages 1 to 3 plus any later core pages.
  */
 export interface SelectedLesson {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
@@ -21,13 +21,12 @@ export interface SelectedLesson {
 }
 
 /**
- * The lessons and exercises that a workshop takes from a track. The handout prints them as part of a command, such as
- * `netsplit learn fallacies:1-3`. They are listed explicitly, rather than derived from a time budget, so that a printed
- * command keeps its meaning if the time estimates change.
+ * The lessons and exercises chosen for a workshop, by number. Participants pass the selection on the command line. For
+ * example, `netsplit learn fallacies:1-3.e2` opens lessons 1 to 3 and exercise 2 of the track `fallacies`.
  */
 export interface WorkshopSelection {
   readonly lessons: readonly SelectedLesson[]
-  /** 1-based positions in the course's list of exercises. */
+  /** The exercises' 1-based positions among the exercises being selected from, such as those of a track. */
   readonly exercises: readonly number[]
 }
 
@@ -56,8 +55,10 @@ export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelectio
 }
 
 /**
- * Returns a copy of the lesson that shows only the selected pages, numbered 1, 2, 3. A lesson that is selected whole is
- * returned unchanged, and only then does it keep its puzzle.
+ * Shortens a lesson to the pages that a workshop has selected: all pages up to `upToPage`, plus the core pages if
+ * `withCorePages` is set. The shortened lesson has no puzzle, and its pages are renumbered from 1.
+ *
+ * Returns the lesson unchanged if neither option is set.
  */
 export const applyLessonSelection = (lesson: Lesson, { withCorePages, upToPage }: SelectedLesson): Lesson => {
   if (!withCorePages && upToPage === undefined) return lesson
@@ -65,14 +66,14 @@ export const applyLessonSelection = (lesson: Lesson, { withCorePages, upToPage }
   const firstPages = pagesBeforePuzzle.slice(0, pagesBeforePuzzle.findIndex(({ number }) => number === upToPage) + 1)
   const corePages = withCorePages ? corePagesOf(lesson) : []
   const laterCorePages = corePages.filter(({ pageId }) => !firstPages.some(({ id }) => id === pageId))
-  // Show `firstPages` without introductions. The introduction of a core page makes up for the skipped pages before it,
-  // and no page is skipped among `firstPages`.
+  // Select `firstPages` by id alone, without any `introduction`. An `introduction` is a text that tells the reader what
+  // happened on skipped pages, and nothing is skipped before or between `firstPages`.
   const firstPagesWithoutIntroductions = firstPages.map(({ id }) => toSelectedPage(id))
   const kept = [...firstPagesWithoutIntroductions, ...laterCorePages]
   const skipsOnlyPuzzle = pagesBeforePuzzle.every(({ id }) => kept.some(({ pageId }) => pageId === id))
   if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
-  // Skip the puzzle without calling `excerptOf`, which would set `isExcerpt` and so prevent the lesson from being
-  // marked as finished. Set `isRenumbered`, so that the total in "page 3 of 9" does not include the puzzle.
+  // Hide only the puzzle. Avoid `excerptOf`, because reading an excerpt never counts as finishing the lesson.
+  // `isRenumbered` makes the screen count only visible pages, so that the total in "page 3 of 9" excludes the puzzle.
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))
   return { ...lesson, pages, isRenumbered: true }
 }

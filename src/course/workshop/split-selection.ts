@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs'
 
 /**
- * Splits a command-line argument such as `fallacies:1-3` into a base (a track, lesson or file path) and a selection of
- * lessons and pages (see `formatWorkshopSelection`). The argument is left whole if no digit follows the colon, or if a
- * file has that exact name.
+ * Splits a command-line argument such as `fallacies:1-3` into the `base` (`fallacies`) and the `selection` (`1-3`,
+ * meaning lessons 1 to 3). A selection always starts with a lesson number.
+ *
+ * If the argument has no selection, or is the name of an existing file, the whole argument is returned as `base`.
  */
 export const splitOffSelectionSuffix = (argument: string): { readonly base: string; readonly selection?: string } => {
   const [, base, selection] = /^(.+):(\d[\w.-]*)$/.exec(argument) ?? []

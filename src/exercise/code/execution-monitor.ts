@@ -159,7 +159,8 @@ export class ExecutionMonitor {
    */
   withCodeBlocked<Result>(action: () => Result): Result | undefined {
     const { codeError } = this
-    // The hooks throw whenever `codeError` is set, so a dummy error blocks the code.
+    // Block the learner's code by setting a dummy error. Instrumentation has added a check to each of the learner's
+    // functions, and the check throws while `codeError` is set.
     this.codeError = CODE_BLOCKED
     try {
       return action()

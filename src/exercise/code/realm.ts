@@ -121,8 +121,9 @@ export class Realm {
     { isSolution, imports }: { isSolution: boolean; imports: ModulesBySpecifier },
   ): CompiledModule {
     const { file } = source
-    // Create the stand-ins for imported `node:` modules now, rather than when they are required in the middle of a run.
-    // Creating one evaluates a script, and after every script Node runs the realm's pending microtasks.
+    // Create the stand-ins for imported `node:` modules now, before any run starts. Creating a stand-in evaluates a
+    // script, which makes Node run all pending microtasks. In the middle of a run, the solution's promise callbacks
+    // would therefore run too early.
     const nodeModules = new Map<string, object>()
     const code = compileAndInstrument(source, name => {
       const moduleExports = createNodeModuleStandIn(this.#context, this.#host, name)

@@ -46,12 +46,16 @@ export const toJudgeApiRun = ({
   messages: network.packets,
   notes: notes.all,
   faults: faults.occurrences,
-  // Like a rule, this returns undefined if the history is linearizable, and otherwise describes the violation.
+  // Returns undefined if the history is linearizable, and otherwise describes the violation.
   linearizable: (accesses, { model = 'register', initial } = {}) => {
     const history = accesses.map(operationOf).sort((a, b) => a.invokedUs - b.invokedUs)
-    // A counterexample (`evidence`) is needed only when the run is recorded for the learner to watch. In any other run,
-    // the `explanation` and the conflicting operations (`clash`) below are empty.
-    const verdict = checkLinearizable(history, objectModels[model], { initial, findsCounterexample: recorder !== null })
+    const isRecordedForLearner = recorder !== null
+    // Search for a counterexample only if the learner will see this run. Without the search, `verdict.evidence` is
+    // empty.
+    const verdict = checkLinearizable(history, objectModels[model], {
+      initial,
+      findsCounterexample: isRecordedForLearner,
+    })
     if (verdict.answer === 'holds') return undefined
     if (verdict.answer === 'unknown') throw new Error(`the history is too hard to check: ${verdict.why}`)
     const { explanation, clash } = verdict.evidence

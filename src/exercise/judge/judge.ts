@@ -24,11 +24,12 @@ export interface JudgeWorkers {
    */
   advanceTo(runIndex: number): void
   /**
-   * The computing effort of a run, in simulated events, if a worker has found that the run passes. Null if the run
-   * fails or no worker has tried it, in which case the judge executes the run itself.
+   * Asks whether a worker has already seen this run pass. If so, returns the number of events that the run simulated,
+   * and the judge can skip the run. Returns null if the run failed or was not tried, and the judge must then execute
+   * the run itself.
    *
-   * The judge skips a passing run, but still counts its cost against the budgets that end its searches. The searches
-   * then end at the same run with or without workers.
+   * The judge needs the number because it stops searching after a fixed total of events, and must stop at the same run
+   * with or without workers.
    */
   costOfPassingRun(runIndex: number): Promise<number | null>
 }
@@ -44,9 +45,9 @@ interface Failure extends ScenarioResult {
 /** After the first failing run, the judge tries new scenarios for a smaller failure until either limit is reached. */
 const EXTRA_SEARCH_BUDGET = { runs: 30, events: 20_000 }
 /**
- * The judge shrinks several runs that break the same rule, because some shrink further than others. It begins the next
- * one only while the earlier ones have cost less than this in total, in simulated events. A run that it has begun to
- * shrink may cost more.
+ * Limits the work spent on shrinking the failing runs of one rule. The judge shrinks these runs one after another, to
+ * find the smallest example. Once shrinking has simulated this many events in total, the judge finishes shrinking the
+ * current run and skips the rest.
  */
 const SHRINKING_CUTOFF_EVENTS = 15_000
 /**
@@ -68,8 +69,8 @@ const areWorkersWorthStarting = (runner: SolutionRunner, runsDone: number, total
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<JudgedRecording> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
-  // Fall back to the original scenario if the shrunk scenario does not break `rule`. This can happen because shrinking
-  // starts from an inexact copy of the failing run, in which simultaneous events may occur in a different order.
+  // Fall back to the original scenario if the shrunk scenario no longer breaks `rule`. Before shrinking, random faults
+  // are replaced by fixed faults, and that replacement can reorder simultaneous events and so hide the bug.
   return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
 }
 

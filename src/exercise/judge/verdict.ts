@@ -26,9 +26,10 @@ export interface JudgedRecording extends ExerciseRecording {
 /** The judge's verdict on a solution, which is partial while the status is `judging`. */
 export interface ExerciseVerdict {
   /**
-   * `unusable` means that the solution could not be judged, so it has neither passed nor failed. `codeError` then has
-   * the reason: a file cannot be read or compiled, the exercise's judge.ts has a mistake, a run is not repeatable, or
-   * the judge's process has died. A solution that hangs or runs out of memory counts as `failed`.
+   * - `judging`: the judge is still working.
+   * - `passed`: the solution survived every run.
+   * - `failed`: the solution broke a rule, threw an uncaught error, hung or ran out of memory.
+   * - `unusable`: the solution could not be judged, for example because the file does not compile.
    */
   readonly status: 'judging' | 'passed' | 'failed' | 'unusable'
   /**
@@ -38,6 +39,10 @@ export interface ExerciseVerdict {
   readonly runs: number
   /** How many runs have broken each rule, by the rule's id. Rules that no run has broken are absent. */
   readonly broken: Readonly<Record<string, number>>
+  /**
+   * The error that stopped the judging, if any. Usually an error in the solution, but the cause can also be a mistake
+   * in the exercise or the death of the judge's process.
+   */
   readonly codeError: CodeErrorInfo | null
   /**
    * The runs for the learner to watch, in order. If the solution fails, they are shrunk failing runs. If it passes,

@@ -7,12 +7,12 @@ import type { ExerciseVerdict } from '../judge/verdict.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 
 /**
- * A job for the judge's process, which reads it from standard input. The kinds are:
+ * A job for the child process that executes exercise code. The kinds are:
  * - `judge`: tries the solution in `source` on many runs, and gives a verdict
  * - `worker`: takes over some of those runs for a `judge` job in another process
  * - `replay`: records the run of one given scenario
- * - `check-judge`: tests an exercise for its author, by judging solutions that are known to be right or wrong, such as
- *   the `samples` in the exercise's folder
+ * - `check-judge`: tests whether an exercise's judge.ts gives the correct verdicts, using solutions that are known to
+ *   be right or wrong (`samples`)
  */
 export type JudgeJob = {
   readonly exercise: Exercise
@@ -32,7 +32,10 @@ export type JudgeJob = {
 
 /** What the judge's process has reported so far. */
 export interface JudgeJobReport extends ExerciseVerdict {
-  /** The mistakes in the exercise's own files. Only a `check-judge` job, which tests an exercise, reports these. */
+  /**
+   * The mistakes of the exercise's author, such as a judge.ts that accepts a wrong solution. Only set by a
+   * `check-judge` job, which tests judge.ts on solutions that are known to be right or wrong.
+   */
   readonly problems?: readonly CodeErrorInfo[]
   /**
    * Whether the process has begun to read the solution's variables for display, through the learner's `machine.inspect`
@@ -42,8 +45,9 @@ export interface JudgeJobReport extends ExerciseVerdict {
 }
 
 /**
- * If a job's process dies, the user sees an error message that starts with a file name. This is the name to show: the
- * solution's file. A `check-judge` job runs several solutions, so the exercise's id stands in for the name.
+ * Returns the name with which to start the error message if the job's child process dies. This is normally the
+ * solution's file name. A `check-judge` job tests an exercise's judge on several solution files, so the exercise's id
+ * is used instead.
  */
 export const fileLabelForJudgeCrash = (job: JudgeJob): string =>
   job.kind === 'check-judge' ? job.exercise.id : job.source.file

@@ -33,13 +33,15 @@ interface RunJobOptions {
 const isFromWatchdog = (line: string): boolean => line.startsWith('{')
 
 /**
- * Parses a line of the child's output. Updates are serialised by V8, which preserves Maps, Sets and shared objects. A
- * malformed line is ignored, because the watchdog can kill the child while it is writing.
+ * Parses a line of the child's output into an update of the report. There are two formats:
+ * - Normal updates use V8's serialisation, which preserves Maps and Sets.
+ * - The child's watchdog thread writes a JSON error just before killing the child for hanging or using too much memory.
  */
 const parseUpdate = (line: string): Partial<JudgeJobReport> => {
   try {
     return isFromWatchdog(line) ? JSON.parse(line) : deserialize(Buffer.from(line, 'base64'))
   } catch {
+    // Ignore a malformed line, because the child may have been killed while writing.
     return {}
   }
 }
@@ -69,9 +71,9 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       errorText += error
     }
     createInterface({ input: child.stdout }).on('line', line => {
-      // Ignore the watchdog's error if the child has started to call the learner's `machine.inspect` callbacks. The
-      // error may come from a callback rather than from the solution, so the `close` handler below retries the job
-      // without the callbacks.
+      // Ignore the watchdog thread's report of a hang or of excessive memory use if the child is collecting variables
+      // for display. The culprit may be a `machine.inspect` callback, so the `close` handler retries without the
+      // callbacks.
       if (!(isFromWatchdog(line) && report.hasBegunInspecting)) apply(parseUpdate(line))
     })
     child.stderr.on('data', appendToErrorText)

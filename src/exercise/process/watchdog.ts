@@ -44,11 +44,12 @@ const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: str
 }
 
 /**
- * Starts a thread that kills this process if the process hangs, uses too much memory or loses its parent. A hang or too
- * much memory is first reported as an error in `solutionFile`. Returns the shared memory for the heartbeats of
- * `ExecutionMonitor`.
+ * Starts a thread that kills this process if the process hangs, uses too much memory or loses its parent. Before
+ * killing for a hang or for memory, the thread prints an error to standard output, with `solutionFile` as the error's
+ * location.
  *
- * `ExecutionMonitor` itself stops endless loops, but not a hang inside a built-in such as a regular expression.
+ * Returns shared memory, in which `ExecutionMonitor` must write heartbeats to show that the process is not hanging. The
+ * thread is needed because the monitor cannot interrupt a built-in, such as a slow regular expression.
  */
 export const startWatchdog = (solutionFile: string): Int32Array => {
   const byteCount = Object.keys(WATCHDOG_MEMORY_INDEXES).length * Int32Array.BYTES_PER_ELEMENT

@@ -49,8 +49,9 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries)
 }
 
 /**
- * The bodies of the packets in `entries`. There may not be room to keep all of them whole, so the packets in the run's
- * `summary` are served first, and newer packets before older ones.
+ * Collects the bodies of the packets in `entries`, for the recording. Bodies are kept whole up to a total of
+ * `BODY_LIMITS.totalChars`, and the rest are truncated. Packets in the run's `summary` have priority, and then the
+ * newest packets.
  */
 const packetBodiesOf = (
   entries: readonly RunLogEntry[],
@@ -91,11 +92,13 @@ export const REPLAY_STEP_DEFAULTS = {
 } as const
 
 /**
- * Turns the full log of a run into the recording that the replay screen plays. A log with more than `MAX_ENTRIES`
- * entries is abridged, by dropping the least important entries. The result has:
+ * Turns the full log of a run into the recording that the replay screen plays. If the log has more than `MAX_ENTRIES`
+ * entries, the least important entries are dropped. The result has:
  * - `steps`: the sentences of the story, with a `gap` step wherever sentences were dropped
  * - `packetFlights`: the flights of packets, for the map to draw
  * - `clusterStates`: the state of the machines and links after each change
+ *
+ * The learner can switch from the story to a much shorter summary, so the recording also marks what the summary shows.
  */
 export const buildAbridgedRecording = (
   entries: readonly RunLogEntry[],

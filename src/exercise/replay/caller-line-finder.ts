@@ -33,10 +33,7 @@ export class CallerLineFinder {
    * several lines contain it, or none.
    */
   readonly #onlyLineByTypeOrKey = new Map<string, number | null>()
-  /**
-   * Cached results of `find`. A result is cached only if the message type or disk key appears in quotes on just one
-   * source line, because later calls are then expected to come from the same line.
-   */
+  /** Caches the line numbers that `find` returns, keyed by its two arguments: `${activityId} ${typeOrKey}`. */
   readonly #cachedLines = new Map<string, number>()
 
   constructor(source: string) {
@@ -44,11 +41,12 @@ export class CallerLineFinder {
   }
 
   /**
-   * Returns the source line to cite for the current `machine` API call. Prefers the innermost line on the stack that
-   * contains `typeOrKey` in quotes. If no such line is known, returns the innermost line.
+   * Returns the number of the solution's line that is responsible for the current `machine` API call. To skip the
+   * learner's own wrapper functions, prefers a line on the stack that contains `typeOrKey` as a string literal, such as
+   * `retry('charge')`.
    *
    * `typeOrKey` is the type of the message being sent, or the disk key being accessed. `activityId` identifies the
-   * machine and the request that it is working on, so that a line remembered for one request is not cited for another.
+   * machine and its current request. Results are cached separately for each `activityId`.
    */
   find(typeOrKey: string | undefined, activityId: string): number | null {
     // Without this cache, recording a long run with many messages would spend a third of its time on stack traces.
@@ -59,14 +57,14 @@ export class CallerLineFinder {
     if (typeOrKey === undefined || innermost === null) return innermost
     const caller = lines.find(line => this.#mentions(line, typeOrKey))
     if (caller === innermost) {
-      // Cache the result if no other source line contains `typeOrKey` in quotes, because later calls would find the
-      // same line.
+      // Cache the line number if the string literal (such as `'charge'`) appears on no other line of the solution,
+      // because searching the stack again would give the same answer.
       if (caller === this.#onlyLineWith(typeOrKey)) this.#cachedLines.set(`${activityId} ${typeOrKey}`, caller)
       return caller
     }
-    // Cite the caller of the learner's wrapper function, such as the line `retry('charge')`. We assume a wrapper
-    // because the innermost line does not spell out `typeOrKey`. Remember the caller for later calls, because an
-    // `await` inside the wrapper may remove the caller from the stack.
+    // Handle a wrapper function that the learner wrote, such as `retry('charge')`, which calls
+    // `machine.send(to, type)`. Return the line that called the wrapper. Remember that line, because the line may
+    // vanish from the stack after an `await` inside the wrapper.
     const key = `${activityId} ${typeOrKey} ${innermost}`
     if (caller !== undefined) this.#lastCallerOfWrapper.set(key, caller)
     return this.#lastCallerOfWrapper.get(key) ?? innermost

@@ -65,7 +65,10 @@ export class DiskTracker {
     return json === undefined ? undefined : this.#snapshots.take(JSON.parse(json), this.#shownEntries.get(key)?.value)
   }
 
-  /** Stores the key's value, and marks the key as unsynced exactly if that differs from its durable value. */
+  /**
+   * Sets `key` to `json`, or deletes `key` if `json` is undefined. The key counts as unsynced while `json` differs from
+   * the durable value. After a crash, `lost` holds the value that the crash wiped, for display.
+   */
   #put(key: string, json: JsonText, lost?: DiskEntry['lost']): void {
     const durable = this.#readDurable(key)
     if (json === undefined) this.#values.delete(key)

@@ -24,8 +24,8 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
    * Decides whether the run's summary shows the entry:
    * - `scenario`: one of the scenario's requests, or a fault such as a crash or a cut link. Always shown.
    * - `main`: the default, such as a disk write or a timeout. Shown, but repeats are replaced by a count.
-   * - `peer-message`: a message between two machines that run the learner's code. Shown only if the summary has no
-   *   variable updates, such as "n1 gets n2's gossip: term = 2".
+   * - `peer-message`: a message between two machines that run the learner's code. Shown only as a fallback, when the
+   *   log records no changes to the machines' variables. The summary prefers to show those changes.
    * - `background`: routine activity, such as a repeated heartbeat. Never shown.
    */
   readonly importance: 'scenario' | 'main' | 'peer-message' | 'background'

@@ -7,16 +7,16 @@ import { type FaultGroupTag, type RunLogEntry, textOfRunLogEntry } from './run-l
 /** The summary replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
 /**
- * An outcome of a retry loop, such as a timeout, counts as routine if it occurs at least this often. This is one less
- * than `MIN_REPEATS`, because a loop of four attempts that finally succeeds has only three timeouts.
+ * When the summary replaces retries with a count, it also hides their outcomes, such as timeouts, if the same outcome
+ * occurs at least this often. Subtracts 1 because N attempts that end in success have only N - 1 timeouts.
  */
 const MIN_ROUTINE_OUTCOMES = MIN_REPEATS - 1
 /** If at least this many faults share a `FaultGroupTag`, the summary merges them into one sentence. */
 const MIN_GROUPED_FAULTS = 3
 
 /**
- * The log entries that a run's summary shows. Where one sentence covers several entries, only the first of them is in
- * the map, with that sentence as its `mergedText`.
+ * The log entries that a run's summary shows. An entry that maps to `{}` is shown with its own text. An entry with a
+ * `mergedText` stands for several entries, and is shown with a text such as "12 messages are delayed".
  */
 export type SummaryEntries = Map<RunLogEntry, { readonly mergedText?: string }>
 
@@ -68,8 +68,8 @@ const addSegment = (segment: readonly RunLogEntry[], summary: SummaryEntries): v
  */
 export const summariseRunLog = (entries: readonly RunLogEntry[]): SummaryEntries => {
   const summary: SummaryEntries = new Map()
-  // Hide all messages between the learner's machines if the log reports any variable update. An update already names
-  // the message that caused it, as in "n1 gets n2's gossip: term = 2". Messages that update no variable are hidden too.
+  // Keep the summary short by describing the learner's machines in only one of two ways. Prefer the changes to their
+  // variables, such as "term = 2". If the log has no such changes, show the messages between the machines instead.
   const hidesPeerMessages = entries.some(isVisibleVariableUpdate)
   const summarisedGroups = new Set<FaultGroupTag | undefined>()
   for (const [faultGroup, faults] of groupBy(entries, entry => entry.faultGroup)) {

@@ -26,13 +26,14 @@ export class TrafficClassifier {
   /** The body of the last message of each sort, such as "gossip from n1 to n2". Used to detect repeats. */
   readonly #latestBodies = new Map<string, string>()
   /**
-   * The current tags for messages that cannot reach their receiver, keyed by a phrase such as "are lost at the cut".
-   * The summary counts all losses with the same tag in one sentence.
+   * Groups the messages that could not reach their receiver since the last `onReachabilityChange`. Maps a phrase, such
+   * as "are lost at the cut", to a tag object that the group's log entries share. The summary prints one sentence per
+   * tag object: "12 messages are lost at the cut".
    */
   readonly #unreachableReceiverTags = new Map<string, FaultGroupTag>()
   /**
-   * The current tags for random losses, delays and duplicates, keyed by a phrase such as "are delayed". The summary
-   * counts all faults with the same tag in one sentence.
+   * Groups the random losses, delays and duplicates since the last `resetRandomFaultTags`. Maps a phrase, such as "are
+   * delayed", to a tag object that the group's log entries share.
    */
   readonly #randomFaultTags = new Map<string, FaultGroupTag>()
 
@@ -104,10 +105,12 @@ export class TrafficClassifier {
    * run's summary then reports the traffic before and after the change separately.
    */
   onReachabilityChange(machine?: string): void {
-    // Count later losses in a new sentence, such as "12 messages are lost at the cut".
+    // Start new groups of lost messages. The summary prints one sentence per tag, so messages that are lost from now on
+    // will get a new tag and a sentence of their own.
     this.#unreachableReceiverTags.clear()
     if (machine === undefined) return
-    // Forget the bodies that `machine` last sent, so that its next messages are not hidden as repeats.
+    // Forget the messages that `machine` has sent so far. Otherwise, the summary would hide its first heartbeat after a
+    // restart as a mere repeat.
     for (const repeatKey of this.#latestBodies.keys())
       if (repeatKey.startsWith(`${machine} `)) this.#latestBodies.delete(repeatKey)
   }
@@ -121,8 +124,8 @@ export class TrafficClassifier {
   }
 
   /**
-   * Whether the message stems from a machine's own activity, such as a gossip timer that the machine set when it
-   * started, rather than from the scenario.
+   * Whether a machine sent the packet of its own accord, as with periodic gossip. The `originId` of such a packet is a
+   * machine's id ('n1'). Other packets have the id of the request ('r3') or fault ('outage') that caused them.
    */
   #isSelfInitiated({ originId }: ExercisePacket): boolean {
     return Object.hasOwn(this.#machines, originId)

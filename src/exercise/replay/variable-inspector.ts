@@ -34,7 +34,8 @@ type InspectResult = { readonly variables: InspectedVariables } | { readonly pro
 export class VariableInspector {
   #problem: string | null = null
   readonly #snapshots = new Snapshotter()
-  #steps = 0
+  /** The loop iterations and function calls that the `machine.inspect` callbacks have executed in this run. */
+  #callbackSteps = 0
   #isReading = false
   #hasStopped = false
 
@@ -47,7 +48,7 @@ export class VariableInspector {
    * Takes a snapshot of the machine's variables through its `machine.inspect` callback. Returns the previous snapshot,
    * `before`, if nothing has changed, and null if the variables cannot be read.
    *
-   * `isMidEvent` means that the machine is still handling an event.
+   * Pass `isMidEvent` if the machine is still handling an event. A failed read is then not reported to the learner.
    */
   read(machineProcess: MachineProcess, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
     if (machineProcess.inspectCallback === null || this.#isReading || this.#hasStopped) return null
@@ -55,7 +56,8 @@ export class VariableInspector {
     const variables = 'variables' in result ? result.variables : null
     // Do not report a failure in the middle of an event, because the variables may be only half updated.
     if ('problem' in result && !isMidEvent) this.#problem ??= result.problem
-    if (this.#steps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN)
+    // Stop inspecting once running the callbacks and copying their results has taken too much work in total.
+    if (this.#callbackSteps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN)
       return this.#stop(MACHINE_INSPECT_PROBLEMS.resultTooLarge)
     if (variables === null || variables === before) return variables
     // Check for a side effect by taking a second snapshot at once. If the `machine.inspect` callback only reads,
@@ -79,7 +81,7 @@ export class VariableInspector {
       this.#evaluate(machineProcess, before),
     )
     this.#isReading = false
-    this.#steps += steps
+    this.#callbackSteps += steps
     if (steps <= MAX_STEPS_PER_SNAPSHOT) return result
     this.#stop(MACHINE_INSPECT_PROBLEMS.tooManySteps)
     return { problem: MACHINE_INSPECT_PROBLEMS.tooManySteps }

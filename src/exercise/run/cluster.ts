@@ -113,8 +113,9 @@ export class ExerciseCluster {
     const limitUs = simulation.world.nowUs + msToUs(this.scenario.limitMs ?? exercise.limitMs)
     const patienceUs = (exercise.patienceMs ?? Infinity) * 1000
     while (realm.monitor.codeError === null && !this.invariantMonitor?.breach) {
-      // If a request is unfinished, give up `patienceMs` after the scenario's end. Never wait for requests or faults
-      // beyond the overall time limit, `limitUs`.
+      // Wait for the scenario's last request or fault (`scenarioEndUs`), but not beyond `limitUs`.
+      // - If all requests have finished, then add `settleMs` for the system to recover, even beyond `limitUs`.
+      // - Otherwise, allow the unfinished requests another `patienceUs`, within `limitUs`.
       const endUs = this.requests.isIdle
         ? Math.min(limitUs, simulation.scenarioEndUs) + msToUs(settleMs)
         : Math.min(limitUs, simulation.scenarioEndUs + patienceUs)

@@ -28,9 +28,10 @@ export interface InvariantBreach extends Breach {
 const STARTUP_GRACE_MS = 1000
 
 /**
- * Checks an exercise's invariants during a run, and holds the first breach. The exercise's author writes the checks, as
- * a `Watcher`. After each event, this class calls the watcher with the state that the solution exposes through
- * `machine.inspect`.
+ * Checks an exercise's invariants after every event of a run, and keeps the first violation in `breach`.
+ *
+ * The invariants themselves are in a `Watcher`, which the exercise's author writes. This class only calls the watcher,
+ * passing the state that the solution exposes through `machine.inspect`.
  */
 export class InvariantMonitor {
   breach: InvariantBreach | null = null

@@ -33,13 +33,13 @@ interface Cause {
 }
 
 /**
- * Logs everything that happens in a run of an exercise. `finish` condenses the log into an `ExerciseRecording`. This
- * has to wait until the end, because only then is it known which entries matter.
+ * Logs everything that happens in a run of an exercise. After the run, `finish` condenses the log into an
+ * `ExerciseRecording` that the learner can watch.
  */
 export class ExerciseRecorder {
   /**
-   * Reads the solution's variables for display. Only `SolutionRunner.inspect` sets it, for its rerun. In other runs it
-   * is null, and the recorder does not call the `machine.inspect` callbacks.
+   * Reads the solution's variables for display. Usually null, because reading calls the learner's code and could change
+   * the run. Set only when a judged run is repeated in order to collect the variables.
    */
   inspector: VariableInspector | null = null
   readonly #exercise: Exercise
@@ -59,6 +59,7 @@ export class ExerciseRecorder {
     this.#world = world
     this.#narrator = new ExerciseNarrator(exercise)
     this.#traffic = new TrafficClassifier(exercise)
+    // Log an entry without text, so that the recording starts with the cluster's initial state.
     this.#log(null, { importance: 'background' })
   }
 

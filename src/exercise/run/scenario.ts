@@ -28,10 +28,10 @@ export const strikesAfterMachineAction = (fault: ScenarioFault): fault is Scenar
   'after' in fault
 
 /**
- * Whether the fault waits for something to happen, rather than striking at a fixed time. It may wait for:
- * - a message to lose, delay or duplicate
- * - an action of its machine, such as a sync (`after`)
- * - a note from the exercise's code, such as "a leader is elected" (`when`)
+ * Whether the fault is triggered by an event, rather than at a fixed time. There are three such kinds:
+ * - A loss, delay or duplication is triggered when a matching message is sent.
+ * - A crash or pause with an `after` field is triggered when the target machine performs an action, such as a sync.
+ * - A fault with a `when` field is triggered by a note from the exercise's code, such as "a leader is elected".
  */
 export const waitsForTrigger = (fault: ScenarioFault): boolean =>
   isMessageFault(fault) || strikesAfterMachineAction(fault) || 'when' in fault
@@ -119,12 +119,12 @@ export const findScenarioProblem = (
       return `There is no fault "${fault.kind}"; ${formatSuggestion(`${fault.kind}`, Object.keys(REQUIRED_FIELDS))}`
     const missing = REQUIRED_FIELDS[fault.kind].find(field => !(field in fault))
     if (missing !== undefined) return `A fault of the kind "${fault.kind}" needs "${missing}"; add it.`
-    // Validate `when`, which makes a note trigger the fault. `when.note` is the type of note to wait for. `when.turn`
-    // is a sequence number: fault 2 starts waiting only after fault 1 has been triggered.
+    // Check that a note-triggered fault says which `note` to wait for, and its `turn` in the order of such faults.
     const { when } = fault
     if (when !== undefined && (typeof when?.note !== 'string' || typeof when.turn !== 'number'))
       return 'The "when" of a fault needs a "note" and a "turn"; add them.'
     const targets = ['machine', 'machines', 'between', 'from', 'to'].flatMap(field => Reflect.get(fault, field) ?? [])
+    // Accept placeholders such as `$0` in a note-triggered fault, because the note will determine the target machine.
     names.push(...targets.filter(name => when === undefined || !MACHINE_PLACEHOLDER.test(name)))
   }
   const unknown = names.map(String).find(name => !Object.hasOwn(machines, name))

@@ -19,15 +19,19 @@ const PERFECT_NETWORK: LinkSpec = {
   mtu: null,
 }
 
+type PacketIndex = number
+type TimerName = string
+type CommandIndex = number
+
 /** The code of one machine, as the simulator sees it. */
 export interface MachineEventHandler {
   /**
    * Handles one simulator event. Events can hold only JSON, so they refer to objects by index:
    * - A `message` event delivers the packet `ExerciseNetwork.packets[event.message]`.
-   * - A `configured` event is reused to deliver a command from the scenario, such as a client's request. The command is
-   *   `ExerciseSimulation.commands[event.config]`.
+   * - A `configured` event delivers the command `ExerciseSimulation.commands[event.config]`, such as a client's
+   *   request. The simulator has no event type for these commands, so exercises borrow `configured`.
    */
-  handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void
+  handleEvent(event: NodeEvent<PacketIndex, TimerName, CommandIndex>, outbox: Outbox<PacketIndex, TimerName>): void
 }
 
 /**

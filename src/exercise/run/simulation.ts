@@ -8,14 +8,13 @@ import type { World } from '../../sim/world.ts'
 import { exerciseSimSpecOf, type MachineBootFunction } from './sim-spec.ts'
 
 /**
- * An instruction from the scenario to a machine that the exercise's author wrote, such as a request for a client to
- * make, or "have an outage for 5 s" for a server. The machine runs the handler that it has registered for `type` with
- * `world.on`.
+ * An instruction from the scenario to one of the machines that the exercise's author wrote. For example, a client is
+ * told to send a request, or a server is told to have an outage. The machine runs its `world.on` handler for `type`.
  */
 export interface ScenarioCommand {
   /**
-   * The id by which messages are traced back to this command: a request's id, such as 'r3', or a fault's type, such as
-   * 'outage'. Every message that the command causes, directly or indirectly, carries this id.
+   * A label that is attached to every message that this command causes, directly or indirectly. A request uses its id,
+   * such as 'r3'. A fault uses its type, such as 'outage', so two outages share a label.
    */
   readonly originId: string
   readonly type: string
@@ -36,8 +35,8 @@ interface SimulationListener {
 export class ExerciseSimulation {
   readonly world: World
   /**
-   * What the scenario has told the machines to do so far. A simulator event holds only JSON, and a command has a
-   * callback, so the event carries an index into this list.
+   * Every `ScenarioCommand` issued so far. The simulator event that delivers a command to a machine holds an index into
+   * this list, because events must be JSON and a command contains a callback.
    */
   readonly commands: ScenarioCommand[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
@@ -45,8 +44,8 @@ export class ExerciseSimulation {
    * The root cause of the code that is running now: a client's request ('r3'), a fault ('outage') or the start of a
    * machine ('n1'). Messages, timers and disk syncs inherit the id.
    *
-   * `FaultSampler` identifies a message as, for example, "the second call that r3 caused". The same message is
-   * therefore still lost or delayed after shrinking has removed another request.
+   * Faults use the id to name their target, as in "lose the second call that r3 caused". That name still refers to the
+   * same message after shrinking has removed other requests.
    */
   originId = ''
   /** Whether only the scenario's `finalRequests` remain. From then on, nothing that a machine does triggers a fault. */
@@ -60,8 +59,8 @@ export class ExerciseSimulation {
    */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
   /**
-   * A lower bound for `scenarioEndUs`, which `extendScenarioUntil` raises. Running a scheduled callback raises the
-   * bound too. Otherwise, `scenarioEndUs` would jump back when the last callback leaves `#scheduled`.
+   * The latest time of any scheduled callback that has already run, or any time passed to `extendScenarioUntil`.
+   * `scenarioEndUs` is the later of this time and the time of the last callback that is still in `#scheduled`.
    */
   #minScenarioEndUs = 0
 

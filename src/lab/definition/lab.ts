@@ -114,14 +114,13 @@ export interface Knob {
   readonly initial: string
   readonly values: readonly KnobValue[]
   /**
-   * Whether a command can change the knob while a run is in progress. If false, the knob's value can only be chosen
-   * before the run starts. A lab file can turn this off with `restarts: true`.
+   * Whether the knob can take a new value in the middle of a run. If false, choosing a new value starts a new run.
+   * False if, for example, the lab file gives the knob `restarts: true`.
    */
   readonly canChangeDuringRun: boolean
   /**
-   * Whether the run restarts when the learner presses `key`, even if the knob could change during the run. This keeps
-   * one value in force for the learner's whole attempt. Scripted commands are not affected. A lab file turns this on
-   * with `restarts: on-screen`.
+   * If true, the learner's key press always starts a new run with the new value, while a script may still change the
+   * knob in the middle of a run. True if the lab file gives the knob `restarts: on-screen`.
    */
   readonly forcesRestartOnKeyPress: boolean
 }
@@ -135,7 +134,7 @@ export interface LabKeyBinding {
    * press out of the story. YAML: `tells`.
    */
   readonly storyTextOverride: string | null
-  /** YAML: `do`. */
+  /** The commands to issue, with times relative to the key press. The lab file lists them under `do`. */
   readonly commands: readonly ScheduledCommand[]
 }
 
@@ -144,9 +143,10 @@ export interface Workload {
   readonly name: string
   readonly clients: readonly NodeId[]
   /**
-   * How the requests are paced. Under `open` load, each client sends at a given rate without waiting for replies, and
-   * the requests are spaced evenly or at random. Under `closed` load, a client waits for each reply, and then for
-   * another `thinkMs`. YAML: `ratePerS`, `every` and `thinkMs`.
+   * How the requests are paced:
+   * - `open`: each client sends `ratePerS` requests per second, without waiting for replies. The gaps are equal if
+   *   `even` is true (`every: even` in the lab file), and random otherwise.
+   * - `closed`: each client waits for the reply, and then for `thinkMs`, before sending its next request.
    */
   readonly load:
     | { readonly type: 'open'; readonly ratePerS: number; readonly even: boolean }
@@ -231,11 +231,9 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly roles: { readonly [role: string]: LabRole }
   /** The default properties of every link. */
   readonly network: LinkSpec
-  /**
-   * The properties in which individual links differ from `network`, keyed by directed link, such as `n1>n2`.
-   * YAML: `network.links` and `network.local`.
-   */
+  /** The properties in which individual links differ from `network`, keyed by directed link, such as `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
+  /** Names for sets of nodes, such as `eu` for n1 to n3, which commands can use in place of a list of nodes. */
   readonly groups: { readonly [name: string]: readonly NodeId[] }
   /**
    * Aliases to which messages can be sent, each with the node that receives them. For example, `bank` may lead to an
@@ -246,8 +244,8 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** The labelled outlines around groups of nodes on the map. */
   readonly zones: readonly Zone[]
   /**
-   * Captions for the parts of the map, such as `the harbour` and `the island`. They are spread evenly along its upper
-   * edge, from left to right. Unlike `zones`, they are not tied to any nodes. YAML: `titles`.
+   * Place names that decorate the map, such as `the harbour` and `the island`. They are spread evenly along the map's
+   * upper edge, from left to right. The lab file lists them under `titles`.
    */
   readonly placeNames: readonly string[]
   /** What the screen calls a node, where that is not its id. YAML: `called`. */
@@ -278,7 +276,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** The panels by name: those of the lab file, or else the default ones of the lab's protocols. */
   readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
-  /** YAML: `tradeoff`. */
+  /** The chart that plots request latency against stale reads. Null if the lab file has no `tradeoff` section. */
   readonly tradeoffChart: TradeoffChartSetup | null
   readonly prices: readonly ResourcePrice[]
   readonly predictions: readonly PredictionQuestion[]

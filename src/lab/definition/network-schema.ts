@@ -18,13 +18,13 @@ const optionSchema = <Value extends Json>({ accepts, expects, doc }: OptionDecla
     )
 
 /**
- * Creates the schema of an optional field that holds a duration in ms. The field accepts the same values as a link's
- * latency: a constant or a random distribution.
+ * Creates the schema of an optional field that holds a duration in ms: either a constant or a random distribution.
  *
- * `doc` and `shownDefault` make up the field's documentation. The schema does not fill in a default.
+ * `doc` and `shownDefault` are used only for the field's documentation. The code that reads the field must apply the
+ * default itself.
  */
 export const createDurationDistributionSchema = (doc: string, shownDefault?: number) => {
-  // Reuse the validator for link latencies. The 0 only fills a required argument, and never reaches the schema.
+  // Pass a dummy `default`, because `durationDistributionOption` requires a default but `optionSchema` ignores it.
   const declaration = durationDistributionOption({ default: 0, doc })
   return optionSchema(declaration, shownDefault)
 }
@@ -57,7 +57,7 @@ export const linksSchema = z
 
 /**
  * The schema of a lab's `network`. It has the default properties of every link, overrides for individual `links`, and
- * the `local` link between a client and its home server.
+ * the `local` link between a client and the node next to that client.
  */
 export const networkSchema = z.strictObject({
   ...linkFields,
@@ -65,6 +65,6 @@ export const networkSchema = z.strictObject({
   local: linkPropertiesSchema
     .exactOptional()
     .describe(
-      `The link between a client and the node that it is located next to (default ${defaultLocalLink.latencyMs} ms). Its links to other nodes are the same as that node's.`,
+      `The link between a client and the node next to the client (default ${defaultLocalLink.latencyMs} ms). For example, if alice is next to n1, she reaches n1 over this link, and n2 over a link like the one from n1 to n2.`,
     ),
 })

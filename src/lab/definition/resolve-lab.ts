@@ -143,7 +143,8 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     groups: names.groups,
     placeNames: definition.titles ?? [],
     displayNames: definition.called ?? {},
-    // Any value may be looked up, even `constructor`, so the object has no prototype.
+    // Create the object without a prototype, because its keys are looked up with arbitrary data from a run. Otherwise,
+    // a client that writes the value "constructor" would find the inherited function as its label.
     valueLabels: Object.assign(Object.create(null), definition.words),
     addresses: resolveAddresses(definition, nodes),
     settlingUs: msToUs(withDefaults.settlingMs),

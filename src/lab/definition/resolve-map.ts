@@ -37,7 +37,10 @@ const CIRCLE_LAYOUTS: readonly (readonly string[])[] = [
   ['a  b  c', 'h     d', 'g  f  e'],
 ]
 
-/** The letters of `CIRCLE_LAYOUTS`, in the order in which the nodes take their places. */
+/**
+ * Each entry of `CIRCLE_LAYOUTS` is a small text picture in which letters mark the positions of nodes. The first node
+ * goes where the picture has `a`, the second node where the picture has `b`, and so on.
+ */
 const CIRCLE_LETTERS = 'abcdefgh'
 
 /** Roughly how many columns a grid has for each of its rows. */

@@ -32,8 +32,10 @@ export interface MachineRuntime {
 const lazyRequire = createRequire(import.meta.url)
 
 /**
- * Creates the object through which code in the exercise's `node:vm` context reaches Node.js and the simulation.
- * `currentRuntime` returns the runtime of the simulated machine that is running, and throws if none is.
+ * Creates the helpers that netsplit passes into the realm, the isolated `node:vm` context in which an exercise's code
+ * runs. The helpers give access to parts of Node.js and to the simulation.
+ *
+ * `currentRuntime` must return the timers and clocks of the simulated machine that is running, or throw if none is.
  */
 export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   currentRuntime,
@@ -50,13 +52,16 @@ export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   atob,
   btoa,
   isError: types.isNativeError,
+  /** Formats a value as text, for messages. */
   describe: (value: unknown): string => inspect(value, { breakLength: Infinity, customInspect: false }),
+  /** Loads `node:assert` on first use. */
   assert: (): typeof import('node:assert') => lazyRequire('node:assert'),
+  /** Loads `node:crypto` on first use. */
   crypto: (): typeof import('node:crypto') => lazyRequire('node:crypto'),
 })
 
 /**
- * The bridge from the exercise's `node:vm` context (the realm) to Node.js and to the simulated machine whose code is
- * running.
+ * The helpers that netsplit passes into the realm, the isolated `node:vm` context in which an exercise's code runs.
+ * They include parts of Node.js, such as `Buffer` and `crypto`, and the timers and clocks of the running machine.
  */
 export type RealmHost = ReturnType<typeof createRealmHost>

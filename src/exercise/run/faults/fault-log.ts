@@ -10,17 +10,18 @@ export class FaultLog {
   /** One entry for each injected fault, with its start and end. The exercise's checks read it as `Run.faults`. */
   readonly occurrences: Run['faults'] = []
   /**
-   * A list of faults that reproduces this run, and from which shrinking can remove one fault at a time:
+   * The faults that actually occurred, in a form that reproduces this run. Shrinking removes entries one at a time.
    * - A fault with a fixed time is listed unchanged.
-   * - A random fault, such as "lose 10% of the messages", becomes one entry per strike, such as "lose this message".
-   * - A fault that waits for a note, such as "a leader is elected", is listed unchanged once the note has triggered it.
+   * - A random fault, such as "lose 10% of the messages", becomes one entry per affected message: "lose this message".
+   * - A fault that waits for a note, such as "a leader is elected", is listed only if the note occurred.
    */
   readonly deterministicFaults: ScenarioFault[]
   readonly #simulation: ExerciseSimulation
 
   constructor(simulation: ExerciseSimulation, faults: readonly ScenarioFault[]) {
     this.#simulation = simulation
-    // Start with the faults that have a fixed time. Random and note-triggered faults are added during the run.
+    // Start with the faults that have a fixed time, because only these are known in advance. The others are appended
+    // when they occur. For example, a random loss is appended as "lose this particular message".
     this.deterministicFaults = faults.filter(fault => !waitsForTrigger(fault))
   }
 

@@ -61,12 +61,12 @@ export class FaultSampler {
    * request r3". The count gives each occurrence its own id, by which a fault can target that single occurrence (an
    * injection point).
    */
-  readonly #injectionPointCounts = new Map<string, number>()
+  readonly #occurrenceCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
 
   constructor(exercise: Exercise, scenario: ExerciseScenario, simulation: ExerciseSimulation, log: FaultLog) {
-    // A fault with `when` waits for a `world.note`, so it is not in force yet. If it strikes messages, `activate` adds
-    // it later.
+    // Leave out the faults that wait for a note (`when`), such as "a leader is elected". `NoteTriggeredFaultScheduler`
+    // starts those faults when the note occurs.
     const faults = scenario.faults.filter(fault => !('when' in fault))
     this.#exercise = exercise
     this.#seed = scenario.seed
@@ -86,8 +86,9 @@ export class FaultSampler {
     const atMs = this.#simulation.nowMs
     this.#addMessageFault(ANY_MESSAGE, {
       fault: { ...fault, atMs, untilMs: atMs + (fault.forMs ?? 0) },
-      // Derive the random salt from the fault's sequence number, `when.turn`, which the scenario fixes. The fault then
-      // keeps its random numbers when shrinking removes other faults.
+      // Base the salt on `when.turn`, the position that the scenario gives this fault among the note-triggered faults.
+      // Unlike an array index, `turn` stays the same when shrinking removes other faults, so the fault keeps its random
+      // numbers. The offset avoids the small salts of all other faults.
       salt: NOTE_TRIGGERED_SALT_OFFSET + (fault.when?.turn ?? 0),
     })
   }
@@ -116,10 +117,11 @@ export class FaultSampler {
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
       const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, salt))
       const isNoteTriggered = fault.when !== undefined
-      // Log a copy of the fault that targets only this message, so that shrinking can remove each strike separately.
-      // Skip note-triggered faults, because `NoteTriggeredFaultScheduler` has already logged them.
+      // Record a copy of the fault that affects only this message, so that shrinking can try the run without this one
+      // loss, delay or duplicate. `NoteTriggeredFaultScheduler` records note-triggered faults itself.
       if (!isNoteTriggered) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.extraDelayMs += byMs
+      // Also report the fault to the exercise's judge.ts, which reads a separate list.
       this.#log.addFaultAndExtendRun(
         { ...fault, from: [from], to: [to], type, byMs },
         Math.max(byMs, fate.extraDelayMs),
@@ -163,8 +165,8 @@ export class FaultSampler {
    */
   #nextInjectionPointId(what: string): string {
     const name = `${this.#simulation.originId} ${what}`
-    const count = (this.#injectionPointCounts.get(name) ?? 0) + 1
-    this.#injectionPointCounts.set(name, count)
+    const count = (this.#occurrenceCounts.get(name) ?? 0) + 1
+    this.#occurrenceCounts.set(name, count)
     return `${name} ${count}`
   }
 

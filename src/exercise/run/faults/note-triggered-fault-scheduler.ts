@@ -20,9 +20,8 @@ const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]):
  * Injects the faults that are triggered by a note from the exercise's code, such as "n2 is elected leader". A scenario
  * can thus crash the leader at the right moment, however fast or slow the solution is.
  *
- * The faults strike in the order of their sequence numbers (`when.turn`), and each number needs a new note. For
- * example, the first "elected" note triggers fault 1, which crashes the leader. The second "elected" note triggers
- * fault 2, which cuts off the new leader.
+ * The faults take turns, in the order of `when.turn`. For example, the first "elected" note triggers all faults of turn
+ * 1, which crash the leader. The second "elected" note triggers those of turn 2, which cut off the new leader.
  */
 export class NoteTriggeredFaultScheduler {
   /** The faults that no note has triggered yet, in the order in which they will strike. */
@@ -31,7 +30,7 @@ export class NoteTriggeredFaultScheduler {
    * Callbacks that end the most recently triggered faults, for example by healing a cut. The callbacks run when the
    * next faults in the scenario's sequence strike. Only faults with `when.untilNextTurn` end this way.
    */
-  #endPreviousFaults: (() => void)[] = []
+  #previousTurnCleanups: (() => void)[] = []
   readonly #exercise: Exercise
   readonly #simulation: ExerciseSimulation
   readonly #injector: FaultInjector
@@ -55,7 +54,7 @@ export class NoteTriggeredFaultScheduler {
 
   /**
    * Triggers the first fault in the queue if that fault is waiting for a note of this `type`. Faults with the same
-   * sequence number (`when.turn`) are triggered together. The rest of the queue waits for later notes.
+   * `when.turn` are triggered together. The rest of the queue waits for later notes.
    */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation
@@ -69,8 +68,8 @@ export class NoteTriggeredFaultScheduler {
     this.#waiting = this.#waiting.slice(due.length)
     this.#log.deterministicFaults.push(...due)
     const peers = this.#peersStartingAt(machine)
-    const [previous, endings] = [this.#endPreviousFaults, [] as (() => void)[]]
-    this.#endPreviousFaults = endings
+    const [previous, endings] = [this.#previousTurnCleanups, [] as (() => void)[]]
+    this.#previousTurnCleanups = endings
     simulation.at(simulation.nowMs + Math.min(...due.map(({ when }) => when.waitMs ?? 0)), () => {
       for (const end of previous) end()
     })

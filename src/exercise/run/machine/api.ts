@@ -33,8 +33,8 @@ export const createMachineRuntime = (
   dateMs: () => EPOCH_MS + Math.floor(machineProcess.wallClockUs / 1000),
   uptimeMs: () => machineProcess.uptimeMs(),
   random: () => random.next(),
-  // `startTimer` and `halt` can end the run with an error that cites the learner's line, which is read from a stack
-  // trace. V8 keeps only ten frames, and an arrow function would use up one of them. `bind` uses none.
+  // Use `bind`, because an arrow function would add a stack frame. Errors from these two functions find the learner's
+  // line in a stack trace of limited depth, and an extra frame could push that line out.
   startTimer: timers.start.bind(timers),
   halt: machineProcess.halt.bind(machineProcess),
   stopTimer: id => timers.stop(id),
@@ -119,8 +119,9 @@ const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: Exercis
 }
 
 /**
- * The handlers that a machine has registered with `world.on`, by the `type` of the scenario's command that each carries
- * out, such as 'outage'. The solution has none, because only the exercise's own machines get `world`.
+ * The handlers that a machine has registered with `world.on`, keyed by type. A scenario calls these handlers to make a
+ * machine do something: a client to send a request, for example, or a server to have an 'outage'. Only machines written
+ * by the exercise's author can register them.
  */
 export type ScenarioCommandHandlers = Map<string, (body: unknown) => unknown>
 

@@ -32,8 +32,10 @@ const wrappedErrorsOf = (error: unknown): unknown[] =>
   types.isNativeError(error) && 'errors' in error && Array.isArray(error.errors) ? error.errors : []
 
 /**
- * The text, source line and time of the error from a `machine.call` that timed out or was refused. If
- * `Promise.any` has wrapped only such errors, the result describes the first. Undefined for any other error.
+ * If `error` came from a `machine.call` that timed out or was refused, returns the details that were saved when the
+ * error was created: its text, source line and time. Returns undefined for any other error.
+ *
+ * If `Promise.any` has wrapped several errors that all came from failed calls, returns the details of the first.
  */
 export const callErrorReportOf = (error: unknown): CallErrorReport | undefined => {
   if (!types.isNativeError(error)) return undefined
@@ -62,7 +64,8 @@ const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeErrorInf
 export const uncaughtErrorOf = (error: unknown, realm: Realm, fallbackFile: string): CodeErrorInfo => {
   const failedCall = callErrorReportOf(error)
   if (failedCall === undefined) return thrownErrorOf(error, realm, fallbackFile)
-  // Report an unhandled rejection, because a `machine.call` that times out or is refused rejects its promise.
+  // The error is the rejection of a `machine.call` promise, and the learner's code did not catch it. Point to the line
+  // of the call, and suggest the likely fix.
   const text = `${sanitizeAndTruncate(failedCall.text)}, and nothing handles the rejection; is an "await" or a "catch" missing?`
   return { file: failedCall.file, line: failedCall.line, text }
 }

@@ -10,8 +10,9 @@ import { uncaughtErrorOf } from './call-error.ts'
 import type { QuotaResource, SolutionResourceQuota } from './quota.ts'
 
 /**
- * The execution context of one machine's code, from a start to the next crash. The machine's timers, disk and messaging
- * share it. They use it to find the source line that is running, to report errors, and to charge the solution's quota.
+ * One incarnation of a simulated machine, from a start to the next crash (not a real OS process). The machine's timers,
+ * disk and messaging use this object to find the running source line, to report errors, and to charge the solution's
+ * quota.
  */
 export class MachineProcess {
   readonly id: string
@@ -19,7 +20,7 @@ export class MachineProcess {
   /** Whether the machine runs the code that is being judged, rather than code that the exercise provides. */
   readonly isSolution: boolean
   readonly module: CompiledModule
-  /** The simulator's outbox for the event that is being handled. */
+  /** The simulator's outbox for the current event. Messages are packet indexes, and timers are named by strings. */
   outbox!: Outbox<number, string>
   /** The machine's wall clock at the start of the current event, including any jumps that faults have caused. */
   wallClockUs = 0

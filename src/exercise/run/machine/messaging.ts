@@ -16,16 +16,14 @@ interface Handler {
   readonly line: number | null
 }
 
-/**
- * Sends and receives the messages of one running machine: one-way sends, calls, and replies. In the exercise API, a
- * successful reply is an `answer`, and an error reply (from `machine.refuse`) is a `refusal`.
- */
+/** Sends and receives the messages of one running machine: one-way sends, calls, and replies. */
 export class MachineMessaging {
   /** The handlers that `machine.on` has registered, by message type. */
   readonly handlers = new Map<string, Handler>()
   /**
-   * The message or reply that reached this machine most recently. If one of the exercise's own machines finds its input
-   * malformed (`world.expect`, `world.complain`), the error cites the solution's line that sent this packet.
+   * The packet that this machine received most recently. Used to locate a mistake: when a machine written by the
+   * exercise's author rejects its input as malformed, this packet is assumed to be that input, and the error points to
+   * the line that sent the packet.
    */
   lastReceivedPacket: ExercisePacket | null = null
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()

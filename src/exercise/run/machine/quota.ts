@@ -27,8 +27,11 @@ const LIMITS_PER_TEN_SECONDS: Readonly<Record<QuotaResource, readonly [number, s
 }
 
 /**
- * Limits what all machines that run the solution use between them: messages, log lines, timers, disk syncs and
- * characters of JSON. The limits grow with every ten simulated seconds, because a longer run needs more.
+ * Limits a solution's use of messages, log lines, timers, disk syncs and characters of JSON in one run. All machines
+ * that run the solution share one quota.
+ *
+ * The quota grows as the scenario plays. For example, the solution may send 30,000 messages in the first ten simulated
+ * seconds, and 60,000 in the first twenty.
  */
 export class SolutionResourceQuota {
   readonly used: Record<QuotaResource, number> = { messages: 0, logs: 0, timers: 0, syncs: 0, characters: 0 }
@@ -47,8 +50,8 @@ export class SolutionResourceQuota {
     // that the code is not stuck. A flood then ends in a quota error, instead of being killed as a hang.
     const isCountedOneByOne = resource !== 'characters'
     if (isCountedOneByOne && this.used[resource] % 1000 === 0) this.#monitor.heartbeat()
-    const [limitPerTenSeconds, message] = LIMITS_PER_TEN_SECONDS[resource]
+    const [limitPerTenSeconds, messageTemplate] = LIMITS_PER_TEN_SECONDS[resource]
     const max = limitPerTenSeconds * this.#simulation.tenSecondPeriods
-    return this.used[resource] > max ? message.replace('#', formatWithCommas(max)) : null
+    return this.used[resource] > max ? messageTemplate.replace('#', formatWithCommas(max)) : null
   }
 }

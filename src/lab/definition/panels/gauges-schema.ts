@@ -23,7 +23,7 @@ const choice = z.union([
   }),
 ])
 
-const amount = z.union([...choice.options, z.array(choice).min(1)], {
+const quantitySchema = z.union([...choice.options, z.array(choice).min(1)], {
   error: 'write a non-negative number, a measure, {events}, {bytes}, {of, per, minus, when}, or a list of these',
 })
 
@@ -31,7 +31,7 @@ const tint = z.enum([...CATEGORICAL_COLOURS, 'plain', 'old', 'ok', 'bad', 'lit']
 
 const part = z.strictObject({
   name: z.string().min(1).describe('What the legend calls it.'),
-  amount: amount.describe('Its size.'),
+  amount: quantitySchema.describe('Its size.'),
   tint: tint.describe('Its colour (default: the one that `colours` gives to its name).').optional(),
 })
 
@@ -39,13 +39,13 @@ const gauge = z
   .strictObject({
     label: liveLabelSchema.describe('Its name. The gauge is hidden while no choice applies.'),
     each: z.string().min(1).describe('Repeats the gauge for these nodes; `*` stands for the node.').optional(),
-    amount: amount.describe('The quantity.').optional(),
+    amount: quantitySchema.describe('The quantity.').optional(),
     parts: z.array(part).min(1).max(5).describe('The quantity in parts, instead of `amount`.').optional(),
     pointers: z.boolean().describe('Names the parts by lines that point at them, instead of a legend.').optional(),
     tint: tint.describe('The colour of `amount`. Whatever exceeds `limit` is red.').optional(),
     unit: z.enum(QUANTITY_UNITS).describe('How the numbers are written (default `count`).').optional(),
-    max: amount.describe('The amount that fills the width (default: the largest with this unit).').optional(),
-    limit: amount.describe('Draws a line across the bar.').optional(),
+    max: quantitySchema.describe('The amount that fills the width (default: the largest with this unit).').optional(),
+    limit: quantitySchema.describe('Draws a line across the bar.').optional(),
     limitLabel: z.string().describe('What the line means, such as `budget` (default `limit`).').optional(),
     value: liveLabelSchema.describe('The reading (default: the amount with its unit).').optional(),
     note: liveLabelSchema.describe('A line below the bar.').optional(),
@@ -73,4 +73,4 @@ export type GaugeOperandDefinition = DeepReadonly<z.infer<typeof operand>>
  *   is 0 or the condition `when` is false;
  * - a list of these, of which the first that has a value is used.
  */
-export type GaugeQuantityDefinition = DeepReadonly<z.infer<typeof amount>>
+export type GaugeQuantityDefinition = DeepReadonly<z.infer<typeof quantitySchema>>

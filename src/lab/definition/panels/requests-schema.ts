@@ -32,7 +32,7 @@ export const requestsPanelSchema = z.strictObject({
     .partialRecord(z.enum([...OPERATION_KINDS, ...VALUELESS_READ_LABEL_KEYS, ...MARKED_FINDINGS]), z.string())
     .optional()
     .describe(
-      'Custom texts, keyed by kind of request or by finding. A text may contain `{key}` and `{value}`. Use `empty` for a read that found nothing, and `reading` for a read that has not succeeded. An empty text hides a finding. The panel runs the slow check of causal consistency only if `causal` has a text to show.',
+      'Custom texts, keyed by kind of request or by finding. A text may contain `{key}` and `{value}`. Use `empty` for a read that found nothing, and `reading` for a read that is pending, has failed or has timed out. An empty text hides a finding. Violations of causal consistency are slow to find, so they are shown only if you give a text for `causal`.',
     ),
   scale: z
     .enum(['order', 'time'])
@@ -46,6 +46,6 @@ export const requestsPanelSchema = z.strictObject({
     .enum(['linearizable', 'sequential'])
     .optional()
     .describe(
-      '`linearizable` marks a point at which each request can take effect. `sequential` draws the requests again, in an order that explains every answer.',
+      'Shows why the history satisfies a consistency model. `linearizable` marks the linearization point of each request. `sequential` draws the requests again, in an order that explains every answer.',
     ),
 })

@@ -26,7 +26,9 @@ export const tablePanelSchema = z.strictObject({
   kind: z.literal('table').describe('Rows and columns of live labels.'),
   title: text.describe('The heading.'),
   aside: liveLabelSchema.describe('A live label at the right end of the heading.').optional(),
-  corner: text.describe('The text of the top left cell, which introduces the column headings: `heard by`.').optional(),
+  corner: text
+    .describe('The text of the top left cell, which introduces the column headings, for example `heard by`.')
+    .optional(),
   columns: z.array(liveLabelSchema).min(1).describe('The column headings, as live labels.'),
   rows: z.array(row).min(1).describe('The rows.'),
   cellWidth: z
@@ -38,7 +40,7 @@ export const tablePanelSchema = z.strictObject({
   frames: z
     .array(frame)
     .describe(
-      'Captioned boxes that highlight columns. Only one box is drawn: the first whose `label` has no `when` condition, or has a condition that holds.',
+      'Boxes that highlight columns. Each entry lists the `columns` to draw a frame around, and a `label` to show below. Only the first box whose label is currently visible is drawn, so give each label a `when` condition to switch between boxes.',
     )
     .optional(),
   notes: z.array(liveLabelSchema).describe('Captions below the table: one live label per line.').optional(),

@@ -4,17 +4,29 @@ import { liveLabelSchema } from './live-label-schema.ts'
 export const waterfallPanelSchema = z.strictObject({
   kind: z.literal('waterfall').describe('The calls that a request causes, on an axis that starts with the request.'),
   title: z.string().min(1).describe('The heading.'),
-  of: z.string().min(1).describe('The requests to follow: `alice`, `alice,dave.read` or `alice.write#2`.'),
+  of: z
+    .string()
+    .min(1)
+    .describe('Selects whose requests to draw, for example `alice`, `alice,dave.read` or `alice.write#2`.'),
   requests: z.int().min(1).max(5).optional().describe('How many of the latest requests to compare (default 1).'),
   maxCalls: z
     .int()
     .min(1)
     .max(40)
     .optional()
-    .describe('The calls of a request that get a row; the rest are counted (default 10).'),
+    .describe('The maximum number of calls to draw per request. Further calls are only counted (default 10).'),
   requestNames: z.array(z.string()).optional().describe("Labels for the requests shown (default: the client's name)."),
-  callNames: z.array(z.string()).optional().describe('Labels for a series of calls (default `call 1`, `call 2`).'),
-  processing: z.string().min(1).optional().describe('What the legend calls time at a node (default `processing`).'),
+  callNames: z
+    .array(z.string())
+    .optional()
+    .describe(
+      'Labels for a request that makes several calls to the same node, one label per call (default `call 1`, `call 2`).',
+    ),
+  processing: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('The label in the legend for time spent at a node (default `processing`).'),
   axisMs: z.number().positive().max(1e9).optional().describe('The minimum length of the axis.'),
   limit: z
     .strictObject({ ms: z.number().positive().max(1e9).describe('The time.'), text: z.string().describe('Its label.') })
