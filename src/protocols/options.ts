@@ -6,8 +6,8 @@ import type { Json } from '../kernel/json.ts'
 import type { AnyProtocol, Protocol } from '../kernel/protocol.ts'
 
 /**
- * Declares a setting that a lab file can give to a protocol or to a network link, such as `heartbeatMs`: the setting's
- * default, its documentation and its valid values.
+ * Declares an option of a protocol or a network link, such as `heartbeatMs`: the option's default, documentation and
+ * valid values.
  */
 export interface OptionDeclaration<Value extends Json> {
   readonly default: Value
@@ -17,14 +17,14 @@ export interface OptionDeclaration<Value extends Json> {
   readonly expects: string
   accepts(value: Json): boolean
   /**
-   * For an option that refers to nodes, extracts the node's name from the value or from one element of a list, so that
-   * labs can be checked for unknown nodes. For example, `pay=n1` maps the service `pay` to a node, and gives `n1`.
-   * Returns '' if `text` names no node.
+   * Returns the name of the node that `text` refers to, or '' if there is none. `text` is the option's value, or one
+   * element if the value is a list. For example, a `key=node` option returns `n1` for `pay=n1`. Used to check a lab for
+   * unknown nodes.
    */
   extractNodeName?(text: string): string
   /**
-   * Which links the map draws for this option (default: none). With `each`, the node is linked to each node that the
-   * value names. With `path`, it is linked to the first, and each of them to the next.
+   * Which links the map draws for this option (default: none). If node `a` sets the option to `[b, c]`, then `each`
+   * draws a-b and a-c, and `path` draws a-b and b-c.
    */
   readonly mapLinks?: 'each' | 'path'
 }
@@ -199,8 +199,8 @@ export const textListOption = <Text extends string = string>(spec: {
  * Declares an option whose value is a node's id, or an alias from the lab's `addresses`. Use `default: ''` if the node
  * is optional.
  *
- * Unlike with `textOption`, the lab is checked for unknown nodes (`extractNodeName`), and the map on the screen draws a
- * line from the configured node to the named node (`mapLinks`).
+ * For example, if `alice` has the option `server: n1`, the lab is checked for a node `n1`, and the map draws a line
+ * from `alice` to `n1`.
  */
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>

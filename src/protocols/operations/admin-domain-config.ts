@@ -9,12 +9,12 @@ import {
 } from '../options.ts'
 
 /**
- * The options of an administrative domain (`domain` in lab files): one company, simulated as a single node. The company
- * runs a service, which forwards each call to the next company's service over TLS. Their certificates come from a root
- * certificate authority (CA) that expires, so they all have to rotate to a new one.
+ * The options of an administrative domain: a company that runs one service and decides for itself when to change it.
+ * Each service calls the next company's service over TLS. The root certificate that all the services trust is about to
+ * expire, so every company must move to a new root certificate authority (CA).
  *
- * Options whose names end in H are in compressed hours, each of which lasts one second of the run. Points in time are
- * counted from the start of the run, unless the option says otherwise.
+ * Options whose names end in H are in hours. To keep runs short, one second of a run stands for an hour. `momentH: 24`,
+ * for example, means 24 seconds into the run.
  */
 export const administrativeDomainOptions = defineOptions({
   next: nodeOption({
@@ -31,13 +31,13 @@ export const administrativeDomainOptions = defineOptions({
     min: 0,
     max: 24,
     default: 0,
-    doc: "When the service's maintenance window opens, in its local time.",
+    doc: "When the service's maintenance window opens, as an hour of the day in its local time.",
   }),
   windowToH: numberOption({
     min: 0,
     max: 24,
     default: 24,
-    doc: "When the service's maintenance window closes, in its local time.",
+    doc: "When the service's maintenance window closes, as an hour of the day in its local time.",
   }),
 
   plan: enumOption(['none', 'moment', 'dates', 'evidence'], {

@@ -1,11 +1,15 @@
 /**
- * Labs whose events span days, such as those on certificate rotation, compress each hour into one second of the run.
+ * How many milliseconds of a run stand for one hour. Labs whose events span days speed up time by this scale, so that a
+ * day passes in 24 seconds.
  */
 export const MS_PER_COMPRESSED_HOUR = 1000
-/** One second of a run, which stands for an hour in labs whose events span days. */
+/** How many microseconds of a run stand for one hour, in labs that speed up time so that a day passes in 24 seconds. */
 export const US_PER_COMPRESSED_HOUR = MS_PER_COMPRESSED_HOUR * 1000
 
-/** Converts a node's clock reading to the hours since the run began. One second of the run stands for an hour. */
+/**
+ * How many hours have passed according to a node's clock, in labs where one second of the run stands for an hour. For
+ * example, a reading of 3 s gives 3.
+ */
 export const compressedHoursSinceStart = (nowUs: number): number => nowUs / US_PER_COMPRESSED_HOUR
 
 /**
@@ -27,7 +31,7 @@ export const isLocalHourBetween = (utcOffsetH: number, nowUs: number, fromH: num
   return fromH <= toH ? hour >= fromH && hour < toH : hour >= fromH || hour < toH
 }
 
-/** A run starts on Saturday in UTC, the day before the certificate change in the lesson on administrators. */
+/** The weekdays, listed from Saturday because every run starts on a Saturday in UTC. */
 const DAYS = ['Sat', 'Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri']
 
 /**

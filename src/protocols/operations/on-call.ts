@@ -28,6 +28,8 @@ import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage }
  *
  * For example, with `{ probes: shop, owner: cdn, findH: 2 }`, the team sends the node `shop` a test call every hour. If
  * the calls keep failing, the team raises an alarm, and two hours later sends a support ticket to the node `cdn`.
+ *
+ * The keys cannot be renamed, because users' lab files contain them.
  */
 export const onCallTeamOptions = defineOptions({
   probes: nodeOption({ default: '', doc: 'The node to which the team sends its hourly probe; empty for no probes.' }),
@@ -58,10 +60,7 @@ type Memory = {
   outageStartUs: number | null
   isAlarmOn: boolean
   ticket: 'none' | 'sent' | 'resolved'
-  /**
-   * The total length of all finished outages, each rounded to whole hours. For each of these hours, the company at
-   * fault pays `penaltyUsd` to the company that runs the monitored service (an SLA credit).
-   */
+  /** The total length of all finished outages, each rounded to whole hours. Used to compute the SLA penalty. */
   outageH: number
 }
 /**

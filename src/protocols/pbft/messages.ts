@@ -42,17 +42,18 @@ export type PbftPrepare = Vote<'prepare'>
 export type PbftCommit = Vote<'commit'>
 /** A replica's result for the request with the id `op`. */
 export type PbftReply = {
-  /** The payload's type. It repeats the enclosing message's `t`, which the signature does not cover. */
+  /** A type tag inside the signed data, so that an attacker cannot pass this payload off as another type of message. */
   readonly is: 'reply'
   /** Tells the client who the primary is. */
   readonly view: number
   readonly op: RequestId
-  /** Echoes the request's `seq`. */
+  /** The client's own number for the request (the paper's timestamp), copied from the request. */
   readonly seq: ClientRequestCounter
   readonly output: Json
 }
 /** A replica's vote on what the state is after executing the request with sequence number `n`. */
 export type PbftCheckpoint = {
+  /** A type tag inside the signed data, so that an attacker cannot pass this payload off as another type of message. */
   readonly is: 'checkpoint'
   readonly n: SequenceNumber
   /** The value voted for: the digest of the replica's state machine. */

@@ -41,9 +41,16 @@ export const startViewChange = (state: PbftState, view: number, out: PbftOutbox)
   disk.viewChangesWithoutProgress += 1
   memory.isViewChangeTimerRunning = false
   out.cancelTimer(VIEW_CHANGE_TIMER)
-  const { n, proof } = disk.stable
+  const { n: checkpointSequenceNumber, proof } = disk.stable
   const prepared = memory.config.breakRule === 'forget-prepared' ? [] : Object.values(disk.prepared)
-  const signed = out.sign<PbftViewChange>({ is: 'view-change', view, stable: n, proof, prepared })
+  // The payload has its own type tag, `is`, because the signature does not cover the message's tag `t`.
+  const signed = out.sign<PbftViewChange>({
+    is: 'view-change',
+    view,
+    stable: checkpointSequenceNumber,
+    proof,
+    prepared,
+  })
   disk.viewChanges[memory.self] = signed
   multicastToOtherReplicas(memory, { t: 'view-change', signed }, out)
   out.note('leaves the view', { for: view })

@@ -38,8 +38,8 @@ export const tryFollowPrimary = (
 }
 
 /**
- * With `fencing` on, adopts the epoch in a `fenced` message if it is later than this node's. A primary thereby steps
- * down.
+ * Turns a deposed primary into a backup. Another node has rejected a message from this node, and has replied with the
+ * newer `epoch`. Does nothing if the `fencing` option is off.
  */
 export const receiveFencedNotice = (state: PrimaryBackupState, epoch: Epoch, out: PrimaryBackupOutbox): void => {
   if (!state.memory.config.fencing || compareEpochs(epoch, state.disk.epoch) <= 0) return
@@ -48,8 +48,9 @@ export const receiveFencedNotice = (state: PrimaryBackupState, epoch: Epoch, out
 }
 
 /**
- * Handles the primary's log entries at a backup. If they continue the backup's log, it appends, applies and
- * acknowledges them. Otherwise it replies `behind`. The caller must already have accepted the sender as primary.
+ * Appends the primary's log entries to this backup's log, and acknowledges them. As on every node, entries are applied
+ * as soon as they are appended, without waiting for the commit. If the entries do not continue the log, replies
+ * `behind` instead. The caller must already have accepted the sender as primary.
  */
 export const receiveReplicate = (
   state: PrimaryBackupState,
@@ -84,8 +85,8 @@ const canAppend = ({ disk }: PrimaryBackupState, m: ReplicateRequest): boolean =
 }
 
 /**
- * Replaces this node's state with the primary's. Writes that only this node had are discarded, and each gets a `rolled
- * back` note in the trace.
+ * Installs a snapshot from the primary, replacing this node's state. Writes that only this node had are discarded, and
+ * each gets a `rolled back` note in the trace.
  */
 export const receiveSnapshotFromPrimary = (
   state: PrimaryBackupState,
@@ -98,11 +99,12 @@ export const receiveSnapshotFromPrimary = (
   const isStale = disk.lastLogIndex >= m.index && compareEpochs(lastLogEpoch(disk), m.epoch) === 0
   if (!isStale) {
     noteRolledBackWrites(disk, m, out)
+    const { epochs: epochStarts, tail: uncommittedEntries } = m
     disk.lastLogIndex = m.index
-    disk.epochStarts = [...m.epochs]
+    disk.epochStarts = [...epochStarts]
     disk.commitIndex = m.committed
     disk.machine = copyJson(m.machine)
-    disk.log = [...m.tail]
+    disk.log = [...uncommittedEntries]
     memory.diskSync.dirty = true
     out.note('takes a snapshot', { index: m.index })
   }

@@ -31,7 +31,8 @@ export const receivePrimaryBackupCall = (
   stopServingIfIsolated(state, now, out)
   const isPrimary = isServingPrimary(state)
   if (isRead(call) && (isPrimary || memory.config.reads === 'local')) {
-    // A read at a backup always sees uncommitted writes. At the primary, that depends on the `readSees` option.
+    // Nodes apply writes before the writes are committed. The primary can hide uncommitted writes from reads
+    // (`readSees: committed`), but a backup always returns the latest applied value.
     const output = readLocalValue(state, call.key, isPrimary ? memory.config.readSees : 'applied')
     replyToCall(memory.self, out, from, call, { outcome: 'ok', output })
   } else if (isPrimary) handleWrite(state, from, call, out)

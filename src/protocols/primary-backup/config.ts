@@ -8,16 +8,17 @@ export const primaryBackupOptions = defineOptions({
   fallbackMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'Semi-synchronous: the primary stops waiting when no backup has acknowledged a write for this long; 0 for never.',
+    doc: 'Semi-synchronous: the primary falls back to asynchronous replication when no backup has acknowledged a write for this long; 0 for never.',
   }),
   primary: nodeOption({
     default: '',
-    doc: 'The primary. Changing it during a run is a manual failover; empty for the first node by name.',
+    doc: 'The node that is primary; if empty, the first node in alphabetical order. To fail over by hand, change this option during a run.',
   }),
   failover: enumOption(['manual', 'automatic'], {
-    doc: 'Who replaces a silent primary: you, or the next backup by name, which asks nobody.',
+    doc: 'Who replaces a silent primary: you (`manual`), or the next backup in alphabetical order, which promotes itself without a vote (`automatic`).',
   }),
   heartbeatMs: numberOption({ min: 0.001, default: 100, doc: 'How often the primary sends heartbeats.' }),
+  // The failover timeout. No election takes place, but users' lab files depend on this key.
   electMs: numberOption({
     min: 0.001,
     default: 500,

@@ -25,14 +25,17 @@ const successionRank = ({ disk, memory }: PrimaryBackupState): number | null => 
 }
 
 /**
- * Restarts the timer after which this node takes over from a silent primary. If the node may not take over, cancels the
- * timer instead. Nodes later in the order of succession wait longer, so that they hear from the new primary before
- * their own timers expire.
+ * Restarts the timer after which this backup takes over from a silent primary. Cancels the timer if this node cannot
+ * take over, for example because failover is manual.
+ *
+ * The first backup in the order of succession waits one timeout, the second waits two, and so on. This gives later
+ * backups time to hear from the new primary.
  */
 export const armFailoverTimer = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const rank = successionRank(state)
+  const { electMs: failoverTimeoutMs } = state.memory.config
   if (rank === null) out.cancelTimer(FAILOVER_TIMER)
-  else out.setTimer(FAILOVER_TIMER, msToDelay(state.memory.config.electMs * (1 + rank)))
+  else out.setTimer(FAILOVER_TIMER, msToDelay(failoverTimeoutMs * (1 + rank)))
 }
 
 /**
@@ -45,8 +48,8 @@ export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out
   if (!mayTakeOver) return
   const { disk, memory } = state
   const { of: lastKnownPrimary } = disk.epoch
-  // Never let a node suspect itself. For example, an operator demotes n1 in favour of n2, but n2 is down and never
-  // announces a new epoch. When n1 takes over again, its `lastKnownPrimary` is still n1.
+  // Never let a node suspect itself. `lastKnownPrimary` can be this node if it was demoted by hand and has not heard
+  // from a new primary since.
   if (lastKnownPrimary !== memory.self && memory.suspected !== lastKnownPrimary) {
     memory.suspected = lastKnownPrimary
     out.note(NOTE_TEXTS.suspect, { node: lastKnownPrimary })

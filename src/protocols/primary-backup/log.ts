@@ -76,9 +76,10 @@ export const appendAndApply = (
 }
 
 /**
- * Raises the commit index to `index`, but not past the end of the log, and trims old committed entries. A primary
- * passes `firstNeeded`, the lowest index that any backup lacks. The entries from that index on are spared, but only the
- * newest `MAX_ENTRIES_RETAINED_FOR_BACKUPS` of them.
+ * Raises the commit index to `index`, but not past the end of the log, and then trims old committed entries.
+ *
+ * `firstNeeded` is the first entry that a backup still lacks. Trimming stops before that entry, unless the backup is
+ * more than `MAX_ENTRIES_RETAINED_FOR_BACKUPS` entries behind and must catch up from a snapshot.
  */
 export const commitThrough = (
   { disk, memory }: PrimaryBackupState,
@@ -90,10 +91,9 @@ export const commitThrough = (
   disk.commitIndex = committed
   memory.diskSync.dirty = true
   const first = disk.log[0]?.index ?? 0
-  const trimThrough = Math.max(
-    Math.min(disk.lastLogIndex - MIN_RETAINED_ENTRIES, firstNeeded - 1),
-    disk.lastLogIndex - MAX_ENTRIES_RETAINED_FOR_BACKUPS,
-  )
+  const neededByBackups = disk.lastLogIndex - firstNeeded + 1
+  const entriesToKeep = Math.min(Math.max(neededByBackups, MIN_RETAINED_ENTRIES), MAX_ENTRIES_RETAINED_FOR_BACKUPS)
+  const trimThrough = disk.lastLogIndex - entriesToKeep
   const surplus = Math.min(disk.commitIndex, trimThrough) - first + 1
   if (surplus >= MIN_ENTRIES_TO_TRIM) disk.log = disk.log.slice(surplus)
 }

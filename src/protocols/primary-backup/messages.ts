@@ -72,7 +72,7 @@ export type SnapshotFromPrimary = {
   readonly epoch: Epoch
   /** The index of the last entry in the primary's log. */
   readonly index: number
-  /** Where each epoch, past or current, starts in that log. */
+  /** Where each epoch, past or current, starts in the primary's log. */
   readonly epochs: readonly EpochStart[]
   /** The primary's commit index. */
   readonly committed: number

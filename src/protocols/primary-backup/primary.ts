@@ -39,10 +39,13 @@ export const startLeading = (state: PrimaryBackupState, now: number, out: Primar
   // Make the whole existing log visible to reads (see `readLocalValue`), because the previous primary may have
   // acknowledged any of these writes. `commitIndex` itself only advances as the replication mode allows.
   memory.inheritedIndex = disk.lastLogIndex
+  // Assume that each backup already has every durable entry, so that only later entries are sent. A backup that lacks
+  // entries will reply `behind` to the first heartbeat.
   memory.progress = {}
   for (const peer of memory.peers)
     memory.progress[peer] = { acked: 0, sent: lastIndexTreatedAsDurable(state), lastResend: null }
-  // Measure the backups' silence from now, so that `stopServingIfIsolated` gives them time to reply.
+  // Pretend that a backup has just replied. Otherwise `stopServingIfIsolated` could find this primary isolated before
+  // any backup has had time to reply.
   memory.heardUs = now
   out.cancelTimer(FAILOVER_TIMER)
   out.note('becomes primary', { epoch: disk.epoch.n })

@@ -23,8 +23,8 @@ export type PrimaryBackupDisk = {
    */
   epoch: Epoch
   /**
-   * Whether this node is the primary. Use this flag instead of comparing the node's id with `epoch.of`, the id of the
-   * epoch's primary. The two ids can also be equal after the node has been demoted or has lost its disk.
+   * Whether this node is the primary. `epoch` alone cannot tell, because a primary that is demoted by hand keeps its
+   * own epoch until it hears from the new primary.
    */
   isPrimary: boolean
   /** The highest epoch number that this node has seen, so that it never reuses one. */
@@ -89,6 +89,7 @@ export type PrimaryBackupMemory = {
    * acknowledged them.
    */
   inheritedIndex: number
+  /** On a primary, how much of the log each backup has been sent and has acknowledged. */
   progress: { [node: string]: BackupProgress }
   /** On a primary, when it last heard from any backup. On a backup, when it last heard from the primary. */
   heardUs: number

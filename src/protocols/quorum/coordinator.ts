@@ -211,7 +211,8 @@ const sendReplicaRead = (
 
 /**
  * Records a replica's reply to a read or a write that this node is coordinating, and answers the client if the reply
- * completes a quorum. A reply from a fallback node counts for the replica that the fallback node replaces.
+ * completes a quorum. In a sloppy quorum, another node may reply in place of an unreachable replica. The reply counts
+ * for the replica whose node id is in `m.slot`.
  */
 export const receiveReplicaReply = (
   state: QuorumState,
@@ -244,9 +245,9 @@ const countTowardsQuorum = (
   step: 'stored' | 'replied',
 ): number => {
   const done = replicas.filter(progress => progress[step])
-  // In a sloppy quorum, one node may stand in for several unreachable replicas. Count that node once per replica, as
-  // Riak does, unless `distinctStandIns` is set. An isolated coordinator can then stand in for every replica, and reach
-  // a quorum alone.
+  // In a sloppy quorum, one node may stand in for several unreachable replicas. With `distinctStandIns`, count that
+  // node only once. Without the option, count the node once per replica, as Riak does, which lets an isolated
+  // coordinator reach a quorum alone.
   return config.distinctStandIns ? new Set(done.map(({ contactedNode }) => contactedNode)).size : done.length
 }
 
@@ -374,8 +375,9 @@ const standInForReplica = (
 }
 
 /**
- * Abandons the read or write `memory.pending[id]` once `requestTimeoutMs` has passed, whether or not it has reached a
- * quorum.
+ * Stops waiting for replicas once a read or write has been pending for `requestTimeoutMs`. If the client already has
+ * its answer and only slow replicas are outstanding, this merely frees the request. Otherwise the request has failed to
+ * reach a quorum, and the client gets either an error or no reply.
  */
 export const handleRequestTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state
@@ -384,9 +386,9 @@ export const handleRequestTimeout = (state: QuorumState, id: string, out: Quorum
   const { phase, kind, from, call } = pending
   if (phase !== 'answered') {
     out.note(NOTE_TEXTS.gaveUp, { op: call.op })
-    const shouldReportFailures = memory.config.minorityAnswer === 'error'
+    const repliesWithErrorIfNoQuorum = memory.config.minorityAnswer === 'error'
     // Report a failure only for a read. A write is not rolled back, so it may still take effect.
-    if (kind === 'read' && shouldReportFailures)
+    if (kind === 'read' && repliesWithErrorIfNoQuorum)
       replyToCall(memory.self, out, from, call, { outcome: 'fail', reason: 'too few replicas answered' })
   }
   removeRequest(state, pending, out)

@@ -15,21 +15,24 @@ import { itemDigest, type VersionedItem, visibleValue } from '../shared/versione
 
 type ReplicaRequest = {
   /**
-   * The intended replica, which is normally the receiver of the request. In a sloppy quorum, the request may go to a
-   * fallback node instead, and this field tells the fallback node which replica it replaces.
+   * The replica whose place (slot) among the key's N replicas the receiver fills. This is normally the receiver itself.
+   * In a sloppy quorum, it may be an unreachable replica that the receiver stands in for.
    */
   readonly slot: NodeId
   readonly key: string
 }
 
-/** Asks a node to store versions of a key. A fallback node keeps them as a hint for the intended replica. */
+/**
+ * Asks a node to store versions of a key. If `slot` names another replica, the node keeps the versions as a hint for
+ * that replica.
+ */
 export type ReplicaWriteRequest = ReplicaRequest & {
   readonly t: 'store'
   /**
-   * Matches the acknowledgement to this request. The value is one of:
-   * - the `id` of a `CoordinatedRequest`, which covers one attempt at the client's operation `op`;
-   * - `BACKGROUND_REPAIR_ID`, for a read repair in the background;
-   * - the result of `handoffIdOf`, for a hinted handoff.
+   * A correlation id, which the acknowledgement echoes:
+   * - for a client's operation, the `id` of the `CoordinatedRequest`;
+   * - for a read repair in the background, `BACKGROUND_REPAIR_ID`;
+   * - for a hinted handoff, the result of `handoffIdOf`.
    */
   readonly id: string
   /** The versions of the key to store. */
@@ -101,7 +104,8 @@ export const describeQuorumMessage = (m: QuorumMessage): MessageInfo => {
       const value = visibleValue(m.item)
       const { slot: intendedReplica } = m
       const label = `store ${m.key}=${JSON.stringify(value)} for ${intendedReplica}`
-      if (m.op !== null) return messageInfo(label, 'replicate', versionedItemBytes(m.item), m.op)
+      const servesClientOperation = m.op !== null
+      if (servesClientOperation) return messageInfo(label, 'replicate', versionedItemBytes(m.item), m.op)
       if (!isHandoff(m)) return messageInfo(label, 'repair', versionedItemBytes(m.item))
       const textOnMap = scalarTextOrEmpty(value)
       return messageInfo(`handoff ${label}`, 'repair', versionedItemBytes(m.item), null, textOnMap)

@@ -138,9 +138,9 @@ const startNewIncarnation = ({ disk, memory }: QuorumState, now: number): void =
 const handleStart = (state: QuorumState, restarted: boolean, now: number, out: QuorumOutbox): void => {
   const { disk, memory } = state
   const hasLostDisk = restarted && !disk.hasStarted
-  // Avoid reusing write ids after a crash, which can undo the latest increments of the write counters. Otherwise a
-  // replica would discard a new write as already seen. Last write wins (`lww`) is not affected, because it compares
-  // timestamps.
+  // Switch to fresh write ids after a restart, because the write counters may have lost unsynced increments. Otherwise
+  // a new write could reuse an id, and replicas would discard the write as already seen. Last write wins (`lww`)
+  // compares timestamps, so it tolerates repeated ids.
   const mustAvoidRepeatedIds = restarted && memory.config.conflict !== 'lww'
   if (hasLostDisk || mustAvoidRepeatedIds) startNewIncarnation(state, now)
   if (hasLostDisk) startDiskLossRecovery(state)

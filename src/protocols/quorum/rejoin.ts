@@ -11,8 +11,11 @@ import type { QuorumOutbox, QuorumState } from './state.ts'
 // node (Liskov and Cowling, "Viewstamped Replication Revisited", MIT 2012, section 4.3). The node still accepts writes,
 // which are safe on the new disk.
 //
-// The recovery stalls while any other node is unreachable or is itself recovering. If two nodes lose their disks at
-// once, they wait for each other for ever.
+// Known limitations:
+// - The recovery stalls while any other node is unreachable or is itself recovering. If two nodes lose their disks at
+//   once, they wait for each other for ever.
+// - A write in progress is missed if no other node has stored it yet. Its coordinator still counts the acknowledgement
+//   from the lost disk, so the write can succeed with fewer than W copies.
 //
 // The recovery can miss a write in progress whose coordinator is not a replica of the key, because a coordinator's
 // pending writes are not copied. The coordinator still counts the acknowledgement from the lost disk, so the write can
@@ -27,11 +30,12 @@ const STATE_TRANSFER_RETRY_MS = 200
 export const isRecoveringFromDiskLoss = ({ disk }: QuorumState): boolean => disk.recoveredFromNodes !== undefined
 
 /**
- * Marks this node as recovering from a lost disk, if the option `rejoin` is `copy-first`. The mark is
- * `recoveredFromNodes`, the list of nodes copied so far, which exists only during a recovery. The list is on the new
- * disk, like the copied data, so that it survives another crash.
+ * Puts this node into recovery after it has lost its disk, if the option `rejoin` is `copy-first`. Call
+ * `continueDiskLossRecovery` next, to request the other nodes' data.
  */
 export const startDiskLossRecovery = ({ disk, memory }: QuorumState): void => {
+  // The node counts as recovering for as long as this list exists. The list is on disk so that the recovery resumes
+  // after another crash.
   if (memory.config.rejoin === 'copy-first') disk.recoveredFromNodes = []
 }
 
@@ -45,9 +49,8 @@ export const continueDiskLossRecovery = (state: QuorumState, out: QuorumOutbox):
   const { recoveredFromNodes } = disk
   const isRecovering = recoveredFromNodes !== undefined
   if (!isRecovering) return
-  // Copy from every node, because a quorum of nodes could miss a write that is still in progress. For example, the
-  // coordinator n2 stores a write, and this node acknowledges the write and then loses its disk. Until the other
-  // replicas receive the write, only n2 has a copy, yet n2 still counts the acknowledgement towards the write quorum.
+  // Copy from every node rather than from a quorum, because a write that this node acknowledged before losing its disk
+  // may so far exist on only one other node. If we skipped that node, the write could succeed with fewer than W copies.
   const remaining = memory.nodes.filter(node => node !== memory.self && !recoveredFromNodes.includes(node))
   if (remaining.length === 0) {
     delete disk.recoveredFromNodes
@@ -78,11 +81,14 @@ export const receiveStateTransferReply = (
   out: QuorumOutbox,
 ): void => {
   const { disk, memory } = state
+  // Ignore the reply if the recovery is over, or if the reply is a duplicate.
   if (disk.recoveredFromNodes === undefined || disk.recoveredFromNodes.includes(from)) return
   for (const { key, item } of m.items) storeLocally(state, key, item, out)
   disk.recoveredFromNodes.push(from)
   out.sync()
   if (disk.recoveredFromNodes.length < memory.nodes.length - 1) return
+  // End the recovery. No sync is needed: if a crash brings the complete list back, `continueDiskLossRecovery` deletes
+  // the list again at the restart.
   delete disk.recoveredFromNodes
   out.cancelTimer('rejoin')
   out.note('has copied what the others hold')

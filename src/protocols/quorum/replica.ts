@@ -27,7 +27,8 @@ const isSameWrite = (a: ItemVersion, b: ItemVersion): boolean => a.op === b.op &
 
 /**
  * Merges `item` into this node's own versions of `key`, and records each new write in the trace with an `applied` note.
- * A write that overwrites several versions gets one note per overwritten version.
+ * The note's `over` field names the operation that was overwritten. A write that overwrites several versions gets one
+ * note for each.
  */
 export const storeLocally = (
   { disk, memory }: QuorumState,
@@ -45,8 +46,8 @@ export const storeLocally = (
   for (const version of after.versions) {
     const { op, dot } = version
     if (op === null || oldVersions.some(old => isSameWrite(version, old))) continue
-    // Give all notes about this write the same `index`, the write's id. Otherwise the anomaly detectors would conclude
-    // from several notes that the write was applied several times.
+    // Give all notes about this write the same `index`. The anomaly detectors expect a log position there, and would
+    // take different values to mean that the write was applied twice. There is no log here, so use the write's id.
     const index = formatDot(dot)
     if (replaced.length === 0) out.note(NOTE_TEXTS.applied, { key, op, over: null, index })
     for (const old of replaced) out.note(NOTE_TEXTS.applied, { key, op, over: old.op, index })
@@ -94,7 +95,8 @@ export const receiveReplicaWriteRequest = (
   const { id, slot: intendedReplica, key, item, op } = m
   storeLocallyOrAsHint(state, intendedReplica, key, item, out)
   if (isHandoff(m)) out.note('handed over', { from, key })
-  // Acknowledge without waiting for the disk, as Cassandra does. A crash can therefore lose an acknowledged write.
+  // Acknowledge at once, although the fsync may still be running, as Cassandra does. A crash can therefore lose an
+  // acknowledged write.
   out.send(from, { t: 'stored', id, slot: intendedReplica, key, op })
 }
 
@@ -132,8 +134,8 @@ const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
 }
 
 /**
- * Sends each hint to its intended replica, skipping replicas that are suspected of being down. A timer repeats this
- * until every hint is acknowledged.
+ * Sends each hint to its intended replica as an ordinary `store` request, skipping replicas that are suspected of being
+ * down. Also serves as the handler of the `handoff` timer, which repeats until every hint is acknowledged.
  */
 export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
@@ -154,6 +156,7 @@ export const receiveHandoffAck = (
   { id: deliveredId, slot: intendedReplica, key }: ReplicaWriteReply,
   out: QuorumOutbox,
 ): void => {
+  // `handoffIdOf` contains a digest of the hint's versions, so a hint that has changed no longer matches `deliveredId`.
   const remaining = disk.hints.filter(
     hint => hint.replica !== intendedReplica || hint.key !== key || handoffIdOf(hint.item) !== deliveredId,
   )

@@ -14,9 +14,9 @@ export type HandoffHint = { readonly replica: NodeId; readonly key: string; read
 /** The state of a quorum node that survives a crash. */
 export type QuorumDisk = {
   /**
-   * The name under which this node issues the ids of writes. Such an id, called a dot, is this name plus a counter from
-   * `writeCounters`. The name starts as the node's id. `handleStart` changes it when a restart may have set the
-   * counters back, so that a new write is not mistaken for an earlier one.
+   * The writer's name in the ids (dots) of this node's writes. A dot is this name plus a counter from `writeCounters`.
+   * The name starts as the node's id. A crash can lose unsynced increments of the counters, so `handleStart` picks a
+   * new name to keep dots unique.
    */
   actor: string
   /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
@@ -86,12 +86,15 @@ export type QuorumMemory = {
   isHandoffTimerSet: boolean
 }
 
-/** The name of the timer that makes a node ping its peers, to find out which of them are up. */
+/**
+ * The timer that makes a node ping its peers, to find out which of them are up. The value stays `probe`, because users'
+ * scripts see timer names in traces.
+ */
 export const PING_TIMER = 'probe'
 
 /**
- * The timers of a quorum node. They cannot be renamed, because users' scripts see the names in traces. A name also
- * seeds any random delay of its timer, so a new one could change a saved run.
+ * The timers of a quorum node. Do not rename them, because users' scripts see the names in traces, and saved runs may
+ * depend on the names to replay identically.
  */
 export type QuorumTimer =
   /** Suspects the replicas that have not answered the request with this id within `replicaTimeoutMs`. */
@@ -159,11 +162,13 @@ export const replicasOfKey = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, ke
 
 export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
 
-/** Advances the key's write counter, and returns a dot: an id for a new write, unique among the writes to `key`. */
+/**
+ * Returns a dot: an id for a new write, unique among the writes to `key`. The dot consists of this node's name as a
+ * writer (`disk.actor`) and the next value of the key's write counter.
+ */
 export const allocateDot = (disk: QuorumDisk, key: string): Dot => {
   const n = (Object.hasOwn(disk.writeCounters, key) ? (disk.writeCounters[key] ?? 0) : 0) + 1
   disk.writeCounters[key] = n
-  // `actor` is the node's id, with a suffix if a restart may have set the counters back.
   return { node: disk.actor, n }
 }
 

@@ -43,7 +43,10 @@ export const armPingTimer = ({ memory }: QuorumState, out: QuorumOutbox): void =
   out.setTimer(PING_TIMER, msToDelay(heartbeatMs > 0 ? heartbeatMs : SUSPECT_PING_INTERVAL_MS))
 }
 
-/** Pings the suspected nodes. With heartbeats on, pings all other nodes and suspects those silent for `suspectMs`. */
+/**
+ * Pings peers to find out whether they are up. With heartbeats on, pings every peer, and suspects any peer that has
+ * been silent for `suspectMs`. With heartbeats off, pings only the peers that are already suspected.
+ */
 export const handlePingTimer = (state: QuorumState, now: number, out: QuorumOutbox): void => {
   const { memory } = state
   const { heartbeatMs, suspectMs } = memory.config
@@ -51,6 +54,7 @@ export const handlePingTimer = (state: QuorumState, now: number, out: QuorumOutb
   for (const node of memory.nodes) {
     if (node === memory.self || (heartbeatMs === 0 && !isSuspectedDown(memory, node))) continue
     out.send(node, { t: 'ping' })
+    // For a peer that has never been heard from, measure the silence from this first ping.
     const heardUs = memory.heardUs[node] ?? now
     memory.heardUs[node] = heardUs
     if (heartbeatMs > 0 && now - heardUs > suspectMs * 1000) markSuspect(state, node, out)

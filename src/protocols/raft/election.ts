@@ -116,8 +116,9 @@ const createRequestVote = ({ disk, memory }: RaftState, term: number, pre: boole
 })
 
 /**
- * Call this before `hasRecentLeaderContact`. If the clock has jumped backwards, `leaderHeardUs` may lie in the future,
- * and would count as recent until the clock had caught up. This function then sets it to `now`.
+ * Sets `leaderHeardUs` to `now` if it lies in the future, which happens when the clock jumps backwards. Otherwise
+ * `hasRecentLeaderContact` would stay true until the clock had caught up. Call this function first, because
+ * `hasRecentLeaderContact` only reads the state.
  */
 export const correctForBackwardClockJump = ({ memory }: RaftState, now: number): void => {
   // A leader needs no correction, because `hasRecentLeaderContact` is always true for it.

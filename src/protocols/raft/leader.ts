@@ -128,8 +128,8 @@ export const propose = (state: RaftState, command: KvCommand | null, now: number
   appendEntry(state, { term: disk.currentTerm, command })
   for (const peer of memory.peers) {
     const progress = memory.progress[peer] as FollowerProgress
-    if (progress.state === 'replicate' && progress.nextIndex > disk.lastDiscardedIndex)
-      replicateTo(state, peer, now, out)
+    const needsSnapshot = progress.nextIndex <= disk.lastDiscardedIndex
+    if (progress.state === 'replicate' && !needsSnapshot) replicateTo(state, peer, now, out)
   }
   advanceCommit(state, out)
 }

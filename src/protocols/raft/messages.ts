@@ -19,8 +19,10 @@ export type RaftEntry = { readonly term: number; readonly command: KvCommand | n
 type EchoedHeartbeatFields = { readonly round: number; readonly sentUs: number }
 
 /**
- * A sentinel that a follower puts in its reply's `round` field to say "I rejected your message because its term is out
- * of date". A normal reply echoes the number of the leader's heartbeat round, which is always at least 1.
+ * The value of `round` in a reply that rejects a message for its stale term. Real heartbeat rounds start at 1.
+ *
+ * The reply's `term` is not enough, because the sender may since have been re-elected in that very term. The sender
+ * would then mistake the rejection for an answer to one of its current messages.
  */
 export const STALE_TERM_REJECTION_ROUND = 0
 
@@ -55,8 +57,8 @@ export type AppendEntries = EchoedHeartbeatFields & {
 }
 
 /**
- * A follower's reply to AppendEntries, which echoes the request's `round` and `sentUs`. Beyond the Raft paper's fields,
- * it says how far the logs match on success, and where they conflict on rejection.
+ * A follower's reply to AppendEntries. The reply echoes the request's heartbeat number (`round`) and send time
+ * (`sentUs`), from which the leader learns how recently the follower still accepted it as leader.
  */
 export type AppendEntriesReply = EchoedHeartbeatFields & {
   readonly t: 'append-entries-reply'

@@ -219,19 +219,17 @@ const view = ({ disk, memory }: RaftState): NodeView => {
   return authority === undefined ? common : { authority, ...common }
 }
 
-/**
- * A log length that the model checker's short runs are assumed never to reach. If `compactAfter` is at least this
- * large, `ignoresClock` can treat snapshots as turned off.
- */
-const UNREACHABLE_LOG_LENGTH = 1000
+/** We assume that the model checker's runs are too short for a log to reach this many entries. */
+const MODEL_CHECKER_LOG_LENGTH_BOUND = 1000
 
 /**
  * Tells the model checker (`lab/explore`) whether a server with this config never acts on its clock's reading. The
  * checker can then merge states that differ only in their times.
  */
 const ignoresClock = ({ preVote, checkQuorum, reads, compactAfter }: RaftConfig): boolean => {
-  // Snapshots count because a leader reads its clock to decide when to resend one.
-  const mayTakeSnapshot = (compactAfter ?? Number.POSITIVE_INFINITY) < UNREACHABLE_LOG_LENGTH
+  // Snapshots make a leader depend on its clock, which it reads to decide when to resend a snapshot. We can rule
+  // snapshots out if the log never grows to `compactAfter` entries.
+  const mayTakeSnapshot = (compactAfter ?? Number.POSITIVE_INFINITY) < MODEL_CHECKER_LOG_LENGTH_BOUND
   return !preVote && !checkQuorum && reads !== 'lease' && !mayTakeSnapshot
 }
 

@@ -72,7 +72,9 @@ export type PlainRequest = {
   readonly stampUs: number
   /** Unique to this request, such as `alice:3`, so that a server can recognise a replay. */
   readonly nonce: string
-  /** Authorises access to one user's data. That data is stored under the user's name, so `key` must be that name. */
+  /**
+   * An access token, for servers that require one. A token for the user `alice` grants access only to the key `alice`.
+   */
   readonly token?: Signed<AccessToken>
 }
 
@@ -142,11 +144,13 @@ const HELLO_BYTES = 200
 const CERTIFICATE_BYTES = 2000
 const TOKEN_BYTES = 800
 
-/** Gives a message its label, category of traffic and size. An encrypted body shows only who can decrypt it. */
+/** Describes a message to the simulated network and the screen. An encrypted body shows only who can decrypt it. */
 export const describeSecurityMessage = (m: SecurityMessage): MessageInfo => {
   switch (m.t) {
-    case 'hello':
-      return messageInfo(`hello, ${m.name}?`, 'control', HELLO_BYTES, m.conn, `${m.name}?`)
+    case 'hello': {
+      const textOnMap = `${m.name}?`
+      return messageInfo(`hello, ${m.name}?`, 'control', HELLO_BYTES, m.conn, textOnMap)
+    }
     case 'certificate': {
       const { signer, payload } = m.proof
       return messageInfo(

@@ -58,7 +58,7 @@ export const secureClientOptions = defineOptions({
   }),
   routes: nodeMappingOption({ doc: 'Keys whose requests go to an address other than `server`, as key=address.' }),
   encryption: enumOption(encryptionModes, {
-    doc: 'How the client encrypts its requests. With none, it does not. With box, it encrypts each request with the public key of the service. With connection, it opens a TLS-like connection.',
+    doc: 'How the client encrypts its requests. `none`: not at all. `box`: each request separately, with the public key of the service and no handshake. `connection`: over a TLS-like connection.',
   }),
   verify: booleanOption({
     default: true,
@@ -67,7 +67,7 @@ export const secureClientOptions = defineOptions({
   signs: booleanOption({ default: false, doc: 'The client signs its requests.' }),
   trusts: nodeOption({
     default: '',
-    doc: 'A node that the client trusts to act on its behalf, such as an app. After logging in, the client gives that node its access token; empty for none.',
+    doc: 'The node to which the client hands its access token after logging in, such as an app that acts on its behalf; empty for none.',
   }),
   timeoutMs: numberOption({ min: 0.001, default: 1000, doc: 'How long the client waits for an answer.' }),
 })

@@ -66,7 +66,7 @@ export const secureServerOptions = defineOptions({
   }),
   members: nodeListOption<string>({ doc: 'The nodes whose signatures the server trusts; empty for everybody.' }),
   freshness: enumOption(['none', 'window', 'nonce', 'both'], {
-    doc: "How the server detects a replay: by the request's timestamp, by its nonce, or by both.",
+    doc: "How the server detects a replay. `none`: not at all. `window`: the request's timestamp must be within `windowMs` of the server's clock. `nonce`: the request's nonce must be new. `both`: both checks apply.",
   }),
   windowMs: numberOption({ min: 0, default: 1000, doc: "How far a request's time may be from the server's clock." }),
   rememberMs: numberOption({ min: 0, default: 2000, doc: 'How long the server remembers a nonce.' }),
@@ -80,7 +80,7 @@ export const secureServerOptions = defineOptions({
   }),
   tokensFrom: nodeOption({
     default: '',
-    doc: 'The login service whose access tokens the server requires. A request for the data under the key K needs a token for the user K; empty to require no tokens.',
+    doc: 'The login service whose access tokens the server requires; empty to require no tokens. Data is stored under the name of its user, so a token for `alice` grants access only to the key `alice`.',
   }),
   holds: textListOption({ doc: 'The data that the server holds at the start, as key=text.' }),
 })

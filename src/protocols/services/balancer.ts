@@ -55,7 +55,7 @@ import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 export const balancerOptions = defineOptions({
   ...backendPoolOptions.declared,
   fanOut: enumOption(['one', 'any', 'majority', 'all'], {
-    doc: 'A request goes to one server; or to every server, and needs the answer of any one, of more than half, or of all.',
+    doc: 'How many servers must answer a request. With `one`, the balancer asks a single server. Otherwise it asks every server, and waits for the first answer (`any`), for more than half (`majority`) or for all of them (`all`).',
   }),
   timeoutMs: numberOption({
     min: 0.001,

@@ -69,6 +69,7 @@ export const recordDependencyOutcome = (
   const previousState = breaker.circuit.is
   // An open circuit lets no calls through, so this call was sent before it opened. Ignore the outcome.
   if (previousState === 'open') return
+  // Reuse the breaker logic of the retry policy, whose functions expect the breaker in a field named `retry`.
   const caller = { config, retry: breaker }
   if (outcome === 'replied') breaker.circuit = { is: 'closed', failures: 0 }
   else if (outcome === 'timed-out') recordFailureInBreaker(caller, now)
@@ -90,8 +91,8 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
 }
 
 /**
- * The story's templates for when a dependency's circuit breaker opens or closes, keyed by the text of the note.
- * `{node}` is the service's name. `{extra}` is the dependency's name, one of those in the service's `extras` option.
+ * The story's sentences for when a circuit breaker opens or closes, keyed by the text of the note. `{node}` is the
+ * calling service. `{extra}` is the service being called, which supplies an extra part of the reply, such as ads.
  */
 export const dependencyBreakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',

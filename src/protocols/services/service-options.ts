@@ -4,10 +4,10 @@ import { queueOptions } from '../shared/work-queue.ts'
 
 /**
  * The options of a middle-tier service, which calls two kinds of node:
- * - `downstream` lists the backends, such as the replicas of a database. Each request goes to one backend, which
- *   produces the result.
- * - `extras` lists the dependencies: side services that each add an extra part to a reply, such as recommendations or
- *   ads. Each read goes to all of them.
+ * - A backend, such as a database replica, produces the main result. Each request goes to one backend.
+ * - A dependency, such as an ad service, adds an extra part to the reply. Each read goes to all dependencies.
+ *
+ * Lab files list the backends under `downstream` and the dependencies under `extras`. These keys cannot be renamed.
  */
 export const serviceOptions = defineOptions({
   downstream: nodeListOption({ doc: "The service's backends, in the order in which it asks them." }),

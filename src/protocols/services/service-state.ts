@@ -30,8 +30,8 @@ export type JobInProgress = {
   /** How many requests this job has sent to backends. */
   downstreamAttemptCount: number
   /**
-   * The job's latest request to a backend, or null if none has been sent or the latest has timed out. The worker is
-   * waiting for a backend only if this field is set and `downstreamResult` is still null.
+   * The job's latest request to a backend, or null if none has been sent or the latest has timed out. A successful
+   * reply sets `downstreamResult` and leaves this field as it is.
    */
   inFlight: InFlightAttempt | null
   /** The dependencies that have been called and have not replied yet. */
@@ -39,8 +39,8 @@ export type JobInProgress = {
   /** The dependencies that were skipped or timed out. The reply is sent without their contribution. */
   omittedDependencies: readonly NodeId[]
   /**
-   * The backend's successful result, or null if there is none yet. It waits here until the dependencies have replied or
-   * timed out.
+   * The main result, from a backend such as a database, or null if there is none yet. The result is held here while the
+   * job waits for the extra parts of the reply, such as ads (`pendingDependencies`).
    */
   downstreamResult: CallReply['result'] | null
 }
@@ -58,8 +58,9 @@ export type ServiceMemory = {
   readonly self: NodeId
   config: ServiceConfig
   queue: WorkQueue<JobInProgress>
-  // The retry budget, circuit breaker and timeout estimate for calls to the backends.
+  // The retry budget, circuit breaker and timeout estimate that all backends (option `downstream`) share.
   retry: RetryState
+  /** A separate circuit breaker for each service that adds an extra part to a reply, such as ads (option `extras`). */
   dependencyBreakers: BreakersByDependency
   /**
    * The backend that gets the calls. After a timeout, the next backend takes its place. If the option `byKey` is on,
@@ -81,8 +82,8 @@ export type ServiceMemory = {
 export type ServiceState = ProtocolState<ServiceDisk, ServiceMemory>
 
 /**
- * What the map shows of a service: its current backend, cached values, queue and circuit breakers, and how many workers
- * wait for each dependency.
+ * What the map shows of a service: its current backend, cached values, queue and circuit breakers. Also shows how many
+ * workers wait for each dependency, which is a service that adds an extra part to a reply, such as ads.
  */
 export const serviceView = ({ memory }: ServiceState): NodeView => {
   const { extras: dependencies, version } = memory.config
@@ -142,8 +143,9 @@ const workerPoolOf = ({ config, queue }: ServiceMemory): WorkerPoolDetails => {
 }
 
 /**
- * Collects the data for the panels that show a service's worker pool and circuit breakers. All backends share one
- * breaker, whereas each dependency (a side service in the `extras` option) has its own.
+ * Collects the data for the panels that show a service's worker pool and circuit breakers. The nodes in
+ * `config.downstream`, such as database replicas, share one breaker. Each node in `config.extras`, such as an ad
+ * service, has its own breaker.
  */
 export const serviceDetails = ({ memory }: ServiceState): NodeDetails => {
   const { config, retry, dependencyBreakers } = memory

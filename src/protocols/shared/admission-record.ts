@@ -1,12 +1,11 @@
 import type { Call } from './call.ts'
 
 /**
- * A server's record of which recent calls it has accepted for processing, and which it has refused. Each attempt of a
- * call is listed separately, by an id such as `alice#3/1`.
+ * The attempts that a server has accepted or refused, up to `MAX_ATTEMPT_IDS` of each, kept to recognise duplicates. An
+ * id such as `alice#3/1` means attempt 1 of the operation `alice#3`.
  *
  * A refusal tells the client that the attempt will never take effect, so a duplicate made by the network must get the
- * same decision as the original. The record belongs on disk, so that this still holds after a crash. The record is
- * replaced, never mutated.
+ * same decision as the original. Keep the record on disk, so that this still holds after a crash.
  */
 export type AdmissionRecord = { readonly accepted: readonly string[]; readonly refused: readonly string[] }
 
@@ -45,8 +44,9 @@ export const withAcceptedAttempt = ({ accepted, refused }: AdmissionRecord, call
 })
 
 /**
- * Returns a copy of the record that lists this attempt as refused, so that the server does not execute a later
- * duplicate. An attempt can be in both lists: a service may accept it, and then refuse it because its backend did.
+ * Returns a copy of the record with this attempt added to `refused`, so that the server does not execute a later
+ * duplicate. The attempt may also be in `accepted`, as when a service accepts a call and its backend then refuses the
+ * call. A duplicate is not executed in that case either.
  */
 export const withRefusedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted,

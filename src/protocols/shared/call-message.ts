@@ -22,7 +22,10 @@ export const formatCall = ({ kind, key, input }: Pick<Call, 'kind' | 'key' | 'in
 /** Formats a successful result as `ok`, followed by the output if there is one, as in `ok 5`. */
 export const formatOk = (output: Json): string => (output === null ? 'ok' : REPLY_PREFIXES.ok + JSON.stringify(output))
 
-/** Null, arrays and objects give an empty string. */
+/**
+ * The short text that the map shows for a value in a message. A string, number or boolean is shown as it is, and any
+ * other value gives an empty string.
+ */
 export const scalarTextOrEmpty = (value: Json): string => (typeof value === 'object' ? '' : String(value))
 
 const describeCall = ({ op, kind, key, input, attempt }: Call): MessageInfo => {
@@ -65,8 +68,10 @@ export const describeCallOrReply = (message: Call | CallReply): MessageInfo =>
  * Creates a `MessageInfo`, which describes a message to the simulated network and the screen.
  *
  * - `label`: the full text, such as `RequestVote t3`.
+ * - `purpose`: the category of traffic, such as `heartbeat`.
+ * - `payloadBytes`: the size without the header.
  * - `op`: the id of the client operation that the message serves, if any.
- * - `textOnMap`: the short text that the map shows, such as `vote?`.
+ * - `textOnMap`: the word or two that the map shows, such as `vote?`.
  */
 export const messageInfo = (
   label: string,
@@ -81,6 +86,7 @@ export const messageInfo = (
   word: textOnMap,
   purpose,
   bytes: MESSAGE_HEADER_BYTES + payloadBytes,
+  // Handling the message takes no CPU time at the receiver.
   costUs: 0,
   op: op ?? undefined,
 })

@@ -39,9 +39,8 @@ export interface Call {
 }
 
 /**
- * Converts a request into a `Call`, as a first attempt without an idempotency key. A lab can hand a request directly to
- * a server instead of to a client. The server then uses this function to handle the request like a call from the
- * network.
+ * Converts a request into the first attempt of a `Call`. A server uses this function when a lab hands it a request
+ * directly instead of through a client.
  */
 export const clientRequestToCall = ({ id, kind, key, input }: ClientRequest): Call => ({
   t: 'call',
@@ -50,6 +49,7 @@ export const clientRequestToCall = ({ id, kind, key, input }: ClientRequest): Ca
   kind,
   key,
   input,
+  // Omit the idempotency key, which a store uses to recognise a client's retries.
   session: null,
 })
 

@@ -3,12 +3,12 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import { booleanOption } from '../options.ts'
 
 /**
- * The `awaitSync` option. When it is on, a node syncs its disk (fsync) before it answers. When it is off, the node
- * never syncs at all, which lets a lab show how a crash loses unsynced data.
+ * The option that turns fsync on. With `awaitSync`, a node syncs its disk and waits for the sync before it answers.
+ * Without the option the node never syncs, so a crash loses data on a slow disk.
  */
 export const awaitSyncOption = booleanOption({
-  // This default applies to a disk without latency, where every write is durable at once. For a slow disk,
-  // `lab-spec.ts` makes the default true.
+  // Off by default, because the default disk makes every write durable at once. For a node with a slow disk,
+  // `lab-spec.ts` changes the default to true.
   default: false,
   doc: 'The node syncs its disk before it answers; if off, the node never syncs. This matters only on a slow disk (`syncMs`), where the default changes to true, because a crash loses all unsynced data.',
 })
@@ -73,7 +73,7 @@ export const sendWhenDurable = <Message>(
 
 /**
  * Starts a sync that makes the log durable up to `logEnd`, if the disk has changed and no sync is running. Call this
- * function at the end of every event. Syncing is enabled by the `awaitSync` option.
+ * function at the end of every event.
  */
 export const syncIfDirty = <Message, LogPosition>(
   { config, diskSync }: SyncingNode<Message, LogPosition>,
@@ -82,6 +82,8 @@ export const syncIfDirty = <Message, LogPosition>(
 ): void => {
   if (!diskSync.dirty || diskSync.isSyncing) return
   diskSync.dirty = false
+  // Never sync with `awaitSync` off. Either the disk has no latency and the write is already durable, or the lab wants
+  // to show a crash losing unsynced data.
   if (!config.awaitSync) return
   diskSync.isSyncing = true
   diskSync.syncingPosition = logEnd

@@ -26,9 +26,10 @@ type Out = Pick<Outbox<Call | CallReply, never>, 'send' | 'complete'>
 const MAX_FORWARDED_CALLS = 256
 
 /**
- * Redirects the caller to the leader or, with `forward`, passes the call on once a leader is known. `leader` is null if
- * unknown. An operation that the lab starts directly on this server (`from` is the server itself) is always passed on,
- * because there is no client to redirect.
+ * Handles a call that only the leader can serve. By default, redirects the caller to `leader`, which is null if
+ * unknown. With `server.config.forward`, forwards the call instead, and queues the call while the leader is unknown.
+ *
+ * A call that the lab starts directly on this server is always forwarded, because there is no client to redirect.
  */
 export const redirectOrForward = (server: Server, leader: NodeId | null, from: NodeId, call: Call, out: Out): void => {
   const { self, peers, config } = server
@@ -41,6 +42,7 @@ export const redirectOrForward = (server: Server, leader: NodeId | null, from: N
     return
   }
   server.forwarded.push({ call, from, sentTo: null })
+  // Drop the oldest call to keep the list bounded. To its caller, this looks like a lost message.
   if (server.forwarded.length > MAX_FORWARDED_CALLS) server.forwarded.shift()
   forwardCalls(server, leader, out)
 }

@@ -33,8 +33,8 @@ export type ValueWithOrigin = {
  */
 export type ResponseCache = {
   /**
-   * The highest `seq` whose response has been evicted, or 0 if none has. Any command with a `seq` up to and including
-   * this number is treated as `expired`.
+   * Responses have been evicted up through this `seq` (0 if none has). A command whose `seq` is this low or lower is
+   * not executed, because the cache can no longer tell whether the command has already run.
    */
   through: number
   responses: Response[]
@@ -90,8 +90,10 @@ export const readValue = (machine: Pick<KvMachineState, 'values'>, key: string):
   storedAt(machine, key)?.value ?? null
 
 /**
- * Looks up an idempotency key. The result is `repeated` if its output is cached, `expired` if the output may have been
- * evicted, and undefined if the key is new or null.
+ * Checks whether the command with this idempotency key has run before. Returns:
+ * - `repeated`, with the cached output, if the command has run;
+ * - `expired` if the command is too old for the cache to tell;
+ * - undefined if the command is new or has no idempotency key.
  */
 export const findCachedResult = (
   machine: KvMachineState,
@@ -110,8 +112,8 @@ export const findCachedResult = (
 }
 
 /**
- * Adds an operation's output to its client's response cache. If the cache then has more than `maxResponses` outputs,
- * the oldest are evicted.
+ * Adds an operation's output to its client's response cache. Beyond `maxResponses` outputs, evicts the outputs that
+ * were added first.
  */
 export const cacheResponse = (
   machine: KvMachineState,
@@ -123,8 +125,8 @@ export const cacheResponse = (
   cache.responses.push({ seq, output })
   while (cache.responses.length > maxResponses) {
     const evicted = cache.responses.shift() as Response
-    // Track the highest `seq` evicted so far. Take the maximum because operations can run out of order, so response 5
-    // may be evicted before response 4.
+    // Record in `through` the highest `seq` evicted so far. Take the maximum because operations can run out of order,
+    // so response 5 may be evicted before response 4.
     cache.through = Math.max(cache.through, evicted.seq)
   }
 }

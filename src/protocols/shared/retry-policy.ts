@@ -166,10 +166,9 @@ export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAtte
 }
 
 /**
- * Reopens the circuit if it is half-open. Call this function when the caller stops waiting for an attempt that has
- * neither been answered nor timed out, for example because the operation has ended. That attempt may be the breaker's
- * probe (its one trial call), and without the probe's outcome the circuit would stay half-open and block all calls for
- * ever.
+ * Reopens the circuit breaker if it is half-open. Call this function whenever the caller stops waiting for an attempt
+ * before its reply or timeout. If that attempt was the breaker's trial call, the breaker would otherwise wait for the
+ * outcome for ever, and block all calls.
  */
 export const abandonProbe = (caller: Caller, now: number): void => {
   if (caller.retry.circuit.is === 'half-open') recordFailureInBreaker(caller, now)
@@ -177,8 +176,8 @@ export const abandonProbe = (caller: Caller, now: number): void => {
 
 /**
  * Updates the circuit breaker and the adaptive timeout after a reply. Any reply to the attempt in flight, even a
- * refusal, closes the circuit, because it shows that the other side answers in time. A late reply to an earlier attempt
- * does not close the circuit.
+ * refusal, closes the circuit. A late reply to an earlier attempt reopens a half-open circuit instead, because only a
+ * reply that arrives in time shows that the server is healthy.
  */
 export const recordAttemptReply = (
   caller: Caller,
@@ -189,9 +188,8 @@ export const recordAttemptReply = (
   const { config, retry } = caller
   const isLateReply = attemptNumberInReply !== inFlight.number
   if (isLateReply) {
-    // Give up on the circuit breaker's probe (its trial call), if one is in flight. This late reply to an earlier
-    // attempt may end the operation, and then the probe's outcome would never be recorded and the circuit would stay
-    // half-open for ever.
+    // Reopen a half-open circuit, because the caller may accept this late reply and stop waiting for the breaker's
+    // trial call. Otherwise the circuit could stay half-open for ever.
     abandonProbe(caller, now)
     return
   }

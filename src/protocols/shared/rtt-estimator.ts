@@ -1,15 +1,11 @@
 import { msToUs } from '../../kernel/time.ts'
 
 /**
- * A timeout that adapts to measured round-trip times: Jacobson and Karels, "Congestion Avoidance and Control", SIGCOMM
- * 1988, as specified in RFC 6298. The timeout (`rtoUs`) is the smoothed round-trip time plus four times the smoothed
- * deviation. All times are integer microseconds.
+ * Estimates the round-trip time, and derives a timeout (`rtoUs`) from the estimate: the smoothed round-trip time plus
+ * four times the smoothed deviation. All times are integer microseconds. See RFC 6298, and Jacobson and Karels,
+ * "Congestion Avoidance and Control", SIGCOMM 1988.
  *
- * Replies carry their attempt number, so every timely reply is a valid sample, even for a retry. Karn's rule, which
- * excludes retransmissions, is only needed for ambiguous replies.
- *
- * When a call times out, the timeout rises to twice what that call waited, until the next measurement. So ten
- * concurrent calls that all time out after 200 ms raise the timeout to 400 ms, and no further.
+ * Unlike in TCP (Karn's rule), retries are measured too, because each reply says which attempt it answers.
  */
 export type RttEstimator = {
   /** The smoothed round-trip time and its smoothed deviation, or null before the first measurement. */
@@ -45,8 +41,8 @@ export const recordRoundTrip = (estimator: RttEstimator, sampleUs: number): void
 }
 
 /**
- * Raises the timeout to twice `waitedUs`, the time after which a call has just timed out (RFC 6298, section 5.5). The
- * new timeout is clamped to the allowed range. A timeout that is longer already stays as it is.
+ * Raises the timeout to twice `waitedUs`, the time after which a call has just timed out (RFC 6298, section 5.5). If we
+ * doubled the current timeout instead, ten concurrent calls that time out together would double it ten times.
  */
 export const backOffTimeout = (estimator: RttEstimator, waitedUs: number): void => {
   estimator.rtoUs = Math.max(estimator.rtoUs, clampRto(2 * waitedUs))

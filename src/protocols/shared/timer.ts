@@ -8,8 +8,8 @@ import { msToUs } from '../../kernel/time.ts'
 export const usToDelay = (delayUs: number): TimerRange => ({ minUs: delayUs, maxUs: delayUs })
 
 /**
- * A fixed delay for `setTimer`, given in milliseconds on the node's own clock. `setTimer` takes a range from which the
- * simulator picks the delay, so both bounds are the same here.
+ * Converts milliseconds on the node's own clock into the `TimerRange` that `setTimer` takes. Both bounds of the range
+ * are the same, so the timer fires after exactly `delayMs`.
  */
 export const msToDelay = (delayMs: number): TimerRange => usToDelay(msToUs(delayMs))
 

@@ -108,9 +108,9 @@ const distinct = (values: readonly Json[]): readonly Json[] => [
 ]
 
 /**
- * The value that a read of this item returns, or null if there is none. If the siblings have different values, the
- * result is a list of the distinct values. With `union`, it is instead one list of the distinct elements of those
- * values.
+ * The value that a read of this item returns, or null if there is none. If the item has conflicting versions, returns a
+ * list of their distinct values, such as `[[a], [a, b]]`. If `rule` is `union`, merges those values into one list, `[a,
+ * b]`. Under last write wins, an item never has more than one version.
  */
 export const visibleValue = (item: VersionedItem | null, rule: ConflictRule = 'siblings'): Json => {
   const values = distinct((item?.versions ?? []).map(({ value }) => value))

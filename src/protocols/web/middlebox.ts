@@ -20,7 +20,10 @@ import { usToDelay } from '../shared/timer.ts'
 import { describeIpPacket, type IpPacket, type IpPayload, ipPacketSizeBytes } from './packet.ts'
 import { MIN_MTU_BYTES } from './tcp.ts'
 
-/** Declares a middlebox's options. Lab files use these keys, so they cannot be renamed. */
+/**
+ * The options of a middlebox, such as a router, a firewall or a load balancer. The keys cannot be renamed, because
+ * users' lab files contain them.
+ */
 export const middleboxOptions = defineOptions({
   servers: nodeListOption({
     doc: 'The servers behind the middlebox, which get new flows in turn. Empty if the middlebox only forwards packets.',
@@ -32,15 +35,15 @@ export const middleboxOptions = defineOptions({
   }),
   tells: booleanOption({
     default: false,
-    doc: 'Whether the middlebox answers a packet of an unknown flow with a TCP reset, which tells the sender that the connection is gone. Otherwise the packet is dropped silently.',
+    doc: 'The middlebox tells a sender that its connection has been forgotten, by replying with a TCP reset. If off, the packets of that connection are dropped silently.',
   }),
   filtersTooBig: booleanOption({
     default: false,
-    doc: 'The middlebox drops the ICMP messages that say that a packet was too big.',
+    doc: 'The middlebox filters out ICMP "packet too big" errors, as a misconfigured firewall does.',
   }),
   narrowTo: nodeOption({
     default: '',
-    doc: 'The name of the neighbouring node that is reached over a link with a small MTU (`linkMtu`); empty for none. The middlebox sends an ICMP error for each packet that is too big for that link. To have those packets dropped as well, give the link itself the same `mtu` in the lab file.',
+    doc: 'The link to this neighbouring node is narrow: its MTU is `linkMtu`. Empty for none. The middlebox answers a larger packet with an ICMP error. Dropping the packet is the job of the simulated link, so give the link the same `mtu` in the lab file.',
   }),
   linkMtu: numberOption({
     integer: true,

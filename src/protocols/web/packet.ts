@@ -37,7 +37,7 @@ export type HttpResponse = {
   readonly body: readonly number[] | null
   readonly charset: TextEncoding | null
   /**
-   * In a 415 (Unsupported Media Type) response, the encodings that the server can read, so that the client can retry
+   * The encodings that the server reads, listed in a 415 (Unsupported Media Type) response so that the client can retry
    * with one of them (RFC 9110, section 12.5.1). Null in every other response.
    */
   readonly reads: readonly TextEncoding[] | null
@@ -91,7 +91,10 @@ export type IpPacket = {
   /** The id of the connection. It stands in for the addresses and ports that identify a real one. */
   readonly flow: string
   readonly client: NodeId
-  /** The middleboxes on the path, starting at the client. A client needs at least one in order to reach a server. */
+  /**
+   * The middleboxes on the path, starting at the client. The last middlebox acts as a load balancer and picks the
+   * server.
+   */
   readonly via: readonly NodeId[]
   /** Null until the last middlebox in `via` has chosen a server, as a load balancer does. */
   readonly server: NodeId | null

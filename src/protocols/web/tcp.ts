@@ -45,7 +45,7 @@ type QueuedMessage = {
 
 /** An HTTP message that is being sent. */
 type OutgoingMessage = QueuedMessage & {
-  /** `m` for message number: this is the m-th HTTP message that this end sends on the connection. */
+  /** The message's sequence number on this connection, counted from 1. Sent as the field `m` of each data segment. */
   readonly m: number
   /** The number of bytes acknowledged so far. */
   acked: number
@@ -54,7 +54,7 @@ type OutgoingMessage = QueuedMessage & {
 }
 
 type ReceiveProgress = {
-  /** `m` for message number: the peer's m-th HTTP message is being received. It is 0 before the first. */
+  /** The sequence number of the HTTP message being received, copied from its segments' field `m`. Initially 0. */
   m: number
   /** The offset of the message's first missing byte. */
   next: number
@@ -108,17 +108,16 @@ export const createTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpC
 })
 
 /**
- * The node to which this end of a connection sends its packets: the nearest middlebox in `via`. If `via` is empty, a
- * server sends straight to the client. A client then has no next hop, because clients are never told a server's
- * address.
+ * The node to which this end of a connection sends its packets: the nearest middlebox in `via`. A client knows only its
+ * middleboxes, the last of which picks the server. So a client with an empty `via` can reach nobody, and the result is
+ * undefined.
  */
 const nextHopOf = ({ client, via, isClientSide }: Endpoint): NodeId | undefined =>
   isClientSide ? via[0] : (via.at(-1) ?? client)
 
 /**
  * Wraps a TCP segment or an ICMP message in an `IpPacket`, and sends the packet towards the other end of the
- * connection. Sends nothing from a client whose path (`via`) has no middlebox, because only a middlebox can pick a
- * server.
+ * connection. If there is no route, the packet is dropped.
  */
 export const sendIpPayload = (endpoint: Endpoint, payload: IpPayload, out: Out): void => {
   const { flow, client, via, server, isClientSide: isTowardsServer } = endpoint

@@ -35,7 +35,7 @@ import {
 } from './tcp.ts'
 import { canEncode, decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding } from './text-encoding.ts'
 
-/** Declares a web client's options. Lab files use these keys, so they cannot be renamed. */
+/** The options of a web client, which sends HTTP requests over TCP, through middleboxes to a server. */
 export const webClientOptions = defineOptions({
   via: nodeListOption({
     doc: "The middleboxes on the client's path, nearest first; the last one is in front of the servers.",
