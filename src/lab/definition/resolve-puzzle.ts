@@ -38,10 +38,10 @@ const resolveExplanation = (
         ? 'this puzzle has no days; remove "day".'
         : `there is no day ${day}; choose from 1 to ${scenarioCount}.`,
     )
+  const replayedScenarioIndex = scenarioCount === 0 ? 0 : day - 1
   return {
     ...texts,
-    // `day` numbers the scenarios from 1. It is 0 only if the puzzle has none.
-    scenarioIndex: Math.max(0, day - 1),
+    scenarioIndex: replayedScenarioIndex,
     decisiveMoment: at === undefined ? null : parseConditionAtPath(at, names, ['puzzle', 'why', 'at']),
   }
 }
@@ -50,16 +50,15 @@ const resolveExplanation = (
  * Converts a lab file's puzzle into a `Puzzle`, by parsing its commands and conditions and filling in defaults. Throws
  * LabError if the puzzle is invalid.
  *
- * `openAtMs` is the time at which the learner takes control of the run. The puzzle's solution and wrong attempts must
- * not press a key before then.
+ * The puzzle's solution and wrong attempts must not press a key before `learnerTakesControlAtMs`.
  */
 export const resolvePuzzle = (
   definition: PuzzleDefinition,
   context: RunDefinitionContext,
-  openAtMs: number,
+  learnerTakesControlAtMs: number,
 ): Puzzle => {
-  // Resolve the fields that `Puzzle` inherits from `Goal`. Leave out `why`, because `resolveGoal` expects a string
-  // there, and a puzzle has an object.
+  // Resolve the fields that `Puzzle` inherits from `Goal`. Leave out `why`, the explanation of the solution, because
+  // `resolveExplanation` handles that field below.
   const { why: _, ...asGoal } = definition
   const goal = resolveGoal({ ...asGoal, id: 'puzzle' }, context, ['puzzle'])
   const scenarioNames = Object.keys(definition.days ?? {})
@@ -75,7 +74,7 @@ export const resolvePuzzle = (
   const validateAttempt = ({ commands }: ResolvedRunDefinition, path: DefinitionPath): void => {
     if (scenarioNames.length > 0 && commands.length > 0)
       throw new LabError(path, 'in a puzzle with days the learner only sets switches; write "knobs" and no commands.')
-    validatePresses(commands, openAtMs, path)
+    validatePresses(commands, learnerTakesControlAtMs, path)
   }
   validateAttempt(goal.solution, ['puzzle', 'solution'])
   for (const [index, wrong] of goal.wrongAttempts.entries()) validateAttempt(wrong, ['puzzle', 'wrong', index])

@@ -39,8 +39,9 @@ type VariantValues = { readonly [knobOrPlaceholder: string]: string }
 /**
  * Converts a lab file's description of a run into inputs for the simulator. Throws LabError.
  *
- * `variantValues` customises the run. For example, `{machines: 'three', who: 'bob'}` sets the knob `machines` to
- * `three`. If `who` is not a knob, each `$who` in the run's commands is replaced with `bob`.
+ * A claim can repeat a run with different values, and `variantValues` holds the values for one repetition:
+ * - A knob's name sets that knob, as in `{machines: 'three'}`.
+ * - Any other name is a placeholder: `{who: 'bob'}` replaces the text `$who` with `bob` in the run's commands.
  */
 export const resolveRunDefinition = (
   run: RunDefinition,
@@ -123,6 +124,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     id: definition.id,
     description: definition.say,
     knobsThatMustChange: definition.needs ?? [],
+    // A goal with a trade-off must not be reachable by naively turning everything on.
     naiveAttemptsMustFail: definition.tradeoff ?? false,
     successExplanation: definition.why ?? null,
     parts,

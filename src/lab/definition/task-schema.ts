@@ -79,14 +79,14 @@ export const goalSchema = z
       .min(1)
       .max(4)
       .exactOptional()
-      .describe('Instead of `when`: conditions that must hold together, each shown with a tick of its own.'),
+      .describe('Instead of `when`: a checklist of conditions that must all hold at the same moment.'),
     knobs: knobs.exactOptional().describe('The goal counts as reached only while these knobs have these values.'),
     needs: z
       .array(text)
       .min(1)
       .exactOptional()
       .describe(
-        'The names of knobs that the learner must change: `[repair]`. Only `lesson check` uses them, to test that the goal needs each.',
+        'Knobs that you expect every solution to change: `[repair]`. `lesson check` reports an error if it reaches the goal without changing one of them. This has no effect on the learner.',
       ),
     tradeoff: z
       .boolean()
@@ -137,7 +137,7 @@ export const puzzleSchema = z.strictObject({
     .min(1)
     .max(4)
     .describe(
-      'The checklist that the learner sees. The order does not matter: all conditions must hold together at some moment of the run. With `days`, they must hold at the end of each day.',
+      'A checklist of conditions that must all hold at the same moment. With `days`, that moment is the end of each day.',
     ),
   days: z
     .record(z.string(), z.strictObject({ say: text.describe('What goes wrong that day, in a few words.'), ...run }))
@@ -148,7 +148,7 @@ export const puzzleSchema = z.strictObject({
   tips: z
     .array(text)
     .length(3, 'a puzzle has three tips: a question, the idea, the keys')
-    .describe('Three tips: a question, the idea, the keys.'),
+    .describe('Three tips: a guiding question, the idea behind the solution, and the keys to press.'),
   solution: z.union([z.string(), z.strictObject(attempt)]).describe('The best known solution: keys, switches or both.'),
   wrong: z
     .array(z.strictObject({ because: text.describe('Why it fails, for whoever has just tried it.'), ...attempt }))
@@ -183,7 +183,7 @@ const share = z.number().min(0).max(1)
  */
 export const claimSchema = z
   .strictObject({
-    id: id.describe('Names it where a page quotes its figures: `{{ID.percent}}`.'),
+    id: id.describe('The name by which a lesson quotes the results of this claim, as in `{{ID.percent}}`.'),
     say: z.string().exactOptional().describe('The claim in words, for readers of the file.'),
     run: z
       .strictObject({
@@ -206,7 +206,7 @@ export const claimSchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'If true, makes one run for every possible order of the requests in `do` and their messages, instead of one for every seed. `expect` must then have the form `see FINDING`. The figure `{{ID.seeds}}` is the number of runs, so here it counts the orders.',
+        'Whether to try every possible order of the requests in `do` and their messages, instead of trying seeds. If true, `expect` must have the form `see FINDING`, and `{{ID.seeds}}` gives the number of orders tried.',
       ),
     expect: condition.exactOptional().describe('A condition that must hold at the end of the runs.'),
     in: z

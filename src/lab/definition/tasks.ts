@@ -4,10 +4,7 @@ import type { Condition } from '../language/condition.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
 
-/**
- * The instructions for a run that a lab file describes, such as a goal's solution, with the commands parsed and the
- * defaults filled in. They can be passed as `RunInputs`.
- */
+/** A scripted run from a lab file, such as a goal's solution, with its commands parsed and its defaults filled in. */
 export interface ResolvedRunDefinition {
   /**
    * The run's name among a claim's variants, such as `machines=three`. Empty if the run is not one of several variants.
@@ -97,12 +94,7 @@ export interface Goal {
    * YAML: `why`.
    */
   readonly successExplanation: string | null
-  /**
-   * Conditions that end the attempt as a failure, each with the reason that the learner is given.
-   *
-   * A goal's upper limit needs no entry here: if the goal allows at most 10 messages, the attempt fails automatically
-   * at the 11th. YAML: `lost`.
-   */
+  /** Conditions that end the attempt as a failure, each with the reason that the learner is given. YAML: `lost`. */
   readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
   readonly tips: readonly string[]
   /** A run that reaches the goal. */
@@ -123,10 +115,7 @@ export interface PuzzleScenario {
   readonly goal: Goal
 }
 
-/**
- * The challenge that ends a lesson. It says what to achieve, but not which keys to press. Both kinds of puzzle state
- * that aim in the fields of `Goal`.
- */
+/** The challenge that ends a lesson: a `Goal` that the learner must reach without being told which keys to press. */
 export interface Puzzle extends Goal {
   /**
    * In a `break` puzzle, the learner breaks the system with a few key presses. In a `hold` puzzle, the learner sets the
@@ -173,9 +162,9 @@ export interface Claim {
    */
   readonly seedCount: number
   /**
-   * If set, the claim is checked exhaustively instead of with random seeds. Every interleaving of the requests and
-   * their messages counts as one run, and `expectedFrequency` says how many of these runs must show this finding. The
-   * lab file asks for this with `orders: true`.
+   * The finding that `expect` names, such as `lost-update` in `expect: see lost-update`. Null unless the lab file sets
+   * `orders: true`, which tests `expect` on every interleaving of the requests and their messages instead of on random
+   * seeds.
    */
   readonly findingToCountInInterleavings: FindingName | null
   /** The condition that is tested at the end of each run. Null if only `measure` is checked. */

@@ -43,8 +43,8 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
   const isCanonical = (transition: number, node: number): boolean => {
     for (let index = path.length - 1; index >= 0; index--) {
       const earlier = path[index] as PathEntry
-      // Accept the order on reaching a transition that must stay ahead of `transition`: either both happen at the same
-      // node, or `transition` was not yet possible at that point.
+      // Move `transition` backwards through `path` for as long as it can swap places. If it can pass a transition of a
+      // higher node, skip this path, because the equivalent path with the lower node first is counted instead.
       const canSwap = earlier.node !== node && earlier.enabled.has(transition)
       if (!canSwap) return true
       if (earlier.node > node) return false

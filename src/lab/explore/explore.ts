@@ -20,8 +20,8 @@
  * few faults first. With fewer choices at each step, it reaches long runs sooner (Emmi, Qadeer and Rakamaric,
  * "Delay-Bounded Scheduling", POPL 2011).
  *
- * **Before searching**, the requests are simply run with a few hundred seeds (seed-search.ts), because a run in which
- * nobody holds messages back is more realistic.
+ * **Before searching**, the requests are simply run with a few hundred seeds (seed-search.ts). If one of these runs
+ * shows the finding, the search is skipped, because an ordinary run is a more realistic counterexample.
  *
  * **Grace periods.** Some findings need time to pass: a write counts as lost only after the cluster has had time to
  * recover. When a state suggests such a finding, the search lets the run continue undisturbed for that long and checks
@@ -31,9 +31,6 @@
  * **A counterexample** counts only if the simulator reproduces it. Its transitions become commands that hold and
  * release messages (replay-path.ts), the simulator runs the commands with its usual latencies, and the checkers must
  * report the same finding. The run is then shrunk (session/shrink-commands.ts).
- *
- * **Complete** has two meanings. Without a counterexample, it means that the search visited every reachable state
- * within the depth limit. With a counterexample, it means that there is no shorter one.
  */
 import type { FindingName } from '../../check/finding.ts'
 import { type InterruptibleComputation, runInnerComputation } from '../../check/interruptible-computation.ts'
@@ -71,8 +68,9 @@ export interface ExploreOptions {
   /** The kinds of fault that the search may inject. Each explored run has at most `maxFaults` faults in total. */
   readonly faults: readonly ModelCheckerFaultKind[]
   readonly maxFaults: number
-  /** If true, a timer can fire only when no message is in flight. If false, messages can be delayed arbitrarily. */
+  /** Whether all messages in flight must arrive before any timer fires. If false, a timeout can beat a message. */
   readonly deliversBeforeTimers: boolean
+  /** How deep the search may go, and how many states it may store. */
   readonly limits: SearchLimits
 }
 
@@ -83,8 +81,8 @@ export interface ExplorationResult {
   /** The inputs that reproduce the counterexample. Null if no counterexample has been found. */
   readonly counterexample: RunInputs | null
   /**
-   * Whether the result is conclusive. A counterexample is then a shortest one. If there is none, then none exists
-   * within the bounds of the search.
+   * Whether the search has proved its result: either `counterexample` is as short as possible, or no counterexample
+   * exists within the bounds of the search.
    */
   readonly complete: boolean
   /** Why the result is not conclusive. Null if the search is complete. */
@@ -97,12 +95,11 @@ export interface ExplorationResult {
    */
   readonly phase: 'trying-seeds' | 'searching' | 'replaying'
   /**
-   * The number of transitions in the counterexample. Without a counterexample, the length of the longest path that the
-   * exhaustive search has explored. It is 0 for a counterexample from the `trying-seeds` phase, because that phase does
-   * not count transitions.
+   * The number of transitions in the counterexample (0 if the `trying-seeds` phase found it). Without a counterexample,
+   * the depth that the breadth-first search has reached.
    */
   readonly depth: number
-  /** The number of states stored by the exhaustive search plus the number stored by the delay-bounded search. */
+  /** The total number of states that the model checker has stored. */
   readonly states: number
   /** The memory that the stored states take up. */
   readonly bytes: number
@@ -118,10 +115,7 @@ const NOT_REPRODUCED = 'the search suspected some runs that the simulator could 
 export const TIME_OVERFLOW_REASON = 'a timer or a clock goes beyond 35 minutes, which the search cannot represent'
 
 /** Splits a request by several clients into one for each client, and gives a value to each write that has none. */
-const toSingleClientRequestsWithValues = ({
-  lab,
-  requests,
-}: Pick<ExploreOptions, 'lab' | 'requests'>): readonly RequestCommand[] => {
+const normaliseRequests = ({ lab, requests }: Pick<ExploreOptions, 'lab' | 'requests'>): readonly RequestCommand[] => {
   let invented = 0
   return requests.flatMap(({ clients, ...command }) =>
     clients.map(client => {
@@ -133,7 +127,10 @@ const toSingleClientRequestsWithValues = ({
   )
 }
 
-const boundsOf = (options: Omit<ExploreOptions, 'limits'>, requests: readonly RequestCommand[]): StateSpaceOptions => {
+const stateSpaceOptionsOf = (
+  options: Omit<ExploreOptions, 'limits'>,
+  requests: readonly RequestCommand[],
+): StateSpaceOptions => {
   const { finding, faults, maxFaults, deliversBeforeTimers } = options
   return {
     finding,
@@ -226,8 +223,8 @@ function* alternateSearches(
  */
 export function* exploreInterruptibly(options: ExploreOptions): InterruptibleComputation<ExplorationResult> {
   const { lab, inputs, atUs, limits } = options
-  const requests = toSingleClientRequestsWithValues(options)
-  const space = new StateSpace(createSearchOrigin(lab, inputs, atUs), boundsOf(options, requests))
+  const requests = normaliseRequests(options)
+  const space = new StateSpace(createSearchOrigin(lab, inputs, atUs), stateSpaceOptionsOf(options, requests))
   const exhaustive = new StateSpaceSearch(space, limits, 'exhaustive')
   const delayBounded = new StateSpaceSearch(space, limits, 'delay-bounded')
   const resultOf = (
@@ -292,19 +289,21 @@ export function* shrinkRunInterruptibly(
 const MAX_COUNTED_TRANSITIONS = 500_000
 
 /**
- * Counts the orders in which the requests and their messages can happen, and how many of them show `finding`. Orders
- * that no node can tell apart count as one. No faults are injected, and messages arrive before any timer fires. Returns
- * null if counting takes more than `MAX_COUNTED_TRANSITIONS`, or if a run never ends.
+ * Counts the orders in which `requests` and their messages can happen from the simulated time `atUs` on, and how many
+ * of these orders show `finding`. Orders that no node can tell apart count as one. No faults are injected, and messages
+ * arrive before any timer fires.
+ *
+ * Returns null if counting takes more than `MAX_COUNTED_TRANSITIONS`, or if a run never ends.
  */
 export const countLabInterleavings = (
   options: Pick<ExploreOptions, 'lab' | 'inputs' | 'atUs' | 'finding' | 'requests'>,
 ): InterleavingCounts | null => {
-  const bounds = boundsOf(
+  const spaceOptions = stateSpaceOptionsOf(
     { ...options, faults: [], maxFaults: 0, deliversBeforeTimers: true },
-    toSingleClientRequestsWithValues(options),
+    normaliseRequests(options),
   )
   return countInterleavings(
-    new StateSpace(createSearchOrigin(options.lab, options.inputs, options.atUs), bounds),
+    new StateSpace(createSearchOrigin(options.lab, options.inputs, options.atUs), spaceOptions),
     MAX_COUNTED_TRANSITIONS,
   )
 }

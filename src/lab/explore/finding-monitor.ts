@@ -22,8 +22,8 @@ interface MonitorState {
 }
 
 /**
- * The spacing of the made-up timestamps that detectors get for clients' invocations and responses. A spacing of 2 µs
- * leaves room for a crash, say, to fall strictly between two of these events.
+ * Converts the monitor's logical time, a counter of clients' invocations and responses, into the µs that detectors
+ * expect. The factor of 2 leaves a free microsecond between two such events, for a crash or another event.
  */
 const US_PER_LOGICAL_TIME = 2
 /**
@@ -40,9 +40,8 @@ const otherEventUs = (logicalTime: number): number => clientEventUs(logicalTime)
 const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
 
 /**
- * The logical time at which a search starts. The detector has already seen the simulator's events up to `startUs`, so
- * the timestamps that are derived from this time must be strictly later. Adding 2 ensures that, and keeps the time
- * even, as an invocation's time is (see `FindingMonitor.#nextLogicalTime`).
+ * The first value of the counter `MonitorState.logicalTime`, for a search that starts at the simulated time `startUs`.
+ * The value converts to a time after `startUs`, because the detector has already seen the events up to then.
  */
 const initialLogicalTime = (startUs: number): number => roundUpToEven(startUs / US_PER_LOGICAL_TIME) + 2
 
@@ -76,14 +75,13 @@ const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
 export interface FindingGracePeriod {
   /** The length of the period, which each lab can set. */
   readonly durationUsOf: (lab: Lab) => number
-  /** Only time without an active fault counts towards the grace period. */
+  /** The anomaly must persist while no fault is active. Faults before the grace period do not matter. */
   readonly requiresNoFaults?: true
   /** The grace period restarts whenever servers exchange anything but heartbeats. */
   readonly requiresQuietNetwork?: true
   /**
-   * Set if the detector sometimes reports the finding without waiting for the grace period. For example, replicas with
-   * conflicting writes count as diverged at once, whereas a lagging replica gets time to catch up. The model checker
-   * tries withholding messages (`StateSpace.mayWithholdMessages`) only for a grace period that has this flag.
+   * Some cases of the finding are exempt from the grace period. For example, replicas with conflicting writes count as
+   * diverged at once, whereas a lagging replica gets time to catch up.
    */
   readonly canBeReportedImmediately?: true
 }
@@ -139,7 +137,7 @@ export class FindingMonitor {
   readonly #nextStateIds: Map<number, number>[] = []
   /** Assigns a numeric id to each operation and detector state. A `MonitorState`'s key is a list of these ids. */
   readonly #keyParts = new Interner<unknown>()
-  /** Remembers the id that `#keyParts` assigned to each object, to avoid looking the object up by its text again. */
+  /** Caches the results of `#internKeyPart`, which gives each operation and detector state a numeric id. */
   readonly #keyPartIdByObject = new WeakMap<object, number>()
   /** The memoised results of `#textOf`. */
   readonly #canonicalTexts = new WeakMap<object, string>()
@@ -157,8 +155,9 @@ export class FindingMonitor {
    */
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
-   * Whether every invocation and response gets a logical time of its own. If false, consecutive invocations share a
-   * time, as do consecutive responses, which leaves fewer distinct states to search.
+   * True if the detector compares clients' operations with events on the servers, so that every invocation and response
+   * needs its own logical time. Other detectors only need to know which operations overlap, so consecutive invocations
+   * (or responses) can share a time, which leaves fewer states to search.
    */
   readonly #needsDistinctTimes: boolean
 
@@ -168,9 +167,9 @@ export class FindingMonitor {
     this.#detector = detector
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
-    // Give every invocation and response its own time if the detector also follows what servers do. Otherwise the
-    // detector could not tell that an election, say, happened between two invocations.
-    this.#needsDistinctTimes = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
+    // These two detectors follow changes of leader through events, without reading the cluster's state.
+    const followsLeaders = finding === 'split-brain' || finding === 'two-leaders'
+    this.#needsDistinctTimes = this.readsClusterState || followsLeaders
     const state = run.detectorStates[run.constants.detectors.indexOf(detector)]
     const logicalTime = initialLogicalTime(world.nowUs)
     this.initialStateId = this.#intern({ history: world.history, logicalTime, detectorState: state, isFound: false })
@@ -352,8 +351,8 @@ const dummyPartitionTransition = (kind: 'cut' | 'heal'): LocalTransition => ({
   changesAuthority: false,
 })
 /**
- * Placeholder transitions for telling `FindingMonitor.advance` that a network partition has started or ended. That
- * method accepts only a node's `LocalTransition`, so each placeholder has the partition as its `cause`, and no effects.
+ * The arguments that tell `FindingMonitor.advance` that a network partition has started (`cut`) or ended (`heal`). They
+ * name no node or link, and serve only to make the detector inspect the cluster again.
  */
 export const DUMMY_PARTITION_TRANSITIONS = {
   cut: dummyPartitionTransition('cut'),

@@ -25,7 +25,8 @@ const timerDueExactlyAt = (dueUs: number) => ({ setUs: dueUs, minUs: 0, maxUs: 0
 
 /**
  * Builds the model checker's first state from a simulated run that is paused where the search begins. The result is a
- * vector of integers that holds each node's state, the time left on each timer, and the messages in flight.
+ * vector of integers: an id for each node's own state (`NodeLocalState`), the time left on each timer, and an id for
+ * each message in flight.
  */
 export const initialStateVectorOf = (
   { spec, run, world, timerRanges }: SearchOrigin,
@@ -37,22 +38,22 @@ export const initialStateVectorOf = (
     const node = world.nodes[id]
     if (node === undefined) continue
     // The model checker has no event for the end of a disk sync, so each unfinished sync becomes a timer.
-    const syncs = pendingSyncs(world, id)
-    const timers = [...node.timers.map(({ name }) => name), ...syncs.map(({ timer }) => timer)].sort()
+    const syncTimers = pendingSyncs(world, id)
+    const timers = [...node.timers.map(({ name }) => name), ...syncTimers.map(({ timer }) => timer)].sort()
     const { state: protocolState, durableDisk = null, sealCount } = node
     localStates.push(
       localTransitions.internLocalState(index, {
         state: protocolState,
         durable: durableDisk,
         timers,
-        syncs: syncs.map(({ disk }) => disk),
+        syncs: syncTimers.map(({ disk }) => disk),
         sealCount,
       }),
     )
     for (const name of timers) {
       // If this timer represents a pending fsync, make it fire exactly when the fsync ends. For a protocol's own timer,
       // use the range of delays that the protocol asked for.
-      const syncEndUs = syncs.find(({ timer }) => timer === name)?.doneUs
+      const syncEndUs = syncTimers.find(({ timer }) => timer === name)?.doneUs
       const { setUs, ...delays } = timerRanges.get(`${id} ${name}`) ?? timerDueExactlyAt(syncEndUs ?? world.nowUs)
       const { minUs, maxUs } = toSimulationTimeRange(delays, node.clock.ratePpm)
       const outlastsRun = setUs + minUs > run.constants.lab.untilUs
@@ -64,6 +65,7 @@ export const initialStateVectorOf = (
   const waiting = clients.map(client => (world.history.some(op => op.client === client && isAwaitingReply(op)) ? 1 : 0))
   const head = new Array<number>(FIRST_CLIENT_SLOT).fill(0)
   head[FINDING_MONITOR_SLOT] = initialMonitorStateId
+  // Store the time only if some node reads its clock, so that states can otherwise be equal at different times.
   if (isTimed) head[NOW_SLOT] = codec.trackOverflow(world.nowUs)
   const messages = envelopesInFlight(world).flatMap(
     ({ envelope: { record, content } }) => localTransitions.internMessage(record.from, record.to, content) ?? [],

@@ -44,9 +44,9 @@ export interface NodeLocalState {
 type UnchangedTimerIndex = number
 
 /**
- * Tells the model checker when a timer is due, after the timer's node has handled an input.
- * - A timer that the node has just set is a `TimerRange`: its shortest and longest possible delay, in simulation time.
- * - A timer that was already running is an index into the node's previous `NodeLocalState.timers`. The model checker
- *   uses the index to carry over the timer's remaining time.
+ * What a transition of the model checker does to one of a node's timers:
+ * - A `TimerRange` means that the transition sets the timer, with a delay in this range. `RecordingOutbox` has already
+ *   converted the range from the node's clock to simulation time.
+ * - An index means that the timer keeps running, and says which of the node's timers it was before the transition.
  */
 export type PendingTimer = TimerRange | UnchangedTimerIndex

@@ -30,8 +30,8 @@ export interface LocalTransition {
   /** The interned id of the node's `NodeLocalState` after it has handled the input. */
   readonly nextLocalStateId: number
   /**
-   * When each of the node's timers is due, in the order of the next `NodeLocalState.timers`. The times are kept out of
-   * `NodeLocalState` so that one cached transition applies however much time is left on the timers.
+   * For each timer in the node's next state, either the delay with which this transition sets the timer, or a reference
+   * to the timer that was already running.
    */
   readonly timers: readonly PendingTimer[]
   /** The interned ids of the messages that the node sends to other nodes. */
@@ -67,8 +67,8 @@ export class LocalTransitionCache {
    */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
   /**
-   * The cached transitions that happen after the search's start time, keyed by node, local state id, input id and time.
-   * The time is part of the key because a node that reads its clock may react differently at different times.
+   * The cached transitions that `#transitionsAtStartTime` does not cover, keyed by node, local state id, input id and
+   * time. The time is part of the key because a node that reads its clock may react differently at different times.
    */
   readonly #transitionsAtLaterTimes: Map<string, LocalTransition> = new Map()
   readonly #nodeIndexes: ReadonlyMap<string, number>

@@ -29,8 +29,8 @@ export class RecordingOutbox implements Outbox<Json, string> {
   readonly effects: TraceEffect[] = []
   readonly completions: { readonly op: RequestId; readonly result: OperationCompletion }[] = []
   /**
-   * The node's pending timers, by name. A timer that the node has just set maps to its range of delays. A timer that
-   * was already running maps to its index in the node's previous `NodeLocalState.timers`.
+   * The node's pending timers, by name. A timer that is set during this input maps to its range of delays. A timer from
+   * before the input maps to its old index, by which the model checker looks up how much time the timer has left.
    */
   readonly timers: Map<string, PendingTimer>
   /** Events that the node handles immediately: messages to itself, and syncs that take no time. */

@@ -21,11 +21,11 @@ type MessageCommand = Extract<Command, { readonly verb: 'message' }>['do']
 type DeliveryTiming = 'natural' | 'at once'
 
 /**
- * Converts a path that the model checker found into simulator commands that force the same order of events. The result
- * starts with the commands of `baseInputs`, and follows `path` from `branchAtUs` on.
+ * Converts `path`, a sequence of transitions that the model checker found, into simulator commands that force the same
+ * order of events. The result starts with the commands of `baseInputs`, and follows `path` from `branchAtUs` on.
  *
- * `requests` must be the client requests that the model checker was given, because `path` records only which client
- * makes its next request.
+ * `requests` must be the list that the model checker was given, because a transition names only the requesting client.
+ * `deliveryTiming` says whether messages keep their simulated latency where possible, or arrive at once.
  *
  * Returns null if the simulator cannot follow the path, for example because a random timeout fires too early. Another
  * seed may then work.
@@ -42,7 +42,7 @@ export const commandsForPath = (
   while (advanceRunByOneEvent(run, branchAtUs) !== undefined);
   letTimePassUntil(run, branchAtUs)
   const replayer = new PathReplayer(run, requests, deliveryTiming)
-  return path.every(transition => replayer.replay(transition)) && replayer.releaseAll()
+  return path.every(transition => replayer.replay(transition)) && replayer.releaseHeldMessages()
     ? [...(baseInputs.commands ?? []), ...replayer.commands]
     : null
 }
@@ -62,7 +62,7 @@ class PathReplayer {
     this.#deliveryTiming = deliveryTiming
   }
 
-  releaseAll(): boolean {
+  releaseHeldMessages(): boolean {
     return (
       this.#run.world.held.length === 0 || this.#execute({ verb: 'message', do: 'release', selector: { which: 'all' } })
     )
@@ -113,11 +113,11 @@ class PathReplayer {
    */
   #waitBeforeRequest(): void {
     const { world } = this.#run
-    const isTied =
+    const hasJustRespondedOrRestarted =
       this.#lastRestartUs === world.nowUs || world.history.some(({ returnedUs }) => returnedUs === world.nowUs)
-    // Leave the clock alone if an event is due within that microsecond, because the clock cannot skip an event.
-    if (isTied && (nextEventUs(world) ?? Number.POSITIVE_INFINITY) > world.nowUs + 1)
-      letTimePassUntil(this.#run, world.nowUs + 1)
+    const nextMicrosecond = world.nowUs + 1
+    const wouldSkipEvent = (nextEventUs(world) ?? Number.POSITIVE_INFINITY) <= nextMicrosecond
+    if (hasJustRespondedOrRestarted && !wouldSkipEvent) letTimePassUntil(this.#run, nextMicrosecond)
   }
 
   /**

@@ -27,18 +27,18 @@ const recoveredByUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): nu
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs
 
 /**
- * Makes a run last longer by appending a read long after its last command. This works because `shrinkIfReproduced`
- * derives a run's end time from the last command. The read's result does not matter, so any request can supply
- * `clients` and `key`.
+ * Appends a read after the cluster has recovered from `commands`, to give a slow finding time to be reported. The read
+ * extends the run because `shrinkIfReproduced` computes the end time from the last command. The read borrows its
+ * clients and key from `anyRequest`.
  */
 export const withLateRead = (
   lab: Lab,
   commands: readonly ScheduledCommand[],
-  { clients, key }: RequestCommand,
+  anyRequest: RequestCommand,
 ): readonly ScheduledCommand[] => [
   ...commands,
   {
-    do: { verb: 'request', kind: 'read', clients, key },
+    do: { verb: 'request', kind: 'read', clients: anyRequest.clients, key: anyRequest.key },
     when: { type: 'at', atUs: recoveredByUs(lab, commands) + lab.deadlineUs },
   },
 ]
@@ -87,9 +87,11 @@ function* searchSeeds(
 }
 
 /**
- * Looks for the finding by simply running `requests` from `target.atUs` on. It tries different seeds, and different
- * gaps between the requests, but neither holds messages back nor injects faults. Returns the first run that shows the
- * finding, stripped of unnecessary commands. Returns null if no run does.
+ * Looks for the finding in ordinary runs, before the model checker starts. Each attempt makes `requests` from
+ * `target.atUs` on, with a new seed and a different gap between the requests.
+ *
+ * The generator yields between attempts, so that the caller can pause. Its return value is the first run that shows the
+ * finding, without unnecessary commands, or null if there is no such run.
  */
 export const findRunByTryingSeeds = (
   target: SearchTarget & { readonly atUs: number },

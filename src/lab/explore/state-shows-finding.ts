@@ -8,19 +8,16 @@ import { FINDING_MONITOR_SLOT } from './state-vectors.ts'
  */
 const MAX_GRACE_PERIOD_TRANSITIONS = 5000
 
-/**
- * Whether the detector has made a final report of the finding on the path to `state`. This is only a lookup. Use
- * `stateShowsFinding` to also catch an anomaly that must first outlast a grace period.
- */
+/** Whether the detector reported the finding on the path to `state`, and no later event can retract the report. */
 export const isFindingAlreadyReported = ({ monitor }: StateSpace, state: Int32Array): boolean =>
   monitor.isFound(state[FINDING_MONITOR_SLOT] as number)
 
 /**
- * Whether `state` is a counterexample for the finding that the model checker is looking for.
- *
- * Some findings have a grace period: for example, a missing write is not lost if the cluster soon repairs it. For these
- * findings, the anomaly must be present in `state`, and must still be present after the run has continued for the grace
- * period.
+ * Whether `state` is a counterexample for the finding that the model checker is looking for. There are two ways to be
+ * one:
+ * - The finding's detector has already confirmed the finding on the path to `state`.
+ * - The finding has a grace period, and `state` has an anomaly that outlasts this period. For example, a write is
+ *   missing, and is still missing after the cluster has had time to recover.
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array): boolean => {
   if (isFindingAlreadyReported(space, state)) return true
@@ -43,15 +40,15 @@ const isAnomalyPresent = (space: StateSpace, state: Int32Array, { requiresNoFaul
 }
 
 /**
- * Whether the anomaly in the state `start` is still present after `gracePeriod`, the time that the cluster gets to
- * repair it. Continues the run in a single order of events, with prompt delivery and no new faults.
+ * Whether the anomaly in the state `start` lasts for the whole of `gracePeriod`, under the conditions that the period
+ * requires. Finds out by continuing the run without message delays or new faults.
  */
 const outlastsGracePeriod = (space: StateSpace, start: Int32Array, gracePeriod: FindingGracePeriod): boolean => {
   let state = start
   let leftUs = gracePeriod.durationUsOf(space.lab)
   for (let steps = 0; steps < MAX_GRACE_PERIOD_TRANSITIONS; steps++) {
-    // Give up if servers are exchanging more than heartbeats, because this finding requires a quiet network for the
-    // whole grace period. The search will call this function again for the states that follow the messages' arrival.
+    // Reject `start` if the grace period requires a quiet network and servers are exchanging more than heartbeats. The
+    // search checks the later states separately, once these messages have arrived.
     if (gracePeriod.requiresQuietNetwork && !space.inspector.isQuiet(state)) return false
     const delivered = space.deliverFirst(state)
     if (delivered !== undefined) {

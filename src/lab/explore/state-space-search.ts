@@ -40,10 +40,11 @@ const NO_TRANSITION = 0
 
 /**
  * Searches a state space for counterexamples: paths of transitions that lead from the initial state to the finding.
- * Each transition has a cost, and the cheapest paths are tried first. There are two orders of search:
- * - `exhaustive` tries every transition at a cost of 1, so the first counterexample is a shortest one.
- * - `delay-bounded` tries only a few orders of message delivery, and makes prompt delivery free. This finds long
- *   counterexamples sooner, but misses any that need one of the skipped orders.
+ * There are two strategies:
+ * - `exhaustive` is a breadth-first search of all transitions, so the first counterexample is a shortest one.
+ * - `delay-bounded` starts with the paths that have the fewest late messages, timeouts, requests and faults, however
+ *   many messages they deliver. This finds long counterexamples sooner, but can miss some, because not every order of
+ *   delivery is tried.
  */
 export class StateSpaceSearch {
   /** Every state reached so far, expanded or not. */
@@ -63,10 +64,10 @@ export class StateSpaceSearch {
    */
   readonly #frontier: number[][]
 
-  constructor(space: StateSpace, limits: SearchLimits, order: 'exhaustive' | 'delay-bounded') {
+  constructor(space: StateSpace, limits: SearchLimits, strategy: 'exhaustive' | 'delay-bounded') {
     this.#space = space
     this.#limits = limits
-    this.#isDelayBounded = order === 'delay-bounded'
+    this.#isDelayBounded = strategy === 'delay-bounded'
     this.#frontier = [[this.visited.intern(space.start, space.start.length, NO_PARENT, NO_TRANSITION)]]
   }
 
@@ -112,9 +113,9 @@ export class StateSpaceSearch {
 
   #showsFinding(state: Int32Array): boolean {
     const space = this.#space
-    // If messages may have been withheld, accept only a finding that the detector has already reported.
-    // `stateShowsFinding` also accepts an anomaly that survives when the run is simulated further. That simulation
-    // would lack the withheld messages, which might repair the anomaly.
+    // The delay-bounded search models a very late message by removing the message from the state. Do not use
+    // `stateShowsFinding` then: it tests whether an anomaly lasts, and would miss that the late message repairs the
+    // anomaly.
     if (this.#isDelayBounded && space.mayWithholdMessages) return isFindingAlreadyReported(space, state)
     return stateShowsFinding(space, state)
   }

@@ -47,18 +47,20 @@ interface EnabledTimer {
  * is a vector of integers, whose layout state-vectors.ts defines.
  */
 export class StateSpace {
+  /** Caches what each node does on each input, such as a message or a timer. */
   readonly localTransitions: LocalTransitionCache
   /** Watches each path for the finding that is searched for. */
   readonly monitor: FindingMonitor
+  /** The initial state. */
   readonly start: Int32Array
   readonly #options: StateSpaceOptions
   readonly #codec: StateVectorCodec
-  /** Reads facts out of a state, such as whether a server is down. */
+  /** Answers questions about a state, such as whether a server is down. */
   readonly inspector: StateInspector
   readonly #partitions: readonly PartitionChoice[]
   /**
-   * The sets of links that can be blocked, of which a state has at most one. A message sent on a blocked link is left
-   * out of the state. The list holds, in order:
+   * Every way in which the search can block the network. Only one of these sets applies at a time, and new messages on
+   * its links are discarded. The list holds, in order:
    * - for each of `#partitions`, the links that the partition cuts;
    * - for each node, its links to and from the servers, which the `isolate` transition blocks.
    */
@@ -69,7 +71,7 @@ export class StateSpace {
   readonly #usesClock: readonly boolean[]
   readonly #startUs: number
   readonly lab: Lab
-  /** Each client that makes requests, with its requests in order, as ids of interned `NodeInput`s. */
+  /** Each client that makes requests, with the ids that `localTransitions` has given to those requests, in order. */
   readonly #clients: readonly { readonly node: number; readonly inputIds: readonly number[] }[]
   readonly #timerNames: string[] = []
   readonly #timerIds = new Map<string, number>()
@@ -162,11 +164,12 @@ export class StateSpace {
   }
 
   /**
-   * Visits the successors of `state` that the delay-bounded search tries. That search gets deeper than one that uses
-   * `expand`, because a message has only two possible timings:
-   * - Prompt: the message arrives before any timer fires or any client makes a request.
-   * - Withheld: the message is removed from the state, so no later transition delivers it. This is not a `drop` fault,
-   *   because the simulator's replay of a counterexample delivers all withheld messages after the last transition.
+   * Like `expand`, but visits fewer successors, so that the delay-bounded search can go deeper. A message has only two
+   * possible timings:
+   * - It arrives before any timer fires or any client makes a request.
+   * - It is withheld, which means delayed until after the end of the path.
+   *
+   * The search can withhold a single message, or isolate a server to withhold its traffic with the other servers.
    */
   expandDelayBounded(state: Int32Array, visit: SuccessorVisitor): void {
     const { localTransitions } = this
@@ -191,8 +194,8 @@ export class StateSpace {
       })
       return
     }
-    // Try only the deliveries to the first message's receiver. Deliveries to different nodes are independent, so one
-    // order of receivers is enough.
+    // Try only the deliveries to one node, `to`, to keep the search small. Messages to other nodes get their turn in
+    // later states. This may skip some orders of delivery, which are left to the exhaustive search.
     for (let index = firstMessage; index < state.length; index++)
       if (
         (state[index - 1] !== state[index] || index === firstMessage) &&
@@ -200,13 +203,13 @@ export class StateSpace {
       )
         this.#expandMessage(state, firstMessage, index, visit)
     if (this.mayWithholdMessages) {
-      // Try withholding the first message, which means that the rest of the path goes on without that message. The
-      // other messages are tried in later states, once the messages ahead of them have been delivered or withheld.
+      // Also try the case in which the message in the slot `firstMessage` arrives only after the end of the path. Model
+      // this by removing the message from the state.
       this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.withhold), visit, {
         removedMessageSlot: firstMessage,
       })
-      // Also try isolating the sender, which withholds all messages to and from that server. Skip this if links are
-      // already blocked, because a state can record only one set of blocked links.
+      // Also try delaying all of the sender's traffic with other servers in the same way. Skip this during a partition
+      // or another isolation, because `BLOCKED_LINKS_SLOT` has room for only one id.
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
         this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.isolate), visit, {
           blockedLinksId: this.#blockedLinksIdIsolating(from),
@@ -403,14 +406,15 @@ export class StateSpace {
   }
 
   /**
-   * Whether the delay-bounded search may withhold messages, that is, deliver them only after all its other transitions.
+   * Whether the delay-bounded search may withhold messages, that is, delay them until after the end of the path.
    *
-   * False if the finding is reported only after a grace period, as a lost write is. The withheld messages would arrive
-   * during that period, and might repair the anomaly.
+   * Withholding is useful only if the finding can be reported before those messages arrive. If the finding always has
+   * to wait for a grace period, the messages would arrive during the wait and might repair the anomaly.
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor
-    return gracePeriod === undefined || gracePeriod.canBeReportedImmediately === true
+    const alwaysWaitsForGracePeriod = gracePeriod !== undefined && !gracePeriod.canBeReportedImmediately
+    return !alwaysWaitsForGracePeriod
   }
 
   /**

@@ -4,7 +4,10 @@ import type { LocalTransition, LocalTransitionCache } from './local-transition-c
 // A state vector is one global state of the model checker, packed into an array of integers. The array's elements are
 // called slots. The first four slots are defined below, and `StateVectorCodec` describes the rest.
 
-/** The slot that holds the time in µs. The time stays 0 if every node's protocol declares `ignoresClock`. */
+/**
+ * The index in a state vector of the simulated time, in µs. If no node reads its clock, the time is left at 0, so that
+ * states that differ only in their time count as one.
+ */
 export const NOW_SLOT = 0
 /**
  * The slot of a state vector that says which links are blocked: 0 for none, or else 1 plus an index into
@@ -23,12 +26,14 @@ export const FIRST_CLIENT_SLOT = 4
 /** A timer takes two slots of a state vector: the shortest and then the longest time from now until the timer fires. */
 export const SLOTS_PER_TIMER = 2
 
+const MAX_INT32 = 0x7fff_ffff
+
 /**
  * Stands for infinity as the time remaining on a timer, if the timer cannot fire before the run ends. It is the largest
  * number that a state vector's Int32Array can hold. That is about 35 minutes, so the model checker cannot represent
  * longer times.
  */
-export const NEVER_US = 0x7fff_ffff
+export const NEVER_US = MAX_INT32
 
 const remainingUs = (us: number, elapsedUs: number): number =>
   us === NEVER_US ? NEVER_US : Math.max(0, us - elapsedUs)
@@ -59,7 +64,7 @@ export interface StateDelta {
  * vector is an array of integers, so that states are small and quick to compare.
  *
  * The vector's slots (array elements) hold, in order:
- * - the simulated time, the blocked links, the number of faults so far and the `FindingMonitor`'s state;
+ * - the simulated time, the blocked links, the number of faults so far and the id of the finding detector's state;
  * - how many requests each client has made, and whether the client is waiting;
  * - the id of each node's local state (local-transition-cache.ts);
  * - for each timer, the range of times at which it may fire, because a timeout can be random;
@@ -67,13 +72,14 @@ export interface StateDelta {
  */
 export class StateVectorCodec {
   #buffer = new Int32Array()
+  /** Whether a time has been too large for a 32-bit slot. */
   #hasTimeOverflowed = false
   readonly #localTransitions: LocalTransitionCache
   readonly #isTimed: boolean
   readonly #isFifo: readonly boolean[]
   readonly #allowsRedelivery: boolean
   readonly #timeToEndOfRunUs: number
-  readonly #untilUs: number
+  readonly #endOfRunUs: number
   /** The index in a state vector at which the first node's timers start. */
   readonly firstTimerSlot: number
   readonly #firstNodeSlot: number
@@ -101,7 +107,7 @@ export class StateVectorCodec {
     this.#isFifo = options.isFifo
     this.#allowsRedelivery = options.allowsRedelivery
     this.#timeToEndOfRunUs = options.timeToEndOfRunUs
-    this.#untilUs = options.untilUs
+    this.#endOfRunUs = options.untilUs
     this.#firstNodeSlot = FIRST_CLIENT_SLOT + options.clientCount
     this.#nodeCount = options.localTransitions.compiledNodes.length
     this.firstTimerSlot = this.#firstNodeSlot + this.#nodeCount
@@ -124,11 +130,13 @@ export class StateVectorCodec {
   }
 
   /**
-   * Sets `hasTimeOverflowed` if the time `us` is too large for a 32-bit slot of a state vector. Returns `us` unchanged.
+   * Call this on a time before storing the time in a state vector. Sets `hasTimeOverflowed` if the run needs a time
+   * that does not fit in 32 bits. Returns `us` without clamping, so that the call can wrap an expression.
    */
   trackOverflow(us: number): number {
-    // Ignore a large time if the run ends before `NEVER_US`, because such a run never reaches that time.
-    if (us >= NEVER_US && this.#untilUs >= NEVER_US) this.#hasTimeOverflowed = true
+    const isTooLarge = us >= MAX_INT32
+    const canRunLastThatLong = this.#endOfRunUs >= MAX_INT32
+    if (isTooLarge && canRunLastThatLong) this.#hasTimeOverflowed = true
     return us
   }
 
@@ -178,8 +186,8 @@ export class StateVectorCodec {
   }
 
   /**
-   * Builds a state vector from all the slots that precede the messages, and the ids of the messages in flight. The
-   * messages are sorted, so that equal states get equal vectors.
+   * Builds a state vector from `leadingSlots` (the time, the nodes' states, the timers and so on) and the ids of the
+   * messages in flight. This method sorts the messages, so that equal states get equal vectors.
    */
   buildStateVector(leadingSlots: readonly number[], messages: readonly number[]): Int32Array {
     this.#reserve(leadingSlots.length + messages.length)

@@ -5,11 +5,11 @@ import type { World } from '../../sim/world.ts'
 const PREFIX = '#sync '
 
 /**
- * The model checker treats an unfinished disk sync (fsync) as a timer that fires when the sync finishes. This is the
- * name of that timer. `position` is the sync's place among the node's unfinished syncs, 0 for the oldest.
+ * The name of the timer by which the model checker represents an unfinished disk sync (fsync). `position` is the sync's
+ * place among the node's unfinished syncs, 0 for the oldest.
  *
- * When a sync finishes, `RecordingOutbox.finishSync` renumbers the others. With fixed ids, two otherwise equal states
- * would differ just because more syncs had come before in one of them.
+ * The name does not depend on how many syncs have already finished, so that the model checker can recognise a state
+ * that it has visited before.
  */
 export const diskSyncTimerName = (position: number): string => `${PREFIX}${position}`
 
@@ -27,8 +27,9 @@ export const isBlockedDiskSyncTimer = (timer: string): boolean =>
   timer !== OLDEST_DISK_SYNC_TIMER_NAME && timer.startsWith(PREFIX)
 
 /**
- * A node's unfinished disk syncs in the simulator, oldest first. The model checker has no event for the end of a sync
- * and uses a timer instead, so each sync comes with the name for its `timer`.
+ * Converts a node's unfinished disk syncs (fsync) in the simulator into timers for the model checker, oldest first.
+ * Each result has the timer's name, the `disk` contents that the sync makes durable, and the time at which the sync
+ * ends.
  */
 export const pendingSyncs = (
   { queue }: World,

@@ -47,12 +47,12 @@ export type SearchTransition =
   | MessageDelayTransition
 
 /**
- * A transition by which the delay-bounded search withholds messages. To withhold a message is to make it very late: the
- * search goes on without the message, and the simulator's replay delivers the message after the last transition.
- * - `withhold` withholds the first message in flight.
- * - `isolate` isolates that message's sender. New messages between the isolated server and other servers are withheld.
- * - `withhold-isolated` withholds a message to or from the isolated server that is nevertheless in flight, for example
- *   because it was sent before the isolation.
+ * A transition by which the delay-bounded search withholds messages, that is, delays them until after the end of the
+ * path. None of these transitions names a message, because the search always considers the message that the state
+ * vector lists first.
+ * - `withhold` withholds that message.
+ * - `isolate` isolates the message's sender: its new messages to and from other servers are withheld.
+ * - `withhold-isolated` is a `withhold` that is forced, because the message's sender or receiver is isolated.
  * - `end-isolation` lets the server's future messages through again.
  */
 interface MessageDelayTransition {
@@ -151,13 +151,14 @@ export const decodeTransition = (transition: number, tables: TransitionDecodingT
       return {
         type,
         node: decodeNode(),
+        // The operand is `timerId * nodeCount + nodeIndex`.
         timer: tables.timerNames[Math.floor(operand / tables.nodeIds.length)] as string,
       }
     case 'request':
       return { type, client: decodeNode() }
     case 'cut':
       return { type, cut: tables.partitions[operand] as PartitionChoice }
-    // Return only the type for a heal and for the four types of `MessageDelayTransition`, which have no operand.
+    // These types need no operand, because the state in which they happen determines what they act on.
     case 'heal':
     case 'withhold':
     case 'isolate':

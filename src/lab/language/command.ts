@@ -93,9 +93,10 @@ export const isHealOfAllLinks = (command: Command): boolean => command.verb === 
 export interface RunPosition {
   readonly atUs: number
   /**
-   * How many of the events at `atUs` come before this position. If omitted, all of them do. An event that is the
-   * execution of a command, such as `crash(n1)`, is not counted. So adding a command to a script does not shift the
-   * positions of the others.
+   * How many of the events at `atUs` come before this position. If omitted, all of them do.
+   *
+   * Events that commands produce are not counted. For example, `heal@500+2` keeps its place among the simulator's
+   * events even if `crash(n1)@500+1` is added to the script.
    */
   readonly eventsBefore?: number
 }

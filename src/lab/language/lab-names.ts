@@ -8,10 +8,13 @@ export interface NodeNames {
   readonly groups: { readonly [name: string]: readonly NodeId[] }
 }
 
-/** The names from a lab file against which the parsers check commands and conditions. */
+/**
+ * The names that one lab defines, such as its nodes and knobs. The parsers check commands and conditions against them.
+ */
 export interface LabNames extends NodeNames {
   /** The keyboard keys that the lab binds to commands or to a knob. */
   readonly keys: readonly string[]
+  /** The allowed values of each knob. */
   readonly knobs: { readonly [knob: string]: readonly string[] }
   /** The ids of the lab file's `prices` entries, such as `traffic` in `cost of traffic`. */
   readonly prices: readonly string[]

@@ -79,7 +79,7 @@ export const linkPropertyDeclarations = {
   queueBytes: numberOrNullOption({
     min: 0,
     default: null,
-    doc: 'The size of that queue; messages that do not fit are lost; null for no limit.',
+    doc: 'The size of the queue in which messages wait for bandwidth; messages that do not fit are lost; null for no limit.',
   }),
   mtu: numberOrNullOption({
     min: 1,
@@ -88,7 +88,7 @@ export const linkPropertyDeclarations = {
   }),
   line: {
     default: null as string | null,
-    doc: 'The name of a line whose bandwidth several links share; null for a dedicated line.',
+    doc: 'Links with the same name here share their bandwidth, as if they used one cable; null for no sharing.',
     expects: 'a name in lower-case letters, or null',
     accepts: value => value === null || (typeof value === 'string' && /^[a-z][a-z0-9-]*$/.test(value)),
   },

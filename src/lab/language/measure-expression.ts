@@ -20,17 +20,16 @@ const defineMeasure = (example: string, defaultStatistic: Statistic, description
 })
 
 /**
- * The quantities of a run that a lab file can refer to. Each has an example, the statistic that applies if an
- * expression names none, and a description for docs/labs.md. `run/measure.ts` computes them.
- *
- * The names and units are not uniform: `elections` counts messages, and `waiting` is in seconds. They cannot change,
- * because existing lab files rely on them.
+ * The quantities of a run that a lab file can refer to, by the name that the file uses. Each has an example, the
+ * statistic that applies if an expression names none, and a description for docs/labs.md. `run/measure.ts` computes
+ * them.
  */
 export const MEASURES = {
   operations: defineMeasure('operations of alice', 'sum', 'requests that clients have made'),
   ok: defineMeasure('ok of alice', 'sum', 'requests that succeeded'),
   fail: defineMeasure('fail of alice,bob', 'sum', 'requests that were refused'),
   unknown: defineMeasure('unknown', 'sum', 'requests without an answer, so far or for good'),
+  // Overlaps with the two above: all of `fail`, plus the part of `unknown` for which the client has stopped waiting.
   unserved: defineMeasure('unserved of alice', 'sum', 'requests that were refused, or that the client gave up on'),
   latency: defineMeasure('latency of alice p99', 'mean', 'time from a request to its successful answer, in ms'),
   waiting: defineMeasure(

@@ -96,13 +96,13 @@ export interface NodeSetContext extends NodeNames {
  * Resolves a node set's entry, such as `n1` or `servers`, without a run. Returns null for a changing role such as
  * `leader`, or an unknown name.
  *
- * The entry `others` selects all servers except `namedNodes` (n1 in `cut(n1|others)`), and resolves to null if
- * `namedNodes` is omitted.
+ * The entry `others` selects all servers except `excludedFromOthers` (n1 in `cut(n1|others)`), and resolves to null if
+ * `excludedFromOthers` is omitted.
  */
 const resolveStaticEntry = (
   entry: string,
   names: NodeNames,
-  namedNodes?: readonly NodeId[],
+  excludedFromOthers?: readonly NodeId[],
 ): readonly NodeId[] | null => {
   const isNode = (node: NodeId): boolean => names.servers.includes(node) || names.clients.includes(node)
   if (isNode(entry as NodeId)) return [entry as NodeId]
@@ -111,7 +111,9 @@ const resolveStaticEntry = (
   if (entry === 'servers') return names.servers
   if (entry === 'clients') return names.clients
   if (entry === 'all') return [...names.servers, ...names.clients]
-  return entry === 'others' && namedNodes ? names.servers.filter(node => !namedNodes.includes(node)) : null
+  return entry === 'others' && excludedFromOthers
+    ? names.servers.filter(node => !excludedFromOthers.includes(node))
+    : null
 }
 
 /**
@@ -131,9 +133,9 @@ const nodesInRole = (role: string, context: NodeSetContext): readonly NodeId[] =
 const resolveEntry = (
   entry: string,
   context: NodeSetContext,
-  namedNodes: readonly NodeId[] = [],
+  excludedFromOthers: readonly NodeId[] = [],
 ): readonly NodeId[] => {
-  const staticNodes = resolveStaticEntry(entry, context, namedNodes)
+  const staticNodes = resolveStaticEntry(entry, context, excludedFromOthers)
   if (staticNodes !== null) return staticNodes
   const inRole = nodesInRole(entry, context)
   if (inRole.length > 0) return inRole.slice(0, 1)
@@ -141,19 +143,20 @@ const resolveEntry = (
 }
 
 /**
- * Resolves a set to the distinct nodes that it selects now. Fails with `missing` at the first entry that selects no
- * node, such as `leader` during an election.
+ * Resolves a set to the distinct nodes that it selects now. If an entry selects no node, as `leader` does during an
+ * election, returns `{ missing: entry }` instead.
  *
- * The entry `others` selects all servers except `namedNodes` (n1 in `cut(n1|others)`), and is never missing.
+ * The entry `others` selects all servers except `excludedFromOthers`, and may be empty. In `cut(n1|others)`, the caller
+ * excludes n1.
  */
 export const resolveNodeSet = (
   set: NodeSetExpression,
   context: NodeSetContext,
-  namedNodes: readonly NodeId[] = [],
+  excludedFromOthers: readonly NodeId[] = [],
 ): { readonly nodes: readonly NodeId[] } | { readonly missing: string } => {
   const nodes = new Set<NodeId>()
   for (const entry of set) {
-    const found = resolveEntry(entry, context, namedNodes)
+    const found = resolveEntry(entry, context, excludedFromOthers)
     if (found.length === 0 && entry !== 'others') return { missing: entry }
     for (const node of found) nodes.add(node)
   }

@@ -2,8 +2,8 @@ import type { Json } from '../../kernel/json.ts'
 import type { ReplicaValue } from '../../kernel/view.ts'
 
 /**
- * Formats a stored value as text for the stage. A lab can replace a value's text, such as `ringing` with `ALARM`. To
- * apply such replacements, look up the returned text in `Lab.valueLabels`.
+ * Formats a stored value as text for the stage. A list is joined with spaces, and null or an empty list becomes
+ * `nothing`. The lab's `valueLabels` are not applied.
  */
 export const formatStoredValue = (value: Json): string => {
   if (value === null || (Array.isArray(value) && value.length === 0)) return 'nothing'

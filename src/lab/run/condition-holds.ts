@@ -41,7 +41,10 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
 /** A condition on clients' operations, such as `alice.write ok`. */
 export type OperationCondition = ConditionOf<'operation'>
 
-/** Returns a function that finds an operation's kind, and its position among its client's operations of that kind. */
+/**
+ * Returns a function that looks up an operation in `history` by its id, for matching selectors such as `alice.write#2`.
+ * For Alice's second write, the function returns `{ kind: 'write', nthOfKind: 2 }`, however many reads came before.
+ */
 export const createKindAndOrdinalLookup =
   (history: History): KindAndOrdinalLookup =>
   id => {

@@ -33,9 +33,9 @@ const unavailability = (spec: SimSpec, from: NodeId, to: NodeId): number => {
 }
 
 /**
- * A client's expected downtime per year, in ms: the time during which its server does not reply, or the whole year if
- * it has none. It is calculated from the configured network, not measured in a run. Each link's loss rate is taken as
- * the fraction of the time for which the link is down.
+ * The expected time per year, in ms, during which a client gets no replies from its server. The time is calculated from
+ * the configured network, not measured in a run. The calculation uses each link's `loss` setting to model outages: a
+ * loss of 1 % stands for a link that is down 1 % of the time.
  *
  * Failover by the client is not modelled. Only the server that it tries first counts: its home server if it has one,
  * or else the first of its `servers`.

@@ -25,9 +25,9 @@ const supportsHistory = (model: ObjectModel, history: History): boolean =>
   history.every(op => model.kinds.includes(op.kind))
 
 /**
- * Checks a whole history at once against a consistency model. `budget` limits the steps of the linearizability and
- * sequential checkers. If `findsCounterexample` is false, the linearizability checker saves time by not searching for
- * the operations that prove a violation.
+ * Checks the whole `history` of a run of `lab` against a consistency model. `budget` limits the steps of the
+ * linearizability and sequential checkers. If `shouldFindCounterexample` is false, the linearizability checker saves
+ * time by not searching for the operations that prove a violation.
  *
  * The history is checked against the lab's object model, such as a register. If that model does not support all of the
  * operations, another one is inferred from the history.
@@ -37,14 +37,18 @@ export const checkRunHistory = (
   history: History,
   lab: Lab,
   budget: number,
-  findsCounterexample = true,
+  shouldFindCounterexample = true,
 ): ConsistencyVerdict => {
   const labModel = objectModels[lab.model]
   const model = supportsHistory(labModel, history) ? labModel : (inferObjectModel(history) ?? labModel)
   const initialState = lab.initial === null ? {} : { initial: lab.initial }
   switch (consistency) {
     case 'linearizable':
-      return checkLinearizable(history, model, { ...initialState, budget, findsCounterexample })
+      return checkLinearizable(history, model, {
+        ...initialState,
+        budget,
+        findsCounterexample: shouldFindCounterexample,
+      })
     case 'sequential':
       return checkSequential(history, model, { ...initialState, budget })
     case 'causal':
@@ -65,8 +69,8 @@ export const checkRunHistory = (
 export type LinearizabilityCheckState = IncrementalCheckState | null
 
 /**
- * Feeds an event to the incremental checker. It gives up (null) if a client invokes an operation that the lab's object
- * model does not support.
+ * Returns the state of the incremental linearizability checker after `event`. Once a client invokes an operation that
+ * the lab's object model does not support, the state is null for the rest of the run.
  */
 export const linearizabilityCheckStateAfterEvent = (
   check: LinearizabilityCheckState,

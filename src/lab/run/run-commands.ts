@@ -30,7 +30,8 @@ const createWaitingCommand = ({ id, command }: CommandLogEntry): WaitingCommand 
 
 /** Schedules a command. It runs after the commands already scheduled for the same moment. */
 export const scheduleCommand = (run: RunState, command: ScheduledCommand): void => {
-  // Top-level commands have the ids 0, 1, 2 and so on. If key press 2 schedules two more, those are 2.0 and 2.1.
+  // Number the commands 0, 1, 2 and so on. Do not count the entries that `handleDueCommand` adds under a parent
+  // command, because those have ids such as `2.0`.
   const topLevelCount = run.commandLog.filter(entry => entry.parentId === null).length
   const entry = createLogEntry(String(topLevelCount), command)
   run.commandLog = [...run.commandLog, entry]
@@ -48,8 +49,8 @@ const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | unde
   if (keyPress === undefined) return entry.command.do
   const isKeyPressNarrated = keyPress.state === 'done'
   if (!isKeyPressNarrated) return keyPress.command.do
-  // Skip a key's delayed commands, because the line for the key press usually announces them, as in "The bank is down
-  // for 1 s". Only a delayed heal of all links gets its own line, "The network is repaired".
+  // This command comes from a key press that the story has already described, so normally add nothing. The exception is
+  // a later heal of all links, as in a key bound to `cut(a|b) heal@500`: tell the learner that the network works again.
   const isDelayedHeal = keyPress.atUs !== run.world.nowUs && isHealOfAllLinks(entry.command.do)
   if (!isDelayedHeal) return undefined
   // Skip the heal too if the lab has an `after heal` sentence, because `narrateDelayedFault` adds that sentence to the
@@ -139,11 +140,10 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
 }
 
 /**
- * False while a command must wait for what it acts on to appear, as `crash(leader)` does during an election. True for
- * an invalid command, because waiting cannot help.
+ * Whether a command can stop waiting for its target. For example, `crash(leader)` must wait until there is a leader. An
+ * invalid command does not wait, and is skipped when its turn comes.
  *
- * A key press is judged by the commands that the key runs immediately. It waits only if all of them would have to.
- * Otherwise it starts, and any that have nothing to act on are skipped.
+ * A key press can start as soon as one of its undelayed commands can.
  */
 const canStartNow = (command: Command, view: RunView): boolean => {
   const parts = expandKeyPress(view.lab, command).filter(isImmediate)
@@ -151,25 +151,26 @@ const canStartNow = (command: Command, view: RunView): boolean => {
 }
 
 /**
- * Sets `dueUs` for each waiting command that has no fixed time and has now become ready:
- * - A command with a condition, `@when(…)`, is ready when the condition holds, and is due after its delay, if any. The
- *   condition is checked only once `handleDueCommand` has set `isCheckingCondition`.
- * - A command that is written without `@` (timing `soon`) is due as soon as all nodes have started and its target
- *   exists, such as the leader for `crash(leader)`.
+ * Decides when to execute the waiting commands that have no fixed time, by setting their `dueUs` once they are ready:
+ * - A command with a condition, `@when(…)`, is due when the condition holds, plus any delay.
+ * - A command without `@` (timing `soon`) is due as soon as all nodes have started and its target exists, such as the
+ *   leader for `crash(leader)`.
  */
 export const assignDueTimes = (run: RunState): void => {
   if (!run.waitingCommands.some(({ dueUs, command }) => dueUs === null && command.when.type !== 'at')) return
   const view = new RunView(run)
   const { nowUs, nextIndex } = run.world
-  // All nodes have started after one event for each node, because a run begins with the nodes' start events.
-  const hasStarted = nextIndex >= run.constants.spec.nodes.length
+  // Commands without `@` wait until every node has started. In a run with n nodes, the first n events start the nodes.
+  const haveAllNodesStarted = nextIndex >= run.constants.spec.nodes.length
   run.waitingCommands = run.waitingCommands.map(waiting => {
     const { command, isCheckingCondition, dueUs } = waiting
     const { when } = command
     if (dueUs !== null) return waiting
     if (when.type === 'when' && isCheckingCondition && conditionHolds(when.condition, view))
       return { ...waiting, dueUs: nowUs + when.delayUs }
-    return when.type === 'soon' && hasStarted && canStartNow(command.do, view) ? { ...waiting, dueUs: nowUs } : waiting
+    return when.type === 'soon' && haveAllNodesStarted && canStartNow(command.do, view)
+      ? { ...waiting, dueUs: nowUs }
+      : waiting
   })
 }
 
@@ -218,17 +219,19 @@ export const performNextCommandStep = (run: RunState): TraceEvent | null => {
 }
 
 /**
- * Whether the caller that issued `command` can stop advancing the run. True once the command has been executed or
- * skipped, or waits only for its `when(…)` condition, which may never hold. Always false while any command is half
- * executed.
+ * Whether the run has finished handling a newly issued `command`, so that playback can pause and show the result. A
+ * command that waits for a `when(…)` condition counts as handled, because the condition may never hold.
  */
 export const canPauseAfterCommand = (run: RunState, command: ScheduledCommand): boolean => {
+  // The command is missing from the log while a replay has not yet reached the point at which it was issued.
   const isScheduled = run.commandLog.some(entry => entry.command === command)
   if (!isScheduled) return false
   // Never pause in the middle of a command, such as between the two crashes of `crash(n1,n2)`.
   if (run.commandSteps.length > 0) return false
-  const waiting = run.waitingCommands.filter(candidate => candidate.command === command)
-  return waiting.every(candidate => candidate.isCheckingCondition)
+  const isWaitingForItsTurn = run.waitingCommands.some(
+    waiting => waiting.command === command && !waiting.isCheckingCondition,
+  )
+  return !isWaitingForItsTurn
 }
 
 const whyNeverStarted = (run: RunState, { command, isCheckingCondition, dueUs }: WaitingCommand): string => {

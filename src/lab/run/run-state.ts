@@ -31,16 +31,15 @@ export interface RunInputs {
 }
 
 /**
- * Which analyses to perform during a run, such as detecting anomalies or checking goals. Those that are turned off cost
- * no time.
+ * Which optional work to do during a run, such as detecting anomalies or checking goals. Turn off what you do not need,
+ * to make the run faster.
  */
 export interface AnalysisOptions {
   /** The kinds of anomaly, such as `stale-read`, to detect (default all). */
   readonly findings?: readonly FindingName[]
   /**
-   * Whether to check goals and linearizability after each event (default true). They share a flag because a caller that
-   * looks only for findings needs neither. If false, no goal is ever reached, and linearizability is checked only when
-   * a verdict is asked for.
+   * Whether to check goals and linearizability after each event (default true). If false, no goal is ever marked as
+   * reached, but a linearizability verdict can still be computed on demand.
    */
   readonly tracksGoalsAndLinearizability?: boolean
   /** Whether to collect what only the screen needs: the story and the panels' states (default false). */
@@ -51,6 +50,7 @@ export interface AnalysisOptions {
 export interface RunConstants {
   readonly lab: Lab
   readonly spec: SimSpec
+  /** The knob values at the start of the run. `RunState.settings` has the current values. */
   readonly settings: KnobSettings
   /** The commands from `RunInputs`, such as those of a run code. The lab's own script is not included. */
   readonly commands: readonly ScheduledCommand[]
@@ -60,10 +60,7 @@ export interface RunConstants {
   readonly clients: readonly NodeId[]
   /** One detector for each kind of finding that the run looks for. */
   readonly detectors: readonly Detector[]
-  /**
-   * Whether the run checks the lab's goals and the history's linearizability after every event. Callers that read
-   * neither result turn both checks off to save time.
-   */
+  /** Whether the run checks the lab's goals and the history's linearizability after every event. */
   readonly tracksGoalsAndLinearizability: boolean
   /** Whether the run keeps the story, the charts and the panels' states, which only the screen needs. */
   readonly collectsDisplayData: boolean
@@ -109,12 +106,8 @@ export interface WaitingCommand {
    */
   readonly isCheckingCondition: boolean
   /**
-   * The time at which to execute a command whose script gives no fixed time. `assignDueTimes` sets this field:
-   * - for `crash(leader)`, to the time at which a leader first exists;
-   * - for a command with a `when(…)` condition, to the time at which the condition first holds, plus the command's
-   *   delay.
-   *
-   * Null until then. Stays null if `command.when` already gives the time or the event index.
+   * The execution time of a command that had to wait for something, such as `crash(leader)` for a leader. Null until
+   * `assignDueTimes` sees that the wait is over. Unused for a command with a fixed time, such as `crash(n1)@500`.
    */
   readonly dueUs: number | null
 }
@@ -182,9 +175,8 @@ export interface RunState {
   /** One state for each of `constants.detectors`. */
   detectorStates: unknown[]
   /**
-   * For each of `constants.detectors`, the time until which the run skips that detector for routine events, in which a
-   * node only sends messages and sets timers. As an optimisation, each detector reports this time itself when routine
-   * events cannot change its result.
+   * For each of `constants.detectors`, the latest result of its `eventSkippingDeadlineUs`, or 0. Until that deadline,
+   * the run speeds up by not showing the detector events in which a node only sends messages and sets timers.
    */
   readonly detectorSkipsUntilUs: number[]
   /**

@@ -184,9 +184,8 @@ export class RunView implements ConditionContext {
   }
   // Whether any injected fault is active now.
   get faulty(): boolean {
-    // Bypass the cache at time 0, when `hasActiveFault` ignores nodes that are down because they may not have started
-    // yet. Otherwise a node that crashed at time 0 would leave `false` in the cache, and still not count as a fault
-    // later.
+    // Do not cache the answer at time 0, because the answer can then change without any event to clear the cache: a
+    // node that crashes at time 0 counts as a fault only once the clock has moved on.
     if (this.nowUs === 0) return hasActiveFault(this.spec, this.world)
     this.run.cachedHasActiveFault ??= hasActiveFault(this.spec, this.world)
     return this.run.cachedHasActiveFault

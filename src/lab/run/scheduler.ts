@@ -120,8 +120,6 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-w
   // Finish a command that has begun, regardless of `limitUs`, because its steps take no simulated time.
   if (run.commandSteps.length > 0) {
     const event = performNextCommandStep(run)
-    // Leave this event out of `run.latestInstant`, the count of simultaneous events by which commands are scheduled.
-    // Otherwise adding one command to a script would make other commands run an event too early.
     return event ? updateRunAfterEvent(run, event) : 'stepped-without-event'
   }
   const next = nextDue(run)
@@ -133,8 +131,8 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-w
   }
   const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.constants.spec, run.world)
   if (!event) return 'stepped-without-event'
-  // Count the events in this microsecond, so that a command can be scheduled as "at 500 ms, after the second event"
-  // (see `RunPosition.eventsBefore`).
+  // Count the events in this microsecond, so that a command can be scheduled as "at 500 ms, after the second event".
+  // The events of commands themselves are not counted (see `RunPosition.eventsBefore`).
   run.latestInstant = {
     us: next.us,
     eventCount: run.latestInstant.us === next.us ? run.latestInstant.eventCount + 1 : 1,

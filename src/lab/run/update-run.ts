@@ -42,8 +42,8 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isRoutine
     if (isSkippable && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
     const detector = constants.detectors[i] as Detector
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // Do not let a detector opt out at time 0. Nodes are still starting then, so a crashed node is not yet reported as
-    // a fault. The detector must see the first event after time 0 in order to notice the crash.
+    // Let the detector start skipping events only after time 0. A crash at time 0 does not show in `view.faulty` until
+    // the clock has moved on, so a detector that was already skipping events could miss the crash.
     if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.eventSkippingDeadlineUs?.(detectorStates[i]) ?? 0
   }
 }

@@ -26,10 +26,14 @@ export interface WorkloadState {
   readonly awaitedOperationId: string | null
 }
 
+/** The shortest delay before a client's next request, which ensures that simulated time advances. */
+const MIN_DELAY_US = 1
+
 const sample = (seed: number, stream: number, { workload, client, sentRequestCount }: WorkloadState): number =>
   sampleUniform(seed, stream, randomSubstreamIdOf(`${workload.name}/${client}`), sentRequestCount)
 
-const dueIfWithinLimits = (state: WorkloadState, us: number): number | null =>
+/** Returns `us`, or null if the workload has ended by then or the client has already sent all its requests. */
+const dueUnlessWorkloadEnded = (state: WorkloadState, us: number): number | null =>
   us > state.workload.endUs || state.sentRequestCount >= state.workload.maxOperationsPerClient ? null : us
 
 const sampleDelayUs = (seed: number, state: WorkloadState): number => {
@@ -59,7 +63,7 @@ export const startWorkloads = (
       .filter(client => nodesInRun.includes(client))
       .map(client => {
         const state: WorkloadState = { workload, client, sentRequestCount: 0, nextUs: null, awaitedOperationId: null }
-        return { ...state, nextUs: dueIfWithinLimits(state, workload.startUs + sampleDelayUs(seed, state)) }
+        return { ...state, nextUs: dueUnlessWorkloadEnded(state, workload.startUs + sampleDelayUs(seed, state)) }
       }),
   )
 
@@ -91,7 +95,7 @@ export const workloadStateAfterRequest = (state: WorkloadState, op: string | nul
   const next = { ...state, sentRequestCount: state.sentRequestCount + 1 }
   const sentUs = state.nextUs ?? 0
   if (state.workload.load.type === 'closed' && op !== null) return { ...next, nextUs: null, awaitedOperationId: op }
-  return { ...next, nextUs: dueIfWithinLimits(next, sentUs + Math.max(1, sampleDelayUs(seed, next))) }
+  return { ...next, nextUs: dueUnlessWorkloadEnded(next, sentUs + Math.max(MIN_DELAY_US, sampleDelayUs(seed, next))) }
 }
 
 /**
@@ -109,7 +113,7 @@ export const workloadStatesAfterEvent = (
       ? {
           ...state,
           awaitedOperationId: null,
-          nextUs: dueIfWithinLimits(state, event.atUs + Math.max(1, sampleDelayUs(seed, state))),
+          nextUs: dueUnlessWorkloadEnded(state, event.atUs + Math.max(MIN_DELAY_US, sampleDelayUs(seed, state))),
         }
       : state,
   )

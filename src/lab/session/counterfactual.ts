@@ -40,6 +40,7 @@ export const counterfactualWithoutCommand = (session: LabSession, commandIndex: 
   const { lab, seed, nowUs, commands, initialSettings: settings } = session
   const remaining = commands.toSpliced(commandIndex, 1)
   const without = LabSession.create(lab, { seed, settings, commands: remaining }).advanceTo(nowUs)
+  // Simulate both versions from the start to compare their full traces, because a session keeps only recent events.
   const runWith = (script: typeof commands) =>
     runLab(
       lab,
@@ -47,8 +48,9 @@ export const counterfactualWithoutCommand = (session: LabSession, commandIndex: 
       { trace: true, tracksGoalsAndLinearizability: false, findings: [] },
     )
   const full = runWith(commands)
-  const command = full.commandLog.find(entry => entry.command === commands[commandIndex])
-  const traceWith = full.trace.filter(event => !command?.events.includes(event.index))
+  const logEntry = full.commandLog.find(entry => entry.command === commands[commandIndex])
+  // Ignore the command's own events, such as the crash itself, so that the first difference is one of its consequences.
+  const traceWith = full.trace.filter(event => !logEntry?.events.includes(event.index))
   const traceWithout = runWith(remaining).trace
   for (let k = 0; k < Math.max(traceWith.length, traceWithout.length); k++) {
     const [left, right] = [traceWith[k], traceWithout[k]]

@@ -112,8 +112,8 @@ const reachableFrom = (from: number, edges: ReadonlyMap<number, readonly number[
  * The search follows the happened-before relation: process order, and each send before its receipt. Lamport, "Time,
  * clocks, and the ordering of events in a distributed system", CACM 21(7), 1978.
  *
- * The relation is extended, because a timeout is a reaction to a message that did not arrive. A timer's causes
- * therefore include the loss of any message to its node, and the crash or pause of any node that is still stopped.
+ * Faults can also be causes. For example, if n1 crashes and n2 then times out, the crash is in the timeout's past, even
+ * though no message connects the two events. `MissingMessageTracker` has the rules.
  */
 export const lightCone = (events: readonly TraceEvent[], index: number): LightCone => {
   const before = predecessors(events)

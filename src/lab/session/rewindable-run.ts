@@ -91,8 +91,9 @@ const isSnapshotValid = (commands: readonly UndoStackEntry[], { run, lastIssuedC
 }
 
 /**
- * Chooses the state from which `seekRun` simulates forwards to its target, and returns `rewindable` set to that state.
- * The choice is normally the latest valid snapshot at or before the target, or the current state if that is closer.
+ * Returns `rewindable` set to the state from which `seekRun` should simulate forwards to its target. The candidates are
+ * the snapshots and the current state, except those that an undo or a new command has made obsolete. The latest
+ * candidate at or before the target is chosen, unless an earlier one is needed to refill the list of recent events.
  */
 const chooseReplayStart = (
   rewindable: RewindableRun,

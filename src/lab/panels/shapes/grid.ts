@@ -43,8 +43,10 @@ export interface GridShape {
   readonly kind: 'grid'
   /** The text in the top left corner, which says what the columns are, such as `index`. */
   readonly corner?: string | undefined
+  /** The heading of each column. */
   readonly columns: readonly GridCell[]
   readonly rows: readonly GridRow[]
+  /** A box that highlights some of the columns. */
   readonly frame?: ColumnFrame | undefined
   /** A vertical line to the right of column `after`. The label describes the columns to the left of the line. */
   readonly divider?: { readonly after: number; readonly label: TintedText } | undefined
@@ -61,6 +63,6 @@ export interface GridShape {
    */
   readonly headWidth?: number | undefined
   readonly cellWidth?: number | undefined
-  /** The width to reserve for the rows' notes, whatever their current text. */
+  /** The width to reserve for the text to the right of each row (`GridRow.note`), whatever its current length. */
   readonly noteWidth?: number | undefined
 }

@@ -27,7 +27,7 @@ export const POINT_MARK_SIGNS = ['event', 'ok', 'bad', 'unknown', 'note'] as con
 /** A symbol for something that happens at one moment. Its `text` is shown as a label where there is room. */
 export interface PointMark extends TintedText {
   readonly atUs: number
-  /** Which symbol to draw, such as a tick for `ok`. YAML: `sign`. */
+  /** The kind of mark, which decides its symbol: `ok` is drawn as a tick, for example. */
   readonly sign: (typeof POINT_MARK_SIGNS)[number]
 }
 
@@ -66,8 +66,8 @@ export interface TimeAxis {
    */
   readonly unitUs?: number | undefined
   /**
-   * Lets the axis skip a long stretch of time. The axis is drawn to scale from `fromUs` to `toUs`, then has a break
-   * (`//`), and ends at this time.
+   * If set, the axis continues past `toUs` with a break (`//`) and one last tick at this time. For example, `0 … 50 ms
+   * // 2 s` has a `toUs` of 50 ms and an `endAfterBreakUs` of 2 s.
    */
   readonly endAfterBreakUs?: number | undefined
 }

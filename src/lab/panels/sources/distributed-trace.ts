@@ -62,8 +62,8 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
 /** Whether a message that is being sent or lost is part of this request's distributed trace. */
 const belongsTo = ({ op, inFlight, calls }: DistributedTrace, message: MessageRecord): boolean => {
   if (message.info.op !== undefined) return message.info.op === op
-  // Some replies name no request, such as an acknowledgement of several requests at once. Recognise such a reply by its
-  // call when the reply is sent, and by its id in `inFlight` if the reply is lost later.
+  // Some replies carry no request id. When such a reply is sent, accept it if it answers one of the trace's open calls.
+  // That closes the call, so look in `inFlight` to recognise the same reply if it is lost later.
   return calls.some(call => isReplyTo(message, call)) || inFlight.includes(message.id)
 }
 

@@ -66,8 +66,11 @@ const lacksEntry = (log: ReplicatedLogDetails, index: number, { term }: LogEntry
   index >= log.firstIndex && entryAt(log, index)?.term !== term
 
 /**
- * Returns `commits`, the entries that any node has committed so far, extended by the later entries that `log` has
- * committed. Keeps only the last `MAX_COMMITS`. Returns the same array if nothing is new.
+ * Updates `commits`, the record of entries that any node has committed, from one node's `log`. For example, if
+ * `commits` ends at index 5 and the node has committed up to 7, entries 6 and 7 are appended with the node's current
+ * term.
+ *
+ * Keeps only the last `MAX_COMMITS` entries. Returns the same array if nothing is new.
  */
 export const withNewlyCommittedEntries = (
   commits: readonly CommittedEntry[],

@@ -126,9 +126,10 @@ const operationAfterEvent = (
 }
 
 /**
- * Returns the operations that the quorum panel remembers after an event. These are each client's latest write and
- * latest read, in the order in which they reached their coordinators. Returns `before` if the event affects none of the
- * operations.
+ * Updates the operations that the quorum panel remembers: each client's latest write and latest read, up to
+ * `MAX_OPERATIONS` in all, in the order in which they reached their coordinators.
+ *
+ * `before` is undefined until the first operation starts, and is returned unchanged if the event affects no operation.
  */
 export const quorumOperationsAfterEvent = (
   before: readonly ObservedQuorumOperation[] | undefined,
@@ -137,6 +138,7 @@ export const quorumOperationsAfterEvent = (
 ): readonly ObservedQuorumOperation[] | undefined => {
   const { cause } = event
   const operations = before ?? []
+  // Start tracking an operation when the client's request reaches its coordinator.
   if (cause.type === 'deliver' && cause.message.info.op && run.clients.includes(cause.message.from)) {
     const operation = startOperation(cause.message.info.op, cause.node, run)
     if (operation === undefined) return before

@@ -22,7 +22,10 @@ interface QuorumContext extends PanelPageContext {
   readonly hasVersions: boolean
   /** Undefined if there is no write to show yet. The panel then draws a placeholder column headed "next write". */
   readonly write: ObservedQuorumOperation | undefined
-  /** `[undefined]` if there is no read to show yet. The panel then draws a placeholder column headed "next read". */
+  /**
+   * The reads to show, one for each column: up to `MAX_READS` of the latest reads after `write`. If there are none yet,
+   * a single `undefined` stands for a placeholder column headed "next read".
+   */
   readonly reads: readonly (ObservedQuorumOperation | undefined)[]
 }
 
@@ -206,7 +209,8 @@ export const createQuorumDataSource: PanelDataSourceFactory<
   return {
     observe: quorumOperationsAfterEvent,
     picture: (run, pageContext, operations = []) => {
-      // Any server can tell R, W and the key's replicas. One that is down has no state, so its disk is read instead.
+      // Get R, W and the key's replicas from the first server that uses quorums. A crashed server has nothing in
+      // memory, so `detailsAfterRestart` computes these settings from its disk, without changing the run.
       const [quorum] = run.servers.flatMap(
         node => (run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)).quorum ?? [],
       )

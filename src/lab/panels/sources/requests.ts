@@ -34,8 +34,8 @@ const MAX_REQUESTS = 100
  */
 const PINNING_WINDOW_SIZE = 3
 /**
- * The room in the panel's heading for the title and a remark such as `old value: A`. A remark that does not fit is left
- * out. In an 80-column terminal the heading has 45 columns, and the line between the two texts takes at least 3.
+ * How many characters the title and a remark such as `old value: A` may take together in the panel's heading. The
+ * number is what fits in an 80-column terminal. A remark that would exceed this limit is left out.
  */
 const HEADING_TEXT_COLUMNS = 42
 
@@ -216,7 +216,7 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
  *
  * Returns undefined if there is no such read, or if the text is longer than `maxLength`.
  */
-const explainOldValue = (ops: History, run: RunView, maxLength: number): string | undefined => {
+const remarkOnValueFromSetup = (ops: History, run: RunView, maxLength: number): string | undefined => {
   const writes = ops.filter(op => !isRead(op))
   const old = ops.find(
     op =>
@@ -264,10 +264,10 @@ export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (def
       const ops = run.history.filter(
         op => chosen.includes(op.client) && (showsSetupRequests || endUs(op, run) >= pageContext.setupEndUs),
       )
-      const columnsBesideTitle = HEADING_TEXT_COLUMNS - title.length
+      const maxRemarkLength = HEADING_TEXT_COLUMNS - title.length
       return {
         title,
-        aside: run.history.length === 0 ? 'no requests yet' : explainOldValue(ops, run, columnsBesideTitle),
+        aside: run.history.length === 0 ? 'no requests yet' : remarkOnValueFromSetup(ops, run, maxRemarkLength),
         shapes: [
           ...actualOrderShapes(ops, context),
           ...(definition.explain === 'sequential' ? sequentialOrderShapes(ops, context) : []),

@@ -36,8 +36,8 @@ interface Series {
 }
 
 /**
- * Records an event in one series of the timeline, and returns the updated series. Each series has a recorder of its
- * own, which doubles as its key in `SeriesByRecorder`, so that the series need no ids.
+ * Records an event in one series of the timeline, and returns the updated series. A separate function is created for
+ * each series, so the function object can serve as the key in `SeriesByRecorder`.
  */
 type Recorder = (series: Series, event: TraceEvent, run: RunView) => Series
 type SeriesByRecorder = ReadonlyMap<Recorder, Series>
@@ -196,6 +196,7 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
   const rows = definition.rows.flatMap((row, index) => compileRows(row, lab, [...path, 'rows', index]))
   const verticalLines = (definition.rules ?? []).map((line, index) => {
     const mark = createMarkRecorder(line, lab, [...path, 'rules', index])
+    // Record only the first matching event, because each vertical line is drawn once.
     const recorder: Recorder = (series, event, run) => (series.entries.length > 0 ? series : mark(series, event, run))
     return { ...line, recorder }
   })
