@@ -17,16 +17,16 @@ export interface DetectorContext {
   readonly clients: readonly NodeId[]
   view(node: NodeId): NodeView
   /**
-   * The key and term for which `node` believes that it is the leader or lock holder, if it does. This equals
-   * `view(node).authority`, but saves building the whole view. Only a simulated run provides it.
+   * The key and term for which `node` believes that it is the leader or lock holder, if any. This is an optional,
+   * faster way to get `view(node).authority`.
    */
   authority?(node: NodeId): NodeView['authority']
   status(node: NodeId): NodeStatus
   /** All operations so far, in the order of invocation. */
   readonly history: History
   /**
-   * Whether any fault is active. The faults are:
-   * - a link that is cut or changed;
+   * Whether any fault is active anywhere in the cluster. The faults are:
+   * - a link that is cut, or whose settings (such as its delay) were changed;
    * - a message that the learner or a script has stopped in mid-flight;
    * - a node that is down, paused, slow, omitting messages or Byzantine;
    * - a node whose clock was changed.

@@ -7,14 +7,19 @@ import type { DetectorContext } from './detector-context.ts'
  * `definition` field of its detector in `findings/`.
  */
 export type FindingName =
+  // A read returns a value that was overwritten before the read began.
   | 'stale-read'
   // A new/old inversion: a read returns an older value than an earlier read did.
   | 'new-then-old'
+  // A write was acknowledged, but no live replica kept it.
   | 'acked-write-lost'
   // A write was never acknowledged, but took effect anyway.
   | 'unacked-but-kept'
+  // A read returns a value that is later rolled back.
   | 'dirty-read'
+  // Two clients update the same value, and one overwrites the other's change.
   | 'lost-update'
+  // A server's data breaks a rule of the lab, as when an account is overdrawn.
   | 'invariant-broken'
   // Two nodes both act as the leader.
   | 'split-brain'
@@ -22,11 +27,15 @@ export type FindingName =
   | 'two-leaders'
   // Replicas hold different values for a key.
   | 'diverged'
+  // Replicas that had diverged agree again. This is a recovery, not an anomaly.
   | 'converged'
   // A server was up, but rejected a request or did not answer in time.
   | 'refused-at-live-node'
+  // A server applies the same operation twice.
   | 'duplicate-applied'
+  // A server applies a client's operations in a different order from the one in which they were sent.
   | 'out-of-order'
+  // A node suspects that another node has crashed, although the other node is still running.
   | 'false-suspicion'
   // Two correct nodes decide different values in a consensus protocol.
   | 'disagreement'
@@ -62,11 +71,11 @@ export interface Detector<State = unknown> {
   /** All findings so far, earliest first. */
   report(state: State, context: DetectorContext): readonly Finding[]
   /**
-   * Returns the simulation time until which `observe` need not be called for events in which a node only sends messages
-   * and sets timers. Skipping these events speeds up the run.
+   * Lets the detector opt out of routine events, in which a node only sends messages and sets timers, to speed up the
+   * run. Returns a simulation time: the run passes no routine event before that time to `observe`.
    *
-   * For example, a detector that must inspect the replicas at 5 s returns 5,000,000. Return Infinity to skip
-   * indefinitely, or 0 (the default) to receive every event.
+   * Return Infinity to opt out of all routine events, or 0 (the default) to receive every event. The run calls this
+   * method again after each call to `observe`.
    */
   eventSkippingDeadlineUs?(state: State): number
 }

@@ -11,14 +11,11 @@ export interface ParserIgnoredEntryCounts {
    * follows Jepsen's checker Knossos and takes nil to mean "result unknown".
    */
   readonly nilReads: number
-  /**
-   * The number of read steps that were removed from transactions because the step's value was nil, meaning "result
-   * unknown".
-   */
+  /** The number of reads inside transactions that were discarded because their value was nil ("result unknown"). */
   readonly nilSteps: number
   /** The number of the file's entries that come from Jepsen's nemesis, the process that injects faults. */
   readonly nemesis: number
-  /** The number of Jepsen's `:info` entries (outcome unknown) that have no matching `:invoke` entry. */
+  /** The number of Jepsen's `:info` entries (outcome unknown) whose call, the `:invoke` entry, is missing. */
   readonly withoutCall: number
 }
 
@@ -57,7 +54,8 @@ export const ignoredEntryCountsOf = (
   const readsWithoutResponse = history.filter(op => op.outcome === 'unknown' && onlyReads(op))
   return {
     failed: history.filter(op => isIgnoredFailure(op, consistency)).length,
-    // The parser removes the response of a read whose nil means "result unknown". Do not count such a read twice.
+    // Subtract `nilReads` so that no read is counted twice. The parser has already counted those reads, and has left
+    // them in `history` without a response.
     unansweredReads: readsWithoutResponse.length - ignoredByParser.nilReads,
     ...ignoredByParser,
   }

@@ -28,9 +28,9 @@ interface SavedLinearization {
  */
 interface ObjectCheck {
   /**
-   * The possible linearizations of the old operations that the check has already discarded. Each entry holds the
-   * resulting object state, and lists which of the remaining `operations` have already taken effect. Every new search
-   * continues from these entries.
+   * The starting points for every new search: one for each way to linearize the old operations that the check has
+   * discarded. Each entry holds the resulting object state. An entry also lists any of `operations` that it has already
+   * linearized, because an operation that overlaps a discarded operation may have taken effect first.
    */
   readonly prefixLinearizations: readonly SavedLinearization[]
   /**
@@ -241,11 +241,7 @@ const withOperation = (
   }
 }
 
-/**
- * Updates the incremental linearizability check with the invocations and responses of one event. The check replaces
- * old, completed operations with the object states that they can produce, so searches do not get slower as the run gets
- * longer.
- */
+/** Updates the incremental linearizability check with the invocations and responses of one event. */
 export const updateIncrementalCheck = (
   state: IncrementalCheckState,
   event: TraceEvent,
@@ -255,7 +251,8 @@ export const updateIncrementalCheck = (
   const find = (id: string) => context.history.findLast(op => op.id === id)
   const request = invokedRequestOf(event)
   const invoked = request === undefined ? undefined : find(request.id)
-  // The history may already show a response from this same event. Hide it here, because the loop below adds it.
+  // Add a newly invoked operation as pending, even if it completed within this same event. The loop below handles all
+  // responses.
   const pending: Operation | undefined =
     invoked === undefined
       ? undefined
@@ -264,6 +261,8 @@ export const updateIncrementalCheck = (
   for (const effect of event.effects) {
     const op = effect.type === 'completed' ? find(effect.op) : undefined
     if (op === undefined) continue
+    // If the operation ended without a response, record that its client has given up, so that it no longer counts as
+    // pending.
     const completed = op.outcome === 'unknown' ? { ...op, gaveUpUs: op.gaveUpUs ?? event.atUs } : op
     next = withOperation(next, completed, model, event.atUs)
   }

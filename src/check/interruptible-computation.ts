@@ -15,19 +15,19 @@ export const runToCompletion = <Result>(computation: Generator<unknown, Result, 
 }
 
 /**
- * Runs the generator `inner` as one step of an outer `InterruptibleComputation`. Use with `yield*`, which evaluates to
+ * Delegates to the generator `inner` from inside an `InterruptibleComputation`. Use with `yield*`, which evaluates to
  * the result of `inner`.
  *
- * An `InterruptibleComputation` must yield a function that builds its partial result, in case the caller stops early.
- * So whenever `inner` pauses, this function yields `buildOuterResult` in place of the value that `inner` yielded.
+ * Whenever `inner` yields, this function yields `buildPartialResult` instead. That function builds the outer
+ * computation's result if the caller decides to stop early.
  */
 export function* runInnerComputation<Result, OuterResult>(
   inner: Generator<unknown, Result, void>,
-  buildOuterResult: PartialResultBuilder<OuterResult>,
+  buildPartialResult: PartialResultBuilder<OuterResult>,
 ): Generator<PartialResultBuilder<OuterResult>, Result, void> {
   for (;;) {
     const { done, value } = inner.next()
     if (done) return value
-    yield buildOuterResult
+    yield buildPartialResult
   }
 }

@@ -17,8 +17,9 @@ export interface LinearizabilityOptions {
   readonly budget?: number
   /** How many search steps to take between two yields. At each yield, the caller can check its deadline. */
   readonly yieldEvery?: number
-  /** The memory limit of all searches together. */
+  /** The memory limit, shared by the searches of all keys. */
   readonly maxBytes?: number
+  /** How to print times in the explanation of a violation. */
   readonly timeFormat?: TimeFormat
   /**
    * Whether to find the operations that conflict in a violation (default true). False saves time: the verdict is still
@@ -26,9 +27,11 @@ export interface LinearizabilityOptions {
    */
   readonly findsCounterexample?: boolean
   /**
-   * Sets and transactional registers with at least this many operations first get a one-pass check, because the search
-   * takes quadratic time on them. The search then runs only if that check cannot decide. By default there is no such
-   * check, because it may report a later violation than the earliest, which the search finds.
+   * Turns on a fast check without backtracking for objects with at least this many operations (default: off). The fast
+   * check applies to sets, and to registers that are accessed in transactions. If it cannot decide, the full search
+   * runs.
+   *
+   * The drawback is that the violation reported may not be the earliest in the history.
    */
   readonly minOpsForOnePassCheck?: number
 }
@@ -65,8 +68,8 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
  * Tries to decide linearizability in a single pass, for a set or for registers with transactions. The general search
  * takes quadratic time on these objects, because it copies their growing state at every step.
  *
- * This shortcut is opt-in: the answer is `unknown` unless `minOpsForOnePassCheck` is set and the object has at least
- * that many operations.
+ * Unlike the search, this check may not report the earliest violation. So it runs only on objects with at least
+ * `minOpsForOnePassCheck` operations, and otherwise answers `unknown`.
  */
 const checkInOnePass = (
   subhistory: Subhistory,

@@ -20,19 +20,19 @@ export interface ObjectTransition {
   /** The state after the operation, or undefined if the operation's recorded response is impossible in `state`. */
   apply(state: ObjectState): ObjectState | undefined
   readonly isReadOnly: boolean
-  /** The new state, if the operation is a blind write: a write or a put, whose result ignores the old state. */
+  /** The new state, if the operation replaces the old state whatever it was, as a write or a put does. */
   readonly overwritesWith?: ObjectState
   /**
-   * Set if the operation is legal in every state and returns nothing: a blind write, or an append, which builds on the
-   * old state. Such an operation can go unnoticed. For example, `append b` may have happened just before a concurrent
-   * `put c`, and then nobody sees the `b`.
+   * Set if the operation is legal in every state and returns nothing: a write, a put or an append. A search may skip
+   * the operation if it could have been overwritten unseen, as when `append b` happens just before a concurrent
+   * `put c`.
    */
   readonly isWriteOnly?: true
   /** For a cas whose comparison failed: the state that it expected, which the object cannot have been in. */
   readonly excludedState?: ObjectState
   /** For a cas that changes the value: the state that it requires (`from`), and the state that results (`to`). */
   readonly swap?: { readonly from: ObjectState; readonly to: ObjectState }
-  /** Transitions with the same id are interchangeable, because they do the same to every state. */
+  /** Identifies what the operation does. Transitions with equal `effectId`s are interchangeable in every state. */
   readonly effectId: string
   /** For a read: the state that it returned. A cas that swaps a value for itself counts as a read. */
   readonly observedState?: ObjectState

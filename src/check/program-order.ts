@@ -13,8 +13,8 @@ export interface IndeterminateOperation {
   /** The index of the operation's client in `ProgramOrder.programs`. */
   readonly clientIndex: number
   /**
-   * The position of `op` in program order: `op` comes after the first `precedingGroupCount` entries of
-   * `ProgramOrder.programs[clientIndex]`.
+   * How many of the client's `OverlapGroup`s had finished when `op` was invoked. An `OverlapGroup` is usually a single
+   * operation, but holds several if the client ran them concurrently.
    */
   readonly precedingGroupCount: number
 }
@@ -38,8 +38,8 @@ export interface ProgramOrder {
  * Derives each client's program order. A client's operations that overlap in time are put into one group, and each
  * group precedes the next.
  *
- * An operation without a response comes after whatever its client had finished before. No operation comes after it,
- * because it may take effect at any later time, even after operations that its client invoked later.
+ * An operation without a response comes after the groups that had finished when it was invoked. Nothing comes after
+ * that operation, because it may take effect at any later time.
  */
 export const programOrderOf = (history: History): ProgramOrder => {
   const clients = new Map<string, Operation[]>()
@@ -54,16 +54,16 @@ export const programOrderOf = (history: History): ProgramOrder => {
     const overlapGroups: Operation[][] = []
     let finishedUs = Number.NEGATIVE_INFINITY
     for (const op of [...operations].sort((a, b) => a.invokedUs - b.invokedUs)) {
-      const isIdle = op.invokedUs >= finishedUs
+      const hasLastGroupFinished = op.invokedUs >= finishedUs
       if (op.outcome === 'unknown') {
         indeterminate.push({
           op,
           clientIndex: client,
-          precedingGroupCount: isIdle ? overlapGroups.length : overlapGroups.length - 1,
+          precedingGroupCount: hasLastGroupFinished ? overlapGroups.length : overlapGroups.length - 1,
         })
         continue
       }
-      if (isIdle) overlapGroups.push([op])
+      if (hasLastGroupFinished) overlapGroups.push([op])
       else overlapGroups.at(-1)?.push(op)
       finishedUs = Math.max(finishedUs, op.returnedUs ?? Number.POSITIVE_INFINITY)
     }

@@ -39,7 +39,10 @@ export interface CheckReport {
   readonly variants?: { readonly CCv: ConsistencyVerdict['answer']; readonly CM: ConsistencyVerdict['answer'] }
   /** How many of `operations` the file records as ok. */
   readonly succeeded: number
-  /** How many of the file's entries the parser or the check ignored, by reason. */
+  /**
+   * How many of the file's entries were ignored, by reason. Failed operations and unanswered reads count both here and
+   * in `operations`.
+   */
   readonly leftOut: IgnoredEntryCounts
 }
 

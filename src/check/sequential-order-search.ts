@@ -47,18 +47,23 @@ export class SequentialOrderSearch {
   #generatedSinceYield = 0
   readonly #model: ObjectModel
   readonly #initial: ObjectState
-  /** `#programs[client][i]` lists the operations in the client's i-th `OverlapGroup`. */
+  /**
+   * `#programs[client][i]` lists the operations in the client's i-th `OverlapGroup`. A group has several
+   * operations only if the client ran them concurrently.
+   */
   readonly #programs: readonly (readonly (readonly PlaceableOperation[])[])[]
   /** The writes without a response, which the search may place or leave out. */
   readonly #indeterminate: readonly (PlaceableOperation & IndeterminateOperation)[]
   readonly #stack: SearchState[] = []
   /**
-   * The search states reached so far. Each value lists the `placedIndeterminateMask`s that have been seen, and its key
-   * encodes the other fields of the `SearchState`.
+   * The search states reached so far. The key encodes all of a `SearchState` except its `placedIndeterminateMask`, and
+   * the value lists the masks reached with that key. The masks are kept apart for a subset test: a new state is
+   * redundant if an earlier state got equally far with only some of the same indeterminate writes.
    */
   readonly #visited = new Map<string, bigint[]>()
 
-  // With `isOneObject`, all keys share one state. `multiRegisterModel` needs that, because a transaction spans keys.
+  // With `isOneObject`, the whole store is modelled as a single object whose state holds every key's value.
+  // `multiRegisterModel` needs that, because a transaction spans keys.
   constructor(
     { programs, indeterminate }: ProgramOrder,
     model: ObjectModel,
@@ -216,7 +221,9 @@ export class SequentialOrderSearch {
 }
 
 /**
- * The largest group of overlapping operations that one client may have; with a larger one the verdict is `unknown`.
+ * The most operations in one `OverlapGroup` that the sequential consistency search can handle. A group forms when a
+ * client invokes further operations before earlier ones have returned. A larger group makes the verdict `unknown`.
+ *
  * `SearchState.placedMasks` has a bit for each operation, and `1 << size` must stay positive as a signed 32-bit
  * integer.
  */

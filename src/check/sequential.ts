@@ -19,14 +19,18 @@ import { multiRegisterModel } from './transaction.ts'
 import type { ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
 
 /**
- * Options for the sequential consistency check. `minOpsForOnePassCheck` is passed on to the quicker linearizability
- * check, which runs first because every linearizable history is also sequentially consistent.
+ * Options for the sequential consistency check.
+ *
+ * The check tries linearizability first, because every linearizable history is also sequentially consistent. In that
+ * attempt, objects with at least `minOpsForOnePassCheck` operations get a fast check without backtracking, because a
+ * full search of a long history can be slow.
  */
 export interface SequentialConsistencyOptions extends Pick<LinearizabilityOptions, 'minOpsForOnePassCheck'> {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
   /**
-   * How many search steps to take before giving up. A step tries all ways to add one operation to an unfinished order.
+   * How many search steps to take before giving up. The search builds an order one operation at a time, and a step
+   * tries every candidate for the next position.
    */
   readonly budget?: number
   /** Roughly how many search states to generate between yields. Each yield lets the caller check its deadline. */
@@ -98,12 +102,13 @@ const withTiesInProgramOrder = (history: History): History => {
     const count = instantOpCounts.get(clientAndTime) ?? 0
     if (op.returnedUs === op.invokedUs) instantOpCounts.set(clientAndTime, count + 1)
     // Spread out a client's zero-duration operations that share a timestamp, so that they stay in order. For example,
-    // three of them at 10 µs are moved to 10, 10.25 and 10.33 µs. The formula never reaches 10.5 µs, because the code
-    // below moves responses from 11 µs to that time.
+    // three of them at 10 µs are moved to 10, 10.25 and 10.33 µs. Keep the delay below 0.5 µs, so that they still
+    // precede every time in the next microsecond, even after the shift below.
     const delayUs = (0.5 * count) / (count + 1)
     const invokedUs = op.invokedUs + delayUs
-    // Move the response 0.5 µs earlier, so that it precedes an invocation with the same timestamp. For example, if a
-    // write returns at 10 µs and the client's next read starts at 10 µs, the write now returns at 9.5 µs.
+    // Move every response 0.5 µs earlier, but not before its own invocation. If a write returns at 10 µs and the next
+    // read starts at 10 µs, the write now comes strictly first. This also orders ties between different clients, which
+    // is safe, because an extra constraint can never make an illegal history pass.
     return { ...op, invokedUs, returnedUs: op.returnedUs === null ? null : Math.max(invokedUs, op.returnedUs - 0.5) }
   })
 }

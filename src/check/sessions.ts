@@ -112,7 +112,7 @@ function* findViolation(
 }
 
 /** The most reads and writes that a history may have. The session check compares every pair of them. */
-const MAX_ACCESSES = 3_000
+const MAX_ACCESSES_FOR_SESSIONS = 3_000
 
 /**
  * Checks one session guarantee, with each client as a session. A guarantee requires a read to see certain writes: for
@@ -134,10 +134,12 @@ export function* checkSessionGuaranteeInterruptibly(
   })
   const causality = deriveCausality(history, model, initialValue)
   if ('why' in causality) return unknown(causality.why, 0)
+  // Report the number of reads and writes as the work done, because this check has no search steps to count.
   const steps = causality.accesses.length
-  if (steps > MAX_ACCESSES)
+  // Apply a lower limit than `deriveCausality` does, because this check compares every pair of reads and writes.
+  if (steps > MAX_ACCESSES_FOR_SESSIONS)
     return unknown(
-      `there are ${steps} reads and writes, but at most ${MAX_ACCESSES} can be checked; use a shorter history`,
+      `there are ${steps} reads and writes, but at most ${MAX_ACCESSES_FOR_SESSIONS} can be checked; use a shorter history`,
       steps,
     )
   if (causality.causalOrder.vertexOnCycle !== undefined)

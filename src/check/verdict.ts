@@ -38,14 +38,15 @@ export interface ViolationEvidence {
 
 /**
  * An object whose history the linearizability check has neither accepted nor rejected, and how far the check got. An
- * object is one key, or several keys that transactions tie together.
+ * object is one key, or several keys that transactions tie together. The field names are fixed by the JSON output of
+ * `netsplit check`.
  */
 export interface UndecidedObject {
   /** The object's key, or its keys joined by commas: `x,y`. */
   readonly key: string
   /** The number of operations on the object. */
   readonly operations: number
-  /** How many of the operations lie in the linearizable prefix that ends at `untilUs`. */
+  /** The number of operations that some legal order explains: those that returned by `untilUs`. */
   readonly explained: number
   /**
    * The end of the longest prefix of the object's history that is known to be linearizable. Null if there is no such

@@ -50,15 +50,16 @@ const partsOf = (op: Operation): readonly Pick<Access, 'type' | 'key' | 'value'>
 }
 
 /**
- * The reads and writes of a history, each with its predecessors in its client's program order.
- *
- * A client may invoke an operation before its previous one has returned, and then neither precedes the other.
- * Operations that are linked by such overlaps form an overlap group. Most groups have just one operation.
+ * Splits a history into single reads and writes, and links each to the accesses that directly precede it in its
+ * client's program order. Two operations that overlap in time are not linked.
  */
 export const accessesOf = (history: History): readonly Access[] => {
   const accesses: Access[] = []
 
-  /** Adds the accesses of `op` as a chain. Returns the index of the last one, or undefined if `op` has none. */
+  /**
+   * Appends the accesses of `op` to `accesses`, each linked to the one before. A cas or a transaction can have several
+   * accesses. Returns the index of the last access, or undefined if `op` has none.
+   */
   const addOperation = (op: Operation, client: number, predecessors: readonly number[]): number | undefined => {
     let lastAccess: number | undefined
     for (const part of partsOf(op)) {

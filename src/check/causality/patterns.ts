@@ -76,12 +76,13 @@ export function* findCausalViolation({ accesses, sources, causalOrder }: Causali
 }
 
 /**
- * Finds a violation of causal convergence, which requires one order of conflicting writes that suits all reads. Each
- * read puts the write that it saw after the other writes of that key in its causal past. Bouajjani et al. (POPL 2017)
- * call this the conflict order, CF. If CF and the causal order together have a cycle, the result is `CyclicCF`.
+ * Finds a violation of causal convergence, which requires all clients to agree on one order of conflicting writes.
  *
- * The search assumes that `findCausalViolation` has found nothing. It yields once for each read of a written value, so
- * that the caller can stop it.
+ * If a read has writes A and B of one key in its causal past and returns B's value, then A must precede B. Bouajjani et
+ * al. (POPL 2017) call this the conflict order, CF. A cycle in CF and the causal order together is reported as
+ * `CyclicCF`.
+ *
+ * The search assumes that `findCausalViolation` has found nothing. It yields regularly, so that the caller can stop it.
  */
 export function* findCausalConvergenceViolation({
   accesses,
@@ -90,7 +91,7 @@ export function* findCausalConvergenceViolation({
   causalOrder,
 }: Causality): BadPatternSearch {
   const writes = writesByKey(accesses)
-  const mustComeAfter = predecessors.map(before => [...before])
+  const requiredPredecessors = predecessors.map(before => [...before])
   for (const [read, source] of sources.entries()) {
     const isReadOfWrite = typeof source === 'number'
     if (!isReadOfWrite) continue
@@ -102,9 +103,9 @@ export function* findCausalConvergenceViolation({
       if (write === source || !causalOrder.hasPath(write, read)) continue
       if (!latest.some(other => causalOrder.hasPath(write, other))) latest.push(write)
     }
-    mustComeAfter[source]?.push(...latest)
+    requiredPredecessors[source]?.push(...latest)
   }
-  const { vertexOnCycle } = transitiveClosureOf(mustComeAfter)
+  const { vertexOnCycle } = transitiveClosureOf(requiredPredecessors)
   return vertexOnCycle === undefined
     ? undefined
     : { name: 'CyclicCF', accesses: selectAccesses(accesses, vertexOnCycle) }

@@ -2,10 +2,10 @@ import type { History, Operation } from '../../kernel/operation.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { jsonTextWrittenBy, succeededBeforeInvocationOf } from './written-values.ts'
 
-/** The amounts by which `op` increments `key`. An amount may be negative. */
+/** The amounts, possibly negative, by which `op` increments `key`. */
 const incrementsOf = (op: Operation, key: string): readonly number[] => {
-  // `transactionAccessesOf` sets `incrementBy` only for an increment whose result is unknown. An increment with a known
-  // result is treated as a plain write of that result.
+  // Count a transaction's increment only if its result is unknown. When the result is known, the detectors already see
+  // the increment as a write of that result.
   if (op.kind === 'txn')
     return transactionAccessesOf(op).flatMap(access => (access.key === key ? (access.incrementBy ?? []) : []))
   return op.kind === 'add' && op.key === key ? [Number(op.input)] : []

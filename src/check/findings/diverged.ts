@@ -42,8 +42,10 @@ interface DivergenceState {
 }
 
 /**
- * How many writes a key's `WritePredecessors` map holds; a rough choice that keeps the state small. Beyond it the
- * oldest write is forgotten, so a copy that is very far behind may be taken for a concurrent write.
+ * How many writes a key's `WritePredecessors` map holds; a rough choice that keeps the state small.
+ *
+ * If a replica lags by more writes than this, the detector can no longer trace the newest write back to the replica's
+ * write. The two writes then look concurrent, and may be reported as `diverged` too early.
  */
 const MAX_WRITES_PER_KEY = 48
 
@@ -197,10 +199,10 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
 })
 
 /**
- * Implements `Detector.eventSkippingDeadlineUs`. While the replicas of any key differ, the detector asks for every
- * event, so that it notices as soon as a replica has lagged for too long.
+ * The time until which the run may withhold routine events (only sends and timers) from the detector: forever while all
+ * replicas agree. Otherwise the detector needs every event, to notice as soon as a replica has lagged for too long.
  */
-const skipEventsWhileReplicasAgree = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
+const eventSkippingDeadlineUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
 
 const initial: DivergenceState = {
   differing: new Map(),
@@ -219,7 +221,7 @@ export const divergedDetector: Detector<DivergenceState> = {
     'Live servers hold different values for a key, and not just because an update is in flight: they accepted concurrent writes, or one stayed behind for the whole settling time, with no faults and no messages in flight.',
   initial,
   observe,
-  eventSkippingDeadlineUs: skipEventsWhileReplicasAgree,
+  eventSkippingDeadlineUs,
   report: state => findingsToArray(state.diverged),
 }
 
@@ -233,6 +235,6 @@ export const convergedDetector: Detector<DivergenceState> = {
     'After a divergence, all live servers hold the same values again, no fault is active and no message in flight could change them.',
   initial,
   observe,
-  eventSkippingDeadlineUs: skipEventsWhileReplicasAgree,
+  eventSkippingDeadlineUs,
   report: state => findingsToArray(state.converged),
 }

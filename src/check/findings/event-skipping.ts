@@ -10,11 +10,11 @@ export const onlySendsAndSetsTimers = ({ cause, effects }: TraceEvent): boolean 
   effects.every(({ type }) => type === 'sent' || type === 'timer-set')
 
 /**
- * Returns a copy of `detector` that skips the events in which a node only sends messages and sets timers, to speed up
- * the run. Use this for a detector that looks only at operations, faults and notes.
+ * Returns a copy of `detector` that opts out of routine events, in which a node only sends messages and sets timers.
+ * Use this to speed up a detector that looks only at operations, faults and notes.
  */
 export const withEventSkipping = (detector: Detector): Detector => ({
   ...detector,
-  // Keep skipping these events for the whole run.
+  // The run does not call `observe` for routine events before this time, so Infinity opts out of them all.
   eventSkippingDeadlineUs: () => Infinity,
 })

@@ -5,7 +5,8 @@ import type { DetectorContext } from '../detector-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
 
 /**
- * A node's belief that it is the leader or lock holder: `over` which key of the store (`*` for all), in which `term`.
+ * A node's belief that it is the leader or lock holder. The field `over` holds the key that the node controls, or `*`
+ * for all keys. The field `term` holds the leader epoch.
  */
 type Authority = NonNullable<NodeView['authority']>
 
@@ -25,9 +26,12 @@ export interface TwoLeaderPeriod {
 
 /** Which servers believe, at one moment, that they are a leader or lock holder. */
 export interface LeadershipState {
-  /** The servers that believe they are a leader or lock holder, each with the key that it claims and its term. */
+  /**
+   * The servers that believe they are a leader or lock holder, each with its term and the key that it controls (`*` for
+   * all keys).
+   */
   readonly leaders: ReadonlyMap<NodeId, Authority>
-  /** One entry for each pair of `leaders` that claim the same data right now. It is removed when either stops. */
+  /** One entry for each pair of `leaders` that currently claim the same key. */
   readonly ongoingPeriods: readonly TwoLeaderPeriod[]
 }
 
@@ -67,10 +71,10 @@ const authorityOf = (node: NodeId, context: DetectorContext): Authority | undefi
   context.authority ? context.authority(node) : context.view(node).authority
 
 /**
- * Updates, after one event, which servers believe they are a leader or hold a lock; both count as leadership. A crashed
- * node loses that belief, but a paused node keeps it.
+ * Returns the `LeadershipState` after one event: which servers believe that they are a leader or lock holder, and which
+ * pairs of them claim the same key. A crashed node loses that belief, but a paused node keeps it.
  *
- * It is memoized because the `two-leaders` and `split-brain` detectors both call it for the same event.
+ * The result is cached, because the `two-leaders` and `split-brain` detectors both pass in the same event.
  */
 export const leadershipAfterEvent = memoizeFold<LeadershipState>((state, event, context) => {
   let { leaders } = state

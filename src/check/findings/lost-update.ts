@@ -36,7 +36,7 @@ const MAX_UPDATES = 64
  * write is based on `lastRead`, the value that its client last read from the key. A cas is based on the value that it
  * expected, and a transaction on what it read itself.
  */
-const updatesOf = (op: Operation, lastRead: string | undefined): readonly ReadModifyWrite[] => {
+const readModifyWritesOf = (op: Operation, lastRead: string | undefined): readonly ReadModifyWrite[] => {
   if (op.outcome !== 'ok') return []
   if (op.kind === 'cas')
     return isCasMismatch(op) ? [] : [{ key: op.key, valueRead: canonicalJson(casInput(op).from), op }]
@@ -61,7 +61,7 @@ const hasSurvived = ({ key, op }: ReadModifyWrite, context: DetectorContext): bo
   return writers.length > 0 && writers.every(id => id === op.id)
 }
 
-const detect = (
+const findLostUpdate = (
   update: ReadModifyWrite,
   earlier: readonly ReadModifyWrite[],
   context: DetectorContext,
@@ -112,11 +112,13 @@ export const lostUpdateDetector: Detector<LostUpdateState> = {
         lastReads = new Map(lastReads).set(clientKey, canonicalJson(op.output))
         continue
       }
-      for (const update of updatesOf(op, lastReads.get(clientKey))) {
-        const finding = detect(update, updates, context, event.index)
+      for (const update of readModifyWritesOf(op, lastReads.get(clientKey))) {
+        const finding = findLostUpdate(update, updates, context, event.index)
         if (finding !== undefined) findings = appendFinding(findings, finding)
         updates = [...updates, update].slice(-MAX_UPDATES)
       }
+      // Forget the client's last read, because a write counts as a read-modify-write only if it directly follows the
+      // read.
       if (lastReads.has(clientKey)) {
         const rest = new Map(lastReads)
         rest.delete(clientKey)

@@ -64,7 +64,7 @@ const overwrote = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
 const earlierReadOf = (seen: SeenValue, laterRead: Operation): Operation =>
   succeededBeforeInvocationOf(seen.lastInvokedRead, laterRead) ? seen.lastInvokedRead : seen.firstReturnedRead
 
-/** Whether reads saw value `a` before they saw value `b`. If successive reads return 1, 2, 1, then 1 was seen first. */
+/** Whether the first read of value `a` returned no later than the first read of value `b`. */
 const wasSeenBefore = (a: SeenValue, b: SeenValue): boolean => {
   const wasReturnedFirst = (a.firstReturnedRead.returnedUs ?? 0) <= (b.firstReturnedRead.returnedUs ?? 0)
   // Also require that a read of `b` began after a read of `a` returned. Overlapping reads may take effect in any order.
@@ -98,8 +98,9 @@ const isOlder = (
 
   const isOlderWrite = (write: Operation): boolean => {
     const earlierRead = earlierReadOf(alreadySeen, read)
-    // Give up if `earlierRead` may have seen the key before any write. For example, a key starts as 0, is set to 1, and
-    // is set back to 0. Reading 0 and then 1 is legal, unless the write of 1 finished before the read of 0 began.
+    // Give up if `earlierRead` may have returned the key's initial value, rather than the value of
+    // `writeOfAlreadySeen`. For example, a key starts as 0, `write` sets it to 1, and `writeOfAlreadySeen` sets it back
+    // to 0. Reading 0 and then 1 looks like new-then-old, but is legal if the first read saw the initial 0.
     const mayHaveSeenInitial = isInitial(alreadySeen.value) && !succeededBeforeInvocationOf(write, earlierRead)
     if (mayHaveSeenInitial) return false
     if (succeededBeforeInvocationOf(write, writeOfAlreadySeen)) return true

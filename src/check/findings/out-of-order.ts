@@ -24,11 +24,9 @@ interface OutOfOrderState {
 const MAX_RECENT_SEQUENCE_NUMBERS = 64
 
 /**
- * How far a sequence number may lie below the oldest remembered number and still be reported as out of order. An even
- * lower number is ignored, because it is probably a duplicate of an operation that the detector has forgotten.
- *
- * The exact limit is arbitrary, but must be above 0. Otherwise a server that applies `alice#2` first and `alice#1`
- * second would not be reported.
+ * The threshold for telling a late operation from a duplicate that the detector has forgotten. An operation is assumed
+ * to be a duplicate, and is not reported, if its sequence number is more than this far below
+ * `recentSequenceNumbers[0]`. The value is a rough guess.
  */
 const MAX_GAP_BELOW_OLDEST_REMEMBERED = 64
 
@@ -57,6 +55,8 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
           : { highestSequenceNumber: sequenceNumber, highestOp: op, recentSequenceNumbers },
       )
       if (!isOvertaken) continue
+      // Do not report a very old sequence number. The server has probably applied that operation before, and the number
+      // has since dropped out of `recentSequenceNumbers`.
       const oldestRemembered = before.recentSequenceNumbers[0] ?? 0
       const isProbablyForgottenDuplicate = sequenceNumber < oldestRemembered - MAX_GAP_BELOW_OLDEST_REMEMBERED
       if (isProbablyForgottenDuplicate) continue

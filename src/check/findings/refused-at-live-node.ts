@@ -38,7 +38,7 @@ const withPhase = (
   return new Map(openRequests).set(op, { ...request, phaseByServer: new Map(request.phaseByServer).set(node, phase) })
 }
 
-const trackExchanges = (
+const trackRequestsAndReplies = (
   openRequests: AvailabilityState['openRequests'],
   event: TraceEvent,
   context: DetectorContext,
@@ -100,7 +100,8 @@ const findUnavailableServers = (
     return wasUpThroughout(op.servedBy) ? [op.servedBy] : []
   }
   const phases = [...open.phaseByServer]
-  // The network is to blame, not the server, if the exchange is stuck at 'request-sent' or 'reply-sent'.
+  // Blame only a server that received the request and either never replied, or sent a reply that arrived but did not
+  // complete the operation. If the request or the reply never arrived, the network is to blame.
   const reached = phases
     .filter(([, phase]) => phase === 'request-arrived' || phase === 'reply-arrived')
     .map(([node]) => node)
@@ -145,8 +146,8 @@ const without = (openRequests: AvailabilityState['openRequests'], id: RequestId)
 }
 
 /**
- * Detects a violation of availability in the sense of the CAP theorem: a server that was up throughout did not serve a
- * request. Refusing means an error reply, or no reply before the client gives up.
+ * Detects a violation of availability in the sense of the CAP theorem: a server that was up throughout either rejected
+ * a request, or did not answer before the client gave up.
  */
 export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
   name: 'refused-at-live-node',
@@ -163,7 +164,7 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
     for (const effect of event.effects) {
       if (effect.type === 'status') statusChangedUs = new Map(statusChangedUs).set(effect.node, event.atUs)
     }
-    openRequests = trackExchanges(openRequests, event, context)
+    openRequests = trackRequestsAndReplies(openRequests, event, context)
     const current = { openRequests, statusChangedUs, hasSeenEndOfRun, findings }
     for (const op of completedOperationsOf(event, context)) {
       const request = openRequests.get(op.id)
@@ -173,8 +174,8 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
       const finding = detect(op, request, current, context, event.index)
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }
-    // At the end of the run, treat the requests that are still open as unanswered. Skip this step if the run reached
-    // its time limit with any message or timer pending (even a heartbeat), because a reply might still have come.
+    // If the run ended because nothing more can happen, treat the requests that are still open as unanswered. A run
+    // that was cut off by its time limit is different, because a reply might still have come.
     if (context.ended && !context.endedWithEventsPending && !hasSeenEndOfRun) {
       hasSeenEndOfRun = true
       for (const [id, request] of openRequests) {

@@ -36,7 +36,10 @@ interface AppliedNoteData {
   readonly over?: Json
   /** The write's position in the replica's log. */
   readonly index?: Json
-  /** True if the write adds to the old value, as an append does. */
+  /**
+   * Protocols set this to `true` if the write keeps the old value and adds to it, as an append does. Like the other
+   * fields, it is typed `Json` because a note may contain anything.
+   */
   readonly keeps?: Json
   /** The node that asked the replica to apply the write. */
   readonly by?: Json

@@ -35,12 +35,12 @@ interface SplitBrainState {
    * The first operation that each leader carried out in each two-leader period. If both leaders have an entry for the
    * same period, that is a split brain.
    */
-  readonly firstOpPerLeader: readonly LeaderOperation[]
+  readonly firstOpOfEachRival: readonly LeaderOperation[]
   readonly findings: FindingList
 }
 
 /**
- * The most entries that the detector keeps in `repliersByOp`, and likewise in `firstOpPerLeader`. Beyond this limit
+ * The most entries that the detector keeps in `repliersByOp`, and likewise in `firstOpOfEachRival`. Beyond this limit
  * the oldest entry is dropped, so a split brain that involves the dropped operation may be missed.
  */
 const MAX_TRACKED_OPERATIONS = 64
@@ -74,8 +74,10 @@ const withRepliers = (
 }
 
 /**
- * The node that carried out `op`. Normally this is `op.servedBy`, the node that answered the client. If `op.servedBy`
- * only forwarded a leader's reply, assume that the reply came from the leader that replied most recently.
+ * The node that carried out `op`. `repliers` lists the leaders that sent a reply to `op`, oldest first.
+ *
+ * Normally the result is `op.servedBy`, the node that answered the client. If that node is missing from `repliers`, it
+ * only forwarded a leader's reply, and the last leader to reply is the best guess.
  */
 const servingNodeOf = (op: Operation, repliers: readonly RivalLeader[]): NodeId | undefined => {
   const wasForwarded = repliers.length > 0 && !repliers.some(leader => leader.node === op.servedBy)
@@ -83,13 +85,13 @@ const servingNodeOf = (op: Operation, repliers: readonly RivalLeader[]): NodeId 
 }
 
 /**
- * Finds the periods with two leaders in which either leader carried out `op`, and returns one entry for each period.
- * For example, if n1 serves `op` while n2 and n3 also claim to lead, the periods are n1/n2 and n1/n3.
+ * Attributes `op` to the leader that served it. Returns one `LeaderOperation` for each rival that also claimed to be
+ * the leader at the time, so the result is empty if there was only one leader.
  */
 const leaderOperationsOf = (
   op: Operation,
   repliersByOp: SplitBrainState['repliersByOp'],
-  ongoingPeriods: readonly TwoLeaderPeriod[],
+  twoLeaderPeriods: readonly TwoLeaderPeriod[],
 ): readonly LeaderOperation[] => {
   const repliers = repliersByOp.get(op.id) ?? []
   const node = servingNodeOf(op, repliers)
@@ -98,7 +100,7 @@ const leaderOperationsOf = (
   // carry no operation id, so in that case fall back on the periods that are in progress now.
   const periods =
     repliers.length === 0
-      ? ongoingPeriods.filter(({ a, b }) => a === node || b === node)
+      ? twoLeaderPeriods.filter(({ a, b }) => a === node || b === node)
       : repliers.filter(leader => leader.node === node).map(leader => leader.period)
   // Ignore a period that started after `op` was invoked, because `op` may have been committed while there was still
   // only one leader.
@@ -128,18 +130,18 @@ const isStillInTerm = ({ leaders }: LeadershipState, { a, terms }: TwoLeaderPeri
  * Delayed writes count too. For example, n1 sends a write while n1 and n2 both claim to lead, and n2 steps down before
  * the write arrives. The write is included as long as n1 is still the leader in the same term.
  */
-const writesAppliedForLeaders = (
+const leaderOperationsAppliedByStore = (
   event: TraceEvent,
   state: Pick<SplitBrainState, 'leadership' | 'endedPeriods'>,
   context: DetectorContext,
 ): LeaderOperation[] => {
   const { leadership, endedPeriods } = state
-  const { ongoingPeriods } = leadership
-  return (ongoingPeriods.length + endedPeriods.length === 0 ? [] : appliedWritesOf(event)).flatMap(
+  const twoLeaderPeriods = leadership.ongoingPeriods
+  return (twoLeaderPeriods.length + endedPeriods.length === 0 ? [] : appliedWritesOf(event)).flatMap(
     ({ op: id, requestedBy }) => {
       const op = requestedBy === null ? undefined : context.history.findLast(candidate => candidate.id === id)
       if (requestedBy === null || op === undefined) return []
-      return [...ongoingPeriods, ...endedPeriods.filter(period => isStillInTerm(leadership, period, requestedBy))]
+      return [...twoLeaderPeriods, ...endedPeriods.filter(period => isStillInTerm(leadership, period, requestedBy))]
         .filter(period => period.a === requestedBy || period.b === requestedBy)
         .map(period => ({ period, node: requestedBy, op }))
     },
@@ -179,45 +181,46 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
     leadership: NO_LEADERS,
     endedPeriods: [],
     repliersByOp: noRepliers,
-    firstOpPerLeader: [],
+    firstOpOfEachRival: [],
     findings: NO_FINDINGS,
   },
   observe(state, event, context) {
     const leadership = leadershipAfterEvent(state.leadership, event, context)
-    const { ongoingPeriods } = leadership
+    const twoLeaderPeriods = leadership.ongoingPeriods
     const hasNothingToTrack =
-      ongoingPeriods.length === 0 && state.endedPeriods.length === 0 && state.repliersByOp.size === 0
+      twoLeaderPeriods.length === 0 && state.endedPeriods.length === 0 && state.repliersByOp.size === 0
     if (hasNothingToTrack && leadership === state.leadership) return state
     // Note which leader replies to which operation, because it may step down before the client gets the reply.
-    let repliersByOp = withRepliers(state.repliersByOp, event, ongoingPeriods)
-    const ended = state.leadership.ongoingPeriods.filter(period => !ongoingPeriods.includes(period))
+    let repliersByOp = withRepliers(state.repliersByOp, event, twoLeaderPeriods)
+    const ended = state.leadership.ongoingPeriods.filter(period => !twoLeaderPeriods.includes(period))
     const endedPeriods =
       ended.length === 0 ? state.endedPeriods : [...state.endedPeriods, ...ended].slice(-MAX_ENDED_PERIODS)
-    const leaderOperations = writesAppliedForLeaders(event, { leadership, endedPeriods }, context)
-    const hasTwoLeadersOrPendingReplies = ongoingPeriods.length > 0 || repliersByOp.size > 0
+    const leaderOperations = leaderOperationsAppliedByStore(event, { leadership, endedPeriods }, context)
+    const hasTwoLeadersOrPendingReplies = twoLeaderPeriods.length > 0 || repliersByOp.size > 0
     const completed = hasTwoLeadersOrPendingReplies ? completedOperationsOf(event, context) : []
     for (const op of completed) {
-      if (op.outcome === 'ok') leaderOperations.push(...leaderOperationsOf(op, repliersByOp, ongoingPeriods))
+      if (op.outcome === 'ok') leaderOperations.push(...leaderOperationsOf(op, repliersByOp, twoLeaderPeriods))
       repliersByOp = withoutOp(repliersByOp, op.id)
     }
-    let { findings, firstOpPerLeader } = state
-    // Remember each leader's first operation in each period, and report a split brain once both leaders have acted.
+    let { findings, firstOpOfEachRival } = state
+    // Report a split brain once two nodes that claim to lead at the same time have each carried out an operation.
+    // `period` identifies the two nodes and the time during which both claimed to lead.
     for (const { period, node, op } of leaderOperations) {
-      const firstOpsOfPeriod = firstOpPerLeader.filter(first => first.period === period)
+      const firstOpsOfPeriod = firstOpOfEachRival.filter(first => first.period === period)
       const hasActedBefore = firstOpsOfPeriod.some(first => first.node === node)
       if (hasActedBefore || !concerns(period, op)) continue
       const [otherLeaderOperation] = firstOpsOfPeriod
-      firstOpPerLeader = [...firstOpPerLeader, { period, node, op }].slice(-MAX_TRACKED_OPERATIONS)
+      firstOpOfEachRival = [...firstOpOfEachRival, { period, node, op }].slice(-MAX_TRACKED_OPERATIONS)
       if (otherLeaderOperation !== undefined)
         findings = appendFinding(findings, createFinding(period, otherLeaderOperation, { node, op }, event))
     }
     const same =
       leadership === state.leadership &&
       endedPeriods === state.endedPeriods &&
-      firstOpPerLeader === state.firstOpPerLeader &&
+      firstOpOfEachRival === state.firstOpOfEachRival &&
       repliersByOp === state.repliersByOp &&
       findings === state.findings
-    return same ? state : { leadership, endedPeriods, firstOpPerLeader, repliersByOp, findings }
+    return same ? state : { leadership, endedPeriods, firstOpOfEachRival, repliersByOp, findings }
   },
   report: state => findingsToArray(state.findings),
 }

@@ -16,8 +16,8 @@ import {
 
 interface StaleReads {
   /**
-   * For each key, the two acknowledged writes that were invoked most recently, newest first. When a read begins, the
-   * detector picks from this list the write to check the read against.
+   * For each key, the acknowledged write that was invoked last, followed by the runner-up. A new read is checked
+   * against the first of the two that returned strictly before the read began.
    */
   readonly latestWrites: ReadonlyMap<string, readonly Operation[]>
   /**
@@ -34,11 +34,11 @@ const withAcknowledgedWrite = (
   key: string,
 ): StaleReads['latestWrites'] => {
   const known = latestWrites.get(key) ?? []
-  // Sort by invocation time, because a write definitely overwrites only the writes that finished before its invocation.
-  // The write that was invoked last therefore proves the most values to be stale.
+  // Put the write that was invoked last first, because that write exposes the most stale reads: it has overwritten
+  // every write that finished before it began.
   const sorted = [...known, write].sort((a, b) => b.invokedUs - a.invokedUs)
-  // Keep a second write in case a read begins at the very instant at which the newest write returns. The read is then
-  // concurrent with the newest write, and is checked against the second write instead.
+  // Keep `sorted[1]` as a fallback for a read that begins at the very instant at which `sorted[0]` returns, because
+  // that read need not see `sorted[0]`. If both writes return at that instant, the read goes unchecked.
   return new Map(latestWrites).set(key, sorted.slice(0, 2))
 }
 

@@ -84,7 +84,8 @@ export interface WriteSurvivalDetectorOptions {
 }
 
 /**
- * Creates one `TrackedWrite` for each key that `op` writes, so that a detector can check whether the writes survive.
+ * Creates one `TrackedWrite` for each key that `op` writes, so that a detector can check whether the writes survive. A
+ * finding about any of these writes names `op` itself as the affected operation.
  */
 export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
   writtenKeys(op).map(key => ({

@@ -23,8 +23,8 @@ interface PredecessorEdge {
 }
 
 /**
- * What has happened to the replicas so far: which write overwrote which, and when the last fault ended. Detectors use
- * this record to tell a write that was lost from a write that was simply overwritten by a later write.
+ * What detectors need in order to decide whether a write was lost. The record of overwrites tells a lost write from a
+ * write that was simply replaced. The end of the last fault tells whether the replicas have had time to recover.
  */
 export interface ReplicationHistory {
   /**
@@ -33,8 +33,8 @@ export interface ReplicationHistory {
    */
   readonly predecessorsByKey: ReadonlyMap<string, readonly PredecessorEdge[]>
   /**
-   * For each key, the time up to which its entries in `predecessorsByKey` have been dropped to save memory. A write
-   * that was invoked at or before that time cannot be checked for loss.
+   * For each key, the time of the newest entry that was dropped from `predecessorsByKey` to save memory. Writes invoked
+   * up to that time cannot be checked for loss.
    */
   readonly evictedUpToUs: ReadonlyMap<string, number>
   /** When the last fault ended. It is 0 if there has been no fault, and null during a fault. */
@@ -62,21 +62,25 @@ export const replicationHistoryAfterEvent = memoizeFold<ReplicationHistory>((sta
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []
     const logIndex = typeof index === 'number' ? index : null
-    // Detect a retry that the replica mistook for a new request, so that `op` appears twice in the replica's log.
+    // Check whether this replica has already applied `op` at an earlier position in its log. That happens when a
+    // client's retry is mistaken for a new request.
     const isDuplicateInLog =
       logIndex !== null &&
       known.some(edge => edge.op === op && edge.node === node && edge.logIndex !== null && edge.logIndex < logIndex)
-    // Skip the write if the same overwrite is already recorded, because this replica is then merely catching up. A
-    // duplicate is a new overwrite, so it is always recorded.
+    // Skip a replica that is merely catching up, which means that some replica has already applied `op` on top of the
+    // same `predecessor`. A retry that was executed twice is not catching up, but a second write.
     const isCatchingUp = !isDuplicateInLog && known.some(edge => edge.op === op && edge.predecessor === predecessor)
     if (isCatchingUp) continue
     const responseUs =
       context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
-    // An ordinary overwrite happens before `op` returns to its client. Treat a later overwrite as resolving a conflict
-    // by discarding `predecessor`, as last-writer-wins does when a partition heals. Appends are exempt because they
-    // discard nothing, and duplicates because the replica executes them as new requests.
-    const isConflictResolution = event.atUs > responseUs && !keepsOldValue && !isDuplicateInLog
-    const edges = [...known, { op, predecessor, atUs: event.atUs, node, logIndex, supersedes: !isConflictResolution }]
+    // Decide whether `predecessor` was replaced in the ordinary way, or lost a conflict and so may count as a lost
+    // write. Lagging replicas were skipped above. So if `op` has already returned to its client, this replica must be
+    // choosing between concurrent writes, as last-writer-wins does when a partition heals.
+    const isLate = event.atUs > responseUs
+    // An append discards nothing and a duplicate runs as a new request, so neither resolves a conflict, even if late.
+    const supersedes = !isLate || keepsOldValue || isDuplicateInLog
+    const edges = [...known, { op, predecessor, atUs: event.atUs, node, logIndex, supersedes }]
+    // Bound memory by dropping the oldest edge. Note its time, because older writes can no longer be checked for loss.
     if (edges.length > MAX_PREDECESSOR_EDGES_PER_KEY)
       evictedUpToUs = new Map(evictedUpToUs).set(key, edges.shift()?.atUs ?? 0)
     predecessorsByKey = new Map(predecessorsByKey).set(key, edges)
@@ -88,11 +92,10 @@ export const replicationHistoryAfterEvent = memoizeFold<ReplicationHistory>((sta
 })
 
 /**
- * The earliest time at which a write can be declared lost or kept. Undefined while a fault is active. `opEndedUs` is
- * when the write ended or, if the finding is about a read of that write, when the read ended.
+ * The earliest time at which a detector may decide whether a write was lost, or undefined while a fault is active.
  *
- * The replicas get `context.settlingUs` for repairs, counted from `opEndedUs` or from the end of the last fault,
- * whichever is later. A run that has ended with no events pending needs no such wait.
+ * The replicas get `context.settlingUs` for repairs, counted from `opEndedUs` (the end of the operation being checked)
+ * or from the end of the last fault, whichever is later. A run that has ended with no events pending needs no wait.
  */
 export const lossCheckDueUs = (
   state: ReplicationHistory,
@@ -132,12 +135,12 @@ export const survivingWritesOf = (
   return surviving
 }
 
-/**
- * Whether a write of `key` invoked at `invokedUs` can be checked for loss. The replicas must report the writes that
- * they apply to this key, and the record of those reports must reach back to `invokedUs`.
- */
-export const canCheckWriteForLoss = (state: ReplicationHistory, key: string, invokedUs: number): boolean =>
-  state.predecessorsByKey.has(key) && invokedUs > (state.evictedUpToUs.get(key) ?? -1)
+/** Whether enough is known to tell if a write of `key`, invoked at `invokedUs`, was lost. */
+export const canCheckWriteForLoss = (replication: ReplicationHistory, key: string, invokedUs: number): boolean => {
+  const hasRecordedOverwrites = replication.predecessorsByKey.has(key)
+  const doesRecordReachBack = invokedUs > (replication.evictedUpToUs.get(key) ?? -1)
+  return hasRecordedOverwrites && doesRecordReachBack
+}
 
 /**
  * Whether all servers are up, no fault is active, and no messages are in flight between servers. Detectors then take

@@ -2,16 +2,14 @@ import type { Operation } from '../../kernel/operation.ts'
 import { isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
-/**
- * The keys that an operation writes, even if it failed or has no response. The exception is a cas that found an
- * unexpected value: it counts as a read, and has none.
- */
+/** The keys that `op` tries to write, whether or not it succeeds. */
 export const writtenKeys = (op: Operation): readonly string[] => {
   switch (op.kind) {
     case 'read':
     case 'get':
       return []
     case 'cas':
+      // A cas that found an unexpected value has only read the key.
       return isCasMismatch(op) ? [] : [op.key]
     case 'txn':
       return [...new Set(transactionAccessesOf(op).flatMap(access => (access.f === 'w' ? [access.key] : [])))]

@@ -24,7 +24,10 @@ export const jsonTextWrittenBy = (op: Operation, key = op.key): string | undefin
 export const possibleWritesOf = (history: History, key: string, value: string): History =>
   history.filter(op => jsonTextWrittenBy(op, key) === value)
 
-/** The last-invoked operation that may have written `value` (canonical JSON) to `key`. */
+/**
+ * The last-invoked operation that writes `value` (canonical JSON) to `key`. Failed operations are excluded, but the
+ * result may be an operation whose outcome is unknown.
+ */
 export const lastPossibleWriteOf = (history: History, key: string, value: string): Operation | undefined =>
   history.findLast(op => jsonTextWrittenBy(op, key) === value)
 

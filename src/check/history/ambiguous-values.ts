@@ -20,7 +20,10 @@ export const canonicalKeyTextOf = ({ invocation }: JepsenEntryPair): string =>
 
 /**
  * Rejects values whose meaning the checker would have to guess, such as a write without a value, or a collection
- * shortened with `...`. `appendedKeys` are the keys that have an `append`, as canonical EDN.
+ * shortened with `...`.
+ *
+ * @param appendedKeys The keys that have an `append`, as canonical EDN. These keys may not hold collections or values
+ * of mixed types, because an append joins strings.
  * @throws HistoryFileError
  */
 export const rejectAmbiguousValues = (
@@ -31,7 +34,8 @@ export const rejectAmbiguousValues = (
   const valueTypeByKey = new Map<string, Edn['is']>()
   const kinds = new Set(pairs.map(({ kind }) => kind))
   const onlyTransactionsWrite = kinds.has('txn') && !kinds.has('write') && !kinds.has('cas')
-  const hasIndependentKeys = pairs.some(({ kind, invocation }) => kind === 'txn' && isNonNil(invocation.key))
+  // In a `jepsen.independent` test of transactions, `invocation.key` names a subtest with several registers.
+  const keysNameSubtests = pairs.some(({ kind, invocation }) => kind === 'txn' && isNonNil(invocation.key))
   for (const pair of pairs) {
     const { kind, invocation } = pair
     if (pair.completion?.type === 'fail') continue
@@ -47,8 +51,9 @@ export const rejectAmbiguousValues = (
         line,
         'this value was shortened with "..."; print the history without *print-length*',
       )
-    // If a read is invoked with a collection, such as a list of keys, the checker cannot tell what it asks for. A
-    // collection that equals the read's result is harmless, because Knossos copies results into invocations.
+    // Reject a read that is invoked with a collection, such as a list of keys, because the checker cannot tell what the
+    // read asks for. Allow a collection that equals the read's result, because some tools copy results into
+    // invocations.
     const argument = invocation.value ?? EDN_NIL
     if (isRead && partsOf(argument)?.length && canonicalEdn(argument) !== canonicalEdn(value)) {
       const reason = `this ${kind} is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))}; call it with nil, or as a transaction [[:r key nil]]`
@@ -58,9 +63,8 @@ export const rejectAmbiguousValues = (
       const reason = `this add is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))} but returns another value; record what was added in both entries`
       throw new HistoryFileError(file, line, reason)
     }
-    // Require a plain read to say which register it reads. In a `jepsen.independent` test of transactions, the read's
-    // key is not enough, because each key then identifies a separate sub-test that has several registers.
-    const namesRegister = invocation.key !== undefined && !hasIndependentKeys
+    // If all writes are in transactions, require a read outside a transaction to name the register that it reads.
+    const namesRegister = invocation.key !== undefined && !keysNameSubtests
     if (isRead && onlyTransactionsWrite && !namesRegister) {
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'
       throw new HistoryFileError(file, line, reason)

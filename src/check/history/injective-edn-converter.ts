@@ -4,8 +4,8 @@ import { canonicalEdn } from './edn-json.ts'
 
 /**
  * Wraps a lossy conversion from EDN so that different values always get different results. For example,
- * `ednToPlainText` turns both `:a` and `"a"` into `a`. If a file contains both values, this class returns their EDN
- * source text instead. Values that collide with nothing are converted as usual, so that reports stay readable.
+ * `ednToPlainText` turns both `:a` and `"a"` into `a`. If a file contains both values, this class returns them in EDN
+ * syntax instead, with the colon and the quotes. Other values are converted as usual, so that reports stay readable.
  *
  * Collisions are known only once the whole file has been seen, so use the class in two passes:
  * 1. Call `convert` on every value, and then `resolveCollisions`.
@@ -13,8 +13,8 @@ import { canonicalEdn } from './edn-json.ts'
  */
 export class InjectiveEdnConverter<PlainResult extends Json> {
   readonly #convertPlainly: (value: Edn) => PlainResult
-  /** For each output of `#convertPlainly`, the EDN source texts that produced it. Two or more are a collision. */
-  readonly #sourceTextsByResult = new Map<string, string[]>()
+  /** For each output of `#convertPlainly`, the values that produced it, in EDN syntax. Two or more are a collision. */
+  readonly #ednTextsByResult = new Map<string, string[]>()
   readonly #collidingResults = new Set<string>()
 
   constructor(convertPlainly: (value: Edn) => PlainResult) {
@@ -22,23 +22,22 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
   }
 
   /**
-   * Converts a value. In the first pass, this returns the plain conversion's result and remembers it. In the second
-   * pass, it returns the EDN source text of a value whose result turned out to be shared with another value.
+   * Converts `value` with the function that was passed to the constructor. Once `resolveCollisions` has been called, a
+   * value whose result collides with another value's result is returned in EDN syntax instead.
    */
   convert(value: Edn): PlainResult | string {
     const converted = this.#convertPlainly(value)
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
-    const sourceText = canonicalEdn(value)
+    const ednText = canonicalEdn(value)
     if (this.#collidingResults.has(text)) {
-      // Return the source text to tell the colliding values apart: the string `"1"` keeps its quotes, and so differs
-      // from the number 1. Leave the number unchanged, because its source text is the same as `text`. Also leave null
-      // unchanged, because the checkers rely on null to mean "no value".
-      const isSpelledAsInSource = sourceText === text
-      return isSpelledAsInSource || converted === null ? converted : sourceText
+      // Tell colliding values apart by returning them in EDN syntax, so that the string `"1"` keeps its quotes.
+      const isAlreadyEdnSyntax = ednText === text
+      // Never replace null, because the checkers rely on null to mean "no value".
+      return isAlreadyEdnSyntax || converted === null ? converted : ednText
     }
-    const seen = this.#sourceTextsByResult.get(text)
-    if (seen === undefined) this.#sourceTextsByResult.set(text, [sourceText])
-    else if (!seen.includes(sourceText)) seen.push(sourceText)
+    const seen = this.#ednTextsByResult.get(text)
+    if (seen === undefined) this.#ednTextsByResult.set(text, [ednText])
+    else if (!seen.includes(ednText)) seen.push(ednText)
     return converted
   }
 
@@ -47,12 +46,12 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
    * a different result for each of these values.
    */
   resolveCollisions(): void {
-    for (const [text, values] of this.#sourceTextsByResult) if (values.length > 1) this.#collidingResults.add(text)
-    // Mark the replacement texts as colliding too, because they can cause new collisions. For example, the keyword `:a`
-    // is replaced with the text `:a`, which is also what the string `":a"` converts to. The loop visits the entries
-    // that it adds, so chains of collisions are covered.
+    for (const [text, values] of this.#ednTextsByResult) if (values.length > 1) this.#collidingResults.add(text)
+    // `convert` will return each colliding value in EDN syntax, and that text may equal the usual result of a third
+    // value. Mark the text as colliding too, so that the third value also gets EDN syntax. The loop visits the entries
+    // that it adds, so this repeats until no collision is left.
     for (const text of this.#collidingResults)
-      for (const sourceText of this.#sourceTextsByResult.get(text) ?? []) this.#collidingResults.add(sourceText)
+      for (const ednText of this.#ednTextsByResult.get(text) ?? []) this.#collidingResults.add(ednText)
   }
 
   get hasCollisions(): boolean {

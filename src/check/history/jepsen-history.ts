@@ -52,12 +52,11 @@ type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly
 
 const isMutex = ({ kind }: JepsenEntryPair): boolean => kind === 'acquire' || kind === 'release'
 
-/**
- * Converts the result of a read, or the initial value, to JSON. In a test of a set, each element is converted
- * separately, so that the element compares equal to the value of the `add` that inserted it.
- */
+/** Converts the result of a read, or the initial value, to JSON. */
 const stateToJson = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): Json => {
   const bare = stripTags(value)
+  // Convert a set element by element, so that each element equals the value of the `add` that inserted it.
+  // `valueConverter` may put quotes around the string "1" to tell it from the number 1, but never inside a collection.
   return hasOnlyAddsAndReads && 'items' in bare
     ? ednToJson(bare, item => valueConverter.convert(item))
     : valueConverter.convert(value)
@@ -149,14 +148,15 @@ const convert = (pairs: readonly JepsenEntryPair[], context: Context): Converted
 /**
  * Converts the value of the `--initial` flag in the same way as the file's values, so that a read of the initial value
  * still compares equal to the flag's value.
- * @throws HistoryFileError if the initial value would have to be escaped, and the history has appends.
+ * @throws HistoryFileError if no single converted value suits all keys.
  */
 const convertInitialValue = (initial: Json, context: Context): Json => {
   const value = initialValueToEdn(initial)
   const converted = stateToJson(value, context)
   if (context.appendedKeys.size === 0) return converted
-  // With appends, accept only an initial value that needs no escaping. All keys share one initial value, but a key with
-  // appends stores its values unescaped, because added quotes would end up inside the concatenated string.
+  // All keys share one initial value, but keys with appends use plain `ednToJson`, while other keys use
+  // `valueConverter`. So require both conversions to agree. They differ if the value looks like another value in the
+  // file: `valueConverter` then puts quotes around the string "1", for example, to tell it from the number 1.
   if (canonicalJson(converted) === canonicalJson(ednToJson(value))) return initial
   const reason = `the initial value ${sanitizeAndElideMiddle(canonicalEdn(value))} looks like another value in this file; check the keys that have appends in a separate file`
   throw new HistoryFileError(context.file, undefined, reason)

@@ -22,9 +22,9 @@ export const historySizeError = (bytes: number, file: string): HistoryFileError 
       )
 
 /**
- * Matches code fences and comment lines around a pasted history. They are blanked and not removed, so that line numbers
- * stay right. A line with a double quote is left alone: it may only look like a comment, and really be the last line of
- * a multi-line string.
+ * Matches the code fences and comment lines around a pasted history, without their line breaks, so that removing the
+ * matches keeps the line numbers right. A line that contains a double quote never matches, because removing it could
+ * remove the closing quote of a multi-line EDN string.
  */
 const fenceOrCommentLine = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
 

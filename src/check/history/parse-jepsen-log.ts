@@ -138,8 +138,8 @@ export const parseJepsenLog = (text: string, file: string): readonly JepsenEntry
 }
 
 /**
- * Reads Jepsen's history.txt, in which each line is an operation or a comment. The error text of a `:fail` or `:info`
- * entry, such as a stack trace, may continue on further lines. Those lines are skipped.
+ * Reads Jepsen's history.txt, in which each line is an operation or a comment. After an `:info` entry or an entry with
+ * an error, lines that do not look like operations are skipped, because they may be the rest of a stack trace.
  * @throws HistoryFileError
  */
 export const parseJepsenHistoryTxt = (text: string, file: string): readonly JepsenEntry[] => {
@@ -149,8 +149,9 @@ export const parseJepsenHistoryTxt = (text: string, file: string): readonly Jeps
     if (/^(?:$|[#;])/.test(row)) continue
     const last = entries.at(-1)
     const mayContinueError = last?.type === 'info' || last?.error !== undefined
-    if (!mayContinueError || OPERATION_START.test(row) || WHOLE_OPERATION.test(row))
-      entries.push(entryOf(row, index + 1, file))
+    // `OPERATION_START` also matches a malformed operation, so that `entryOf` gets to report the mistake.
+    const looksLikeOperation = WHOLE_OPERATION.test(row) || OPERATION_START.test(row)
+    if (!mayContinueError || looksLikeOperation) entries.push(entryOf(row, index + 1, file))
   }
   return entries
 }

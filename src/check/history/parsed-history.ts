@@ -8,19 +8,19 @@ export interface ParsedHistory {
   readonly history: History
   readonly format: 'netsplit' | 'jepsen-log' | 'jepsen-txt' | 'jepsen-edn' | 'jepsen-json'
   /**
-   * Jepsen's formats are read without timestamps. A time is then a line number (`lines`), or the number of the entry
-   * (`records`) if entries share a line.
+   * The unit of the times in `history`. For Jepsen's formats, the order in the file stands in for time: a time is a
+   * line number (`lines`), or the entry's position in the file (`records`) if several entries share a line.
    */
   readonly timeUnit: 'microseconds' | 'lines' | 'records'
   /** The type of object under test, such as a register or a mutex, if the file names it or its operations imply it. */
   readonly model?: ObjectModelName
   readonly ignored?: ParserIgnoredEntryCounts
   /**
-   * `HistoryParsingOptions.initial`, escaped in the same way as the values in `history`. When this field is set, check
-   * the history against this value instead of the option.
+   * The initial value to check `history` against, in place of `HistoryParsingOptions.initial`.
    *
-   * The parser escapes values that would otherwise be confused. For example, the keyword `:a` and the string `":a"`
-   * would be the same JSON string, so the string keeps its EDN quotes.
+   * It is set only if that option was given and the parser had to respell some values to keep them distinct. For
+   * example, the string `":a"` keeps its quotes if the file also has the keyword `:a`. The initial value must then be
+   * spelled in the same way.
    */
   readonly initial?: Json
 }

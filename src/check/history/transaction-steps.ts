@@ -37,7 +37,8 @@ export const withInferredTransactions = (pairs: readonly JepsenEntryPair[]): rea
   const storesListsAsValues = pairs.some(
     pair => pair.kind === 'read' && isNil(pair.invocation.value) && hasStep(okCompletionOf(pair), isWriteStep),
   )
-  // An `add` means a set or a counter. A list that a read returns is then the set's elements, whatever they look like.
+  // Infer no transactions if the history has an `add`, because the object is then a set or a counter. A read that
+  // returns `[[:r x 1]]` has returned a set with one element, which merely looks like a step.
   const hasAdds = pairs.some(({ kind }) => kind === 'add')
   if (storesListsAsValues || hasAdds) return pairs
   return pairs.map(pair =>

@@ -28,8 +28,8 @@ const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
 const STEPS_PER_YIELD = 250
 
 /**
- * Estimates the cost of setting up a search, in steps per operation, so that setup also counts towards
- * `MAX_STEPS_FOR_ALL_ATTEMPTS`. Sets and strings cost more, because their search first indexes the results of all
+ * A rough estimate of the cost of setting up a search, in steps per operation, so that setup also counts towards
+ * `MAX_STEPS_FOR_ALL_ATTEMPTS`. A search with a lookahead costs more, because it first indexes the results of all
  * reads.
  */
 const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
@@ -207,15 +207,16 @@ export function* findViolationEvidence(
   timeFormat?: TimeFormat,
 ): Pausable<ViolationEvidence> {
   const tester = new ViolationTester(subhistory, checker.refutedBy)
-  const lastOfPrefix = checker.culprit ?? (yield* findFirstViolation(subhistory, tester))
-  const prefix = prefixUpTo(subhistory.operations, lastOfPrefix)
+  // Find the first response at which the history stops being linearizable, unless the checker already knows it.
+  const firstIllegal = checker.culprit ?? (yield* findFirstViolation(subhistory, tester))
+  const prefix = prefixUpTo(subhistory.operations, firstIllegal)
   const conflicting =
-    findSimpleConflict(lastOfPrefix, prefix, subhistory) ??
-    (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), lastOfPrefix, tester))
-  // Blame `lastOfPrefix` only if it is one of the conflicting operations, and otherwise blame the last of them.
-  // `lastOfPrefix` can be innocent, because the prefix also includes any other response with the same timestamp.
-  const culprit = conflicting.find(op => op.id === lastOfPrefix.id) ?? conflicting.at(-1) ?? lastOfPrefix
-  return createViolationEvidence(subhistory, culprit, conflicting, lastOfPrefix, timeFormat)
+    findSimpleConflict(firstIllegal, prefix, subhistory) ??
+    (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), firstIllegal, tester))
+  // Blame `firstIllegal` if it is part of the conflict, and otherwise the last conflicting operation. When several
+  // responses share a timestamp, `prefix` includes them all, and the conflict may involve only the others.
+  const culprit = conflicting.find(op => op.id === firstIllegal.id) ?? conflicting.at(-1) ?? firstIllegal
+  return createViolationEvidence(subhistory, culprit, conflicting, firstIllegal, timeFormat)
 }
 
 /**

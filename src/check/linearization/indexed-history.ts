@@ -21,8 +21,8 @@ export interface IndeterminateGroup {
 }
 
 /**
- * One object's history, indexed for a search that goes through its responses in order of time. An operation must take
- * effect before its response, so the search can pass a response only once that operation is linearized.
+ * One object's history, indexed for a search that visits the responses in order of time. At each response, the search
+ * must linearize the responding operation before moving on.
  */
 export interface IndexedHistory {
   /** The operations that have a response, in order of response time. A `responseIndex` is an index into this list. */
@@ -33,9 +33,9 @@ export interface IndexedHistory {
    */
   readonly inProgressAt: readonly (readonly CompletedOperation[])[]
   /**
-   * `writeOnlyMaskAt[i]` is a bit mask of the operations in `inProgressAt[i]` that change the object and return
-   * nothing: writes, puts and appends. Once the search overwrites the value, it may skip these operations, because they
-   * could have taken effect unseen just before the overwrite.
+   * `writeOnlyMaskAt[i]` combines the `bit` of each operation in `inProgressAt[i]` that changes the object and returns
+   * nothing, such as a write or an append. The search uses the mask to find the operations that may have been
+   * overwritten before any read saw them.
    */
   readonly writeOnlyMaskAt: readonly bigint[]
   /** The operations that have no response, grouped by their effect on the object. */
@@ -58,8 +58,9 @@ const groupIndeterminate = (operations: readonly RankedOperation[]): readonly In
 }
 
 /**
- * Builds the lookup tables that the linearizability search needs for one object's history: the responses in order of
- * time, and the operations that are in progress at each response. `operations` must be in order of invocation.
+ * Builds the lookup tables that the linearizability search needs for one object's history. Each operation with a
+ * response gets a bit for use in bit masks, and is listed at every response at which it is in progress. Operations
+ * without a response are grouped separately. `operations` must be in order of invocation.
  */
 export const indexHistory = (operations: readonly RankedOperation[]): IndexedHistory => {
   const completedByInvocation = operations.filter(operation => operation.responseRank !== Number.POSITIVE_INFINITY)
@@ -98,8 +99,10 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
 }
 
 /**
- * Whether the next operation of `group` can take effect before `history.completed[responseIndex]` returns. A group's
- * operations are linearized in order of invocation, and the first `linearizedCount` of them are already done.
+ * Whether `group` has an unused operation that was invoked before `history.completed[responseIndex]` returned.
+ *
+ * A group's operations all lack a response and have the same effect, such as timed-out writes of one value. Being
+ * interchangeable, they are used in order of invocation, and the first `linearizedCount` are already used.
  */
 export const canLinearizeNextInGroup = (
   history: IndexedHistory,

@@ -34,14 +34,14 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
 
 /**
  * A quick linearizability check for transactions over registers, on which a full search is slow. It replays the
- * operations in order of invocation, with every register starting in the state `start`.
+ * operations in order of invocation, but postpones a write without a response until a read needs its value.
  *
- * Returns `holds` if every response is legal in that order. An illegal response usually gives `unknown`, because a
- * different order might work. The answer is `violated` only if the operations so far can have run in no other order.
+ * Returns `holds` if every response is legal in that order. An illegal response gives `violated` if no other order is
+ * possible, because no operations have overlapped so far. Otherwise the answer is `unknown`.
  */
-export const checkInInvocationOrder = (operations: History, start: ObjectState): OnePassCheckResult => {
+export const checkInInvocationOrder = (operations: History, initialState: ObjectState): OnePassCheckResult => {
   const registers = new Map<string, { readonly state: ObjectState; readonly writer: Operation }>()
-  const stateOf = (key: string): ObjectState => registers.get(key)?.state ?? start
+  const stateOf = (key: string): ObjectState => registers.get(key)?.state ?? initialState
   /** Applies `op` atomically, or changes nothing and returns the first access whose result the registers contradict. */
   const tryApply = (op: Operation): RegisterAccess | undefined => {
     const written = new Map<string, ObjectState>()

@@ -69,9 +69,8 @@ const linearizeReadsAndAdds = (
     }
   }
   if (state === lookahead.unobservableState) {
-    // Allow the search to treat the puts and appends in progress as done, without applying them. No remaining read can
-    // observe the current string, so a put must overwrite the string before the next read. The operations in progress
-    // could have taken effect just before that put, and left no trace.
+    // Mark the puts and appends in progress as optional, because they could all take effect right now without being
+    // noticed. No remaining read can observe the current string, so any read that follows must see a later overwrite.
     skippableMask = (skippableMask | (history.writeOnlyMaskAt[responseIndex] as bigint)) & ~linearizedMask
   }
   const isUnchanged =

@@ -7,9 +7,9 @@ import type { RankedOperation } from './ranked-operation.ts'
  * lookahead, the search would try every order of the appends and notice a mistake only at the next read. Pruning never
  * changes the verdict.
  *
- * Two parameters describe how far the search has got. `responseIndex` is the index in `IndexedHistory.completed` of the
- * next operation to return. `linearizedMask` contains the `CompletedOperation.bit` of each operation that is already
- * linearized but has not returned yet.
+ * The methods take the search's position as arguments. `responseIndex` is the index in `IndexedHistory.completed` of
+ * the next operation to return. `linearizedMask` has a bit set for each operation in progress that the search has
+ * already put in order.
  */
 export interface Lookahead {
   /**
@@ -29,8 +29,8 @@ export interface Lookahead {
    */
   isDeadEnd(responseIndex: number, state: ObjectState, linearizedMask: bigint): boolean
   /**
-   * Whether `operation`, which adds an element to a set, can be linearized now. True if all reads that lack the element
-   * are already linearized, so that adding the element cannot make a later read illegal.
+   * Whether `operation`, which adds an element to a set, can safely be linearized now. True if every read whose result
+   * lacks that element has already been linearized.
    */
   canLinearizeAdd(responseIndex: number, operation: RankedOperation, linearizedMask: bigint): boolean
   /** Whether some read returned the element that `operation` adds to a set. */
@@ -96,9 +96,9 @@ const candidateWritesByRead = (
 }
 
 /**
- * Creates a memoized function that says until when a state can still be observed. A read can observe a state if appends
- * or adds could turn that state into the read's result. The function returns the greatest `responseRank` among such
- * reads, or -1 if there are none.
+ * Creates a memoized function that finds the last read whose result could have grown from a given state by appends or
+ * adds. For example, a read of "ab" could have grown from "a". The function returns the position of that read's
+ * response in the history (its `responseRank`), or -1 if there is no such read.
  */
 const createLastReadLookup = (history: IndexedHistory, canGrowInto: NonNullable<ObjectModel['canGrowInto']>) => {
   const reads = history.completed.filter(operation => operation.transition.observedState !== undefined).reverse()
@@ -153,7 +153,8 @@ export const supportsLookahead = (model: ObjectModel): boolean => model.canGrowI
 
 /**
  * Creates a `Lookahead`, which lets the linearizability search abandon a state that contradicts a later read. For
- * example, no appends can turn "b" into "ab", so a later read of "ab" rules out "b" unless a put comes first.
+ * example, if the state is "b", a later read returns "ab", and no put is left to replace the "b", the search can give
+ * up on that state at once.
  *
  * Returns undefined unless `model` is a set or an appendable string. `history` must be complete, because an operation
  * added later could make an abandoned state valid.
@@ -193,8 +194,8 @@ export const createLookahead = (
   return {
     unobservableState,
     normalize(responseIndex, state) {
-      // Leave the state alone if the history has no puts, because merging branches would gain nothing. Only a put can
-      // overwrite an unobservable state, so the next read is bound to fail and `isDeadEnd` drops the branch anyway.
+      // Skip the replacement with `unobservableState` if the history has no puts. Without a put to overwrite it, a
+      // state that no read can observe makes the next read fail, so `isDeadEnd` drops that state anyway.
       if (!hasPuts || responseIndex >= history.completed.length) return state
       return rankOfLastReadObserving(state) < (history.completed[responseIndex] as CompletedOperation).responseRank
         ? unobservableState

@@ -4,7 +4,7 @@ import type { IndexedHistory } from './indexed-history.ts'
 /**
  * A linearization under construction (a configuration in Lowe, "Testing for Linearizability", 2017). The search goes
  * through the history's responses in order of time. At each response, it needs to know only the object's state and
- * which of the unfinished operations have taken effect.
+ * which operations have taken effect without having returned.
  */
 export interface PartialLinearization {
   readonly state: ObjectState
@@ -27,17 +27,17 @@ export interface PartialLinearization {
    */
   readonly indeterminateCounts: readonly number[]
   /**
-   * True if the last operation linearized is a write or an append that no read has seen, and that the search could have
-   * postponed.
+   * True if the last operation linearized is a write or an append that no read has seen, and whose response is not yet
+   * due.
    *
-   * The search then does not overwrite the value next, to avoid duplicate work. For example, there is no need to try
-   * `write(1)` directly followed by `write(2)`. Linearizing only `write(2)` gives the same state, and lets `write(1)`
-   * count as done through `skippableMask`.
+   * The search uses this flag to avoid trying `write(1)` directly followed by `write(2)`. That order is redundant:
+   * linearizing `write(2)` alone gives the same state, and `skippableMask` then treats `write(1)` as overwritten
+   * unseen.
    */
   readonly endsInUnreadWrite: boolean
 }
 
-/** The linearization from which a search of the whole history starts. */
+/** The starting point of a search: the object is in the state `initial`, and no operation has been linearized. */
 export const emptyLinearization = (history: IndexedHistory, initial: ObjectState): PartialLinearization => ({
   state: initial,
   linearizedMask: 0n,

@@ -72,12 +72,10 @@ const covers = (a: TimeBounds, b: TimeBounds): boolean =>
 const lengthOf = ({ earliestResponse, latestInvocation }: TimeBounds): number =>
   Math.max(0, latestInvocation - earliestResponse)
 /**
- * Whether two groups of operations would each have to precede the other. A group must precede another if one of its
- * operations completed before an operation of the other group was invoked.
+ * Whether two blocks of operations, such as two `CasChain`s, would each have to precede the other. A block must precede
+ * another if any of its operations returned before an operation of the other block was invoked.
  *
- * Longer cycles need no test, because each contains such a pair. Every group in a cycle has an invocation after some
- * response in the cycle, and so after the earliest one. The group with that earliest response must therefore precede
- * all the others, including the one that must precede it.
+ * Testing pairs is enough, because with intervals of real time every longer cycle also contains a cycle of two.
  */
 const conflicts = (a: TimeBounds, b: TimeBounds): boolean =>
   a.earliestResponse < b.latestInvocation && b.earliestResponse < a.latestInvocation
@@ -96,7 +94,10 @@ const MAX_OPERATIONS = 10_000
  * `TimeBounds` also count as a step, because they take roughly as long.
  */
 const COMPARISONS_PER_STEP = 300
-/** Examining one candidate write for a read takes roughly as long as this many comparisons of two `TimeBounds`. */
+/**
+ * The cost of examining one candidate write for a read, as charged to the search's budget. The unit is one comparison
+ * of two `TimeBounds` (see `COMPARISONS_PER_STEP`), and the value is an estimate.
+ */
 const COMPARISONS_PER_CANDIDATE_WRITE = 2
 /** The memory that one entry of `Read.candidateWrites` takes. */
 const BYTES_PER_CANDIDATE_WRITE = 8
@@ -105,9 +106,9 @@ const BYTES_PER_CANDIDATE_WRITE = 8
  * Decides whether a register's history is linearizable by searching for its reads-from relation, which matches each
  * read with the write that it saw (Gibbons and Korach, "Testing Shared Memories", 1997).
  *
- * No other write may come between a write and its reads, so the search treats them as one indivisible block, called a
- * `CasChain`. A cas from 1 to 2 joins the block that wrote 1 and the block that writes 2 into a single longer block. A
- * matching fails if real time requires block A to precede block B, and also B to precede A.
+ * No other write may come between a write and its reads, so the search treats them as one indivisible block. A cas from
+ * 1 to 2 chains the block that wrote 1 to the block that writes 2. A `CasChain` is a sequence of one or more blocks
+ * joined in this way. A matching fails if real time requires two chains each to precede the other.
  *
  * If a value was written several times, a read of that value has several candidate writes. The search then tries each
  * candidate and backtracks, starting with the read that has the fewest. Overlapping operations and writes without a
@@ -119,17 +120,18 @@ export class ReadsFromSearch {
    * `TimeBounds`.
    */
   steps = 0
+  /** The comparisons that have been made but not yet added to `steps`. */
   #comparisonsNotYetInSteps = 0
   /** The approximate memory use, counting each read's list of the writes that it may have seen. */
   bytes = 0
   readonly #reads: Read[] = []
   /**
-   * The chains that must be in the linearization, because one of their writes has a response or has been read. A chain
-   * is a write and the cas operations that build on it. Chains are immutable, so `#match` extends one by replacing it
-   * here.
+   * The chains that are known to have taken effect, because one of their writes has a response or has been read. Chains
+   * are immutable, so `#match` extends a chain by replacing it here.
    */
-  readonly #requiredChains = new Set<CasChain>()
+  readonly #confirmedChains = new Set<CasChain>()
   readonly #undoLog: (() => void)[] = []
+  /** The generator that runs the search. It keeps the search's position between calls. */
   readonly #pausedSearch = this.#search()
 
   /**
@@ -162,7 +164,7 @@ export class ReadsFromSearch {
       const value = transition.overwritesWith ?? transition.swap?.to
       if (value === undefined) return undefined
       const write = addWrite(value, { earliestResponse: responseRank, latestInvocation: invocationRank })
-      if (responseRank !== Number.POSITIVE_INFINITY) this.#requiredChains.add(write.casChain)
+      if (responseRank !== Number.POSITIVE_INFINITY) this.#confirmedChains.add(write.casChain)
       return write
     })
     const writesByResponse = [...operations]
@@ -225,7 +227,7 @@ export class ReadsFromSearch {
 
   *#search(): Generator<void, boolean> {
     const choicePoints: ChoicePoint[] = []
-    let changedChains: ReadonlySet<CasChain> = this.#requiredChains
+    let changedChains: ReadonlySet<CasChain> = this.#confirmedChains
     for (;;) {
       const next = yield* this.#propagate(changedChains)
       if (next === 'found') return true
@@ -263,7 +265,7 @@ export class ReadsFromSearch {
         const [only] = candidateWrites
         if (only === undefined) return 'none'
         if (candidateWrites.length === 1) {
-          if (!this.#canMatch(read, only, this.#requiredChains)) return 'none'
+          if (!this.#canMatch(read, only, this.#confirmedChains)) return 'none'
           next.add(this.#match(read, only))
         } else if (best === undefined || candidateWrites.length < best.candidateWrites.length) best = read
       }
@@ -284,36 +286,37 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Whether `read` can be matched with some write without adding any constraint on the order of operations. If so, the
-   * search need not try the read's other candidate writes.
+   * Whether `read` can be assumed to have seen some write without constraining the order of operations any further.
+   * That holds if the write certainly happened, and adding `read` leaves the time bounds of the write and its reads
+   * unchanged. The search then need not try the read's other candidate writes.
    */
   #hasHarmlessMatch(read: Read): boolean {
-    // Matching a cas always adds a constraint, because the cas must then be the next write.
+    // A cas always adds a constraint, because no other write may come between the cas and the write that it saw.
     if (read.casWrite !== undefined) return false
     return read.candidateWrites.some(write => {
-      const isKnownToHaveHappened = this.#requiredChains.has(write.casChain)
+      const isKnownToHaveHappened = this.#confirmedChains.has(write.casChain)
       return isKnownToHaveHappened && covers(write.boundsWithReads, read)
     })
   }
 
   /**
-   * Checks again whether `read` can have seen `write`, now that the latest matches have extended `changedChains`. To
-   * save time, it normally looks for conflicts only with `changedChains`, because the other chains were checked
-   * earlier.
+   * A faster `#canMatch`, for a `read` and `write` that have passed that test before. `changedChains` holds the
+   * `CasChain`s that have gained operations since then, which are the only possible source of a new contradiction.
    */
   #canStillMatch(read: Read, write: Write, changedChains: ReadonlySet<CasChain>): boolean {
-    // The earlier checks are out of date if the write's or the read's own chain has changed, so repeat them all.
+    // If the chain of `write` has changed, it may now conflict with any other chain, so compare it with all of them.
+    // The same goes for the chain of `read.casWrite`, if the read is part of a cas.
     const hasOwnChainChanged =
       changedChains.has(write.casChain) || (read.casWrite !== undefined && changedChains.has(read.casWrite.casChain))
-    return this.#canMatch(read, write, hasOwnChainChanged ? this.#requiredChains : changedChains)
+    return this.#canMatch(read, write, hasOwnChainChanged ? this.#confirmedChains : changedChains)
   }
 
   /**
-   * Whether `read` can have seen `write`. The read would join the write's chain: the write, any cas operations linked
-   * to it, and their reads, which must all be adjacent in a linearization. The match is impossible in three cases:
-   * - The read is part of a cas, and another cas already follows `write`. Only one can replace the written value.
-   * - The order within the chain would contradict real time.
-   * - With the read added, the chain would have to come both before and after one of `chainsToCheck`.
+   * Whether `read` can have seen `write`, given the reads that have been matched with writes so far.
+   *
+   * The read would join `write.casChain`, a block of operations that must be adjacent in a linearization. The result is
+   * false if the read does not fit into that block, or if real time would require the enlarged block to come both
+   * before and after one of the blocks in `chainsToCheck`.
    */
   #canMatch(read: Read, write: Write, chainsToCheck: ReadonlySet<CasChain>): boolean {
     const { casChain } = write
@@ -334,9 +337,9 @@ export class ReadsFromSearch {
     const bounds = union(casChain, appendedChain ?? read)
     this.#comparisonsNotYetInSteps += chainsToCheck.size
     for (const other of chainsToCheck) {
-      // Ignore `other` if it is no longer in `#requiredChains`, which means that `#match` has replaced it with a longer
-      // `CasChain`. No conflict is missed, because `#propagate` checks the replacement in its next round.
-      if (other !== casChain && other !== appendedChain && conflicts(bounds, other) && this.#requiredChains.has(other))
+      // Ignore `other` if it is out of date. `chainsToCheck` can hold a chain that has since been replaced with a
+      // longer chain in `#confirmedChains`, and the longer chain is checked later.
+      if (other !== casChain && other !== appendedChain && conflicts(bounds, other) && this.#confirmedChains.has(other))
         return false
     }
     return true
@@ -350,30 +353,32 @@ export class ReadsFromSearch {
   #match(read: Read, write: Write): CasChain {
     const { casChain } = write
     const appendedChain = read.casWrite?.casChain
-    // If `write` belongs to a cas without a response, this read proves that the cas took effect.
-    if (write.casRead !== undefined && !this.#requiredChains.has(casChain)) this.#requireMatch(write.casRead)
+    // If `write` belongs to a cas that was not yet known to have taken effect, `read` proves that it did. So the search
+    // must now also find the write that the cas saw.
+    const wasKnownToHaveHappened = this.#confirmedChains.has(casChain)
+    if (write.casRead !== undefined && !wasKnownToHaveHappened) this.#markUnresolved(write.casRead)
     if (appendedChain === undefined) this.#setWithUndo(write, 'boundsWithReads', union(write.boundsWithReads, read))
     const writes = appendedChain === undefined ? casChain.writes : [...casChain.writes, ...appendedChain.writes]
     const longer: CasChain = { ...union(casChain, appendedChain ?? read), writes }
     for (const write of writes) this.#setWithUndo(write, 'casChain', longer)
     this.#removeChain(casChain)
     if (appendedChain !== undefined) this.#removeChain(appendedChain)
-    this.#requiredChains.add(longer)
-    this.#undoLog.push(() => this.#requiredChains.delete(longer))
+    this.#confirmedChains.add(longer)
+    this.#undoLog.push(() => this.#confirmedChains.delete(longer))
     this.#setWithUndo(read, 'isResolved', true)
     return longer
   }
 
   /**
-   * Marks `read`, the reading half of a cas without a response, as needing a match. The search ignores this cas at
-   * first, because the cas may never have happened. Once another read has seen the cas's new value, the cas must have
-   * happened, so the search must also find the write that supplied its old value.
+   * Marks `read` as unresolved, so that the search must find the write that it saw, and drops the candidate writes that
+   * are no longer possible. `read` is the reading half of a cas without a response. The search ignores this kind of cas
+   * until another read proves that the cas took effect.
    */
-  #requireMatch(read: Read): void {
+  #markUnresolved(read: Read): void {
     this.#setWithUndo(read, 'isResolved', false)
     this.#narrowCandidates(
       read,
-      read.candidateWrites.filter(write => this.#canMatch(read, write, this.#requiredChains)),
+      read.candidateWrites.filter(write => this.#canMatch(read, write, this.#confirmedChains)),
     )
   }
 
@@ -391,7 +396,7 @@ export class ReadsFromSearch {
   }
 
   #removeChain(casChain: CasChain): void {
-    if (this.#requiredChains.delete(casChain)) this.#undoLog.push(() => this.#requiredChains.add(casChain))
+    if (this.#confirmedChains.delete(casChain)) this.#undoLog.push(() => this.#confirmedChains.add(casChain))
   }
 
   #setWithUndo<T extends Read | Write, K extends keyof T>(target: T, name: K, value: T[K]): void {

@@ -38,8 +38,8 @@ const hasUnlinearizedWithEffect = (
  * Four rules keep the search small, and none changes the verdict:
  * - A read-only operation that is legal in the current state is linearized at once.
  * - Of several operations with the same effect, the first to complete is linearized first.
- * - A write need not be applied if another write was linearized while it was in progress. It could have happened just
- *   before that one, where no read would have seen it.
+ * - If write A is in progress when write B is linearized, A need not be applied. A could have happened just before B,
+ *   where no read would have seen it.
  * - A partial linearization is dropped if one that was already visited can be extended in all the same ways.
  */
 export class WingGongSearch {
@@ -65,7 +65,7 @@ export class WingGongSearch {
   readonly #visited = new VisitedLinearizations()
   /** The branches that are still to be explored. */
   readonly #frontier = new Frontier()
-  /** What the search is looking for: the orders found so far that explain the first `#responseCount` responses. */
+  /** The results so far: the different ways found to linearize the first `#responseCount` responses. */
   readonly #solutions: PartialLinearization[] = []
 
   /**
@@ -243,8 +243,8 @@ export class WingGongSearch {
       if (!canLinearizeNextInGroup(this.#history, responseIndex, group, linearizedCount)) continue
       const state = transition.apply(from.state)
       if (state === undefined) continue
-      // Skip this group of indeterminate operations if an operation in `inProgress` has the same effect. The operation
-      // in `inProgress` has a response and must be linearized anyway, so using it first loses nothing.
+      // Skip this group if an operation that does get a response has the same effect and can be linearized instead.
+      // That operation must be linearized anyway, while the group's operations remain available for later.
       if (hasUnlinearizedWithEffect(inProgress, from.linearizedMask, transition.effectId)) continue
       const skippableMask =
         transition.overwritesWith === undefined
@@ -260,19 +260,26 @@ export class WingGongSearch {
     }
   }
 
-  /** Continues the search from `reached`, the partial linearization to which `operation` has just been appended. */
+  /**
+   * Continues the search from `reached`, the partial linearization to which `operation` has just been appended.
+   * `responseIndex` is the index of the next response in the history.
+   */
   #continueFrom(responseIndex: number, reached: PartialLinearization, operation: RankedOperation): void {
     const advanced = this.#linearizeEagerly(responseIndex, reached)
     const { state, linearizedMask, skippableMask, indeterminateCounts } = advanced
     const { isWriteOnly, overwritesWith } = operation.transition
-    const couldHaveWaited = operation !== this.#respondingAt(responseIndex)
-    const endsInUnreadWrite = couldHaveWaited && isWriteOnly === true && linearizedMask === reached.linearizedMask
+    const canBePostponed = operation !== this.#respondingAt(responseIndex)
+    // `#linearizeEagerly` adds every read that is legal now, so an unchanged mask means that no read saw the new state.
+    const isUnread = linearizedMask === reached.linearizedMask
+    const endsInUnreadWrite = canBePostponed && isWriteOnly === true && isUnread
     if (endsInUnreadWrite) {
-      const canOnlyBeOverwritten = overwritesWith !== undefined && !this.#canStateBeUsedNext(responseIndex, advanced)
-      const isNeverRead = state === this.#lookahead?.unobservableState
-      // Drop this branch if no operation can use the value just written. No linearization is lost, because the write
-      // does not have to take effect yet, and `#expand` also tries the orders that postpone it.
-      if (canOnlyBeOverwritten || isNeverRead) return
+      const isUselessToNextOperation =
+        overwritesWith !== undefined && !this.#canStateBeUsedNext(responseIndex, advanced)
+      const isUselessToAllReads = state === this.#lookahead?.unobservableState
+      // Drop this branch if the value just written is useless, either to the operations that could come next or to all
+      // remaining reads. No linearization is lost, because the write's response is not due yet (`canBePostponed`), and
+      // the search also tries the orders in which the write comes later.
+      if (isUselessToNextOperation || isUselessToAllReads) return
     }
     if (this.#lookahead?.isDeadEnd(responseIndex, state, linearizedMask)) return
     if ((linearizedMask & this.#respondingAt(responseIndex).bit) !== 0n) this.#passResponse(responseIndex, advanced)

@@ -68,6 +68,7 @@ export const classCommand = defineCommand({
       'csv',
     ]),
     names: flagOption('Name people in the report, after their files or folders'),
+    // Each exercise sets its own default number of runs.
     runs: stringOption('For grade: runs per solution (usually 300)'),
     seed: stringOption('For grade: the seed that generates the runs (default 1)'),
   },

@@ -44,9 +44,9 @@ export interface ParticipantAnswer {
 }
 
 /**
- * One person's answers to `questions`, in the order of `events`. A question can have several, as when a workshop votes
- * on a prediction again after discussing it. A prediction does not count if the person made it after watching the
- * predicted run (an `observed` event).
+ * One participant's answers to `questions`, in the order of `events`. A question can be answered more than once, as
+ * when a workshop votes again after a discussion. A prediction does not count if the participant had already watched
+ * the predicted run (an `observed` event).
  */
 export const participantAnswersOf = (
   events: readonly ProgressEvent[],
@@ -62,6 +62,7 @@ export const participantAnswersOf = (
       return question ? { lesson, question, right: event.right, choices, isSecondVote: false } : []
     }
     if (event.kind !== 'predicted' && event.kind !== 'observed') return []
+    // Look up the single-choice question that was built from this prediction.
     const question = questions.get(`${lesson} ${predictionQuestionId(event.prediction)}`)
     if (question?.kind !== 'single' || predictionsWithWatchedRun.has(question)) return []
     if (event.kind === 'observed') {

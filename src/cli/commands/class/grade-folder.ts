@@ -39,14 +39,14 @@ const exercisesOf = (course: Course): readonly Exercise[] =>
  * it, and a track selects those of all its lessons.
  */
 const selectExercises = (name: string, course: Course): readonly Exercise[] => {
-  const known = exercisesOf(course)
-  const matching = known.filter(exercise => exerciseNamesOf(exercise).includes(name))
+  const knownExercises = exercisesOf(course)
+  const matching = knownExercises.filter(exercise => exerciseNamesOf(exercise).includes(name))
   if (matching.length > 0) return matching
   try {
     requireLearnTarget('track or lesson', name, course)
   } catch (error) {
     if (/[.:]/.test(name)) throw error
-    const ids = [...known.map(({ id }) => id), ...idsOfTracksAndLessons(course)]
+    const ids = [...knownExercises.map(({ id }) => id), ...idsOfTracksAndLessons(course)]
     requireKnownName('exercise or track', name, ids, 'netsplit exercise --list')
   }
   const chosen = resolveChosenCourse(name, course)
@@ -121,11 +121,13 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
   const { scopes, format, seed = DEFAULT_JUDGE_SEED, runs } = options
   requireFolder(folder)
   const course = await context.course()
-  const requested = uniqueById(scopes.flatMap(scope => selectExercises(scope, course)))
-  const known = uniqueById([...requested, ...exercisesOf(course)])
-  const { students, unrecognisedFiles } = findSubmissions(folder, known)
+  const requestedExercises = uniqueById(scopes.flatMap(scope => selectExercises(scope, course)))
+  const knownExercises = uniqueById([...requestedExercises, ...exercisesOf(course)])
+  const { students, unrecognisedFiles } = findSubmissions(folder, knownExercises)
   const handedIn = new Set(students.flatMap(({ files }) => files.flatMap(({ exercises }) => exercises)))
-  const exercises = requested.length > 0 ? requested : known.filter(exercise => handedIn.has(exercise))
+  // Grade the exercises that were selected with `--about`, or else every exercise that somebody handed in.
+  const exercises =
+    requestedExercises.length > 0 ? requestedExercises : knownExercises.filter(exercise => handedIn.has(exercise))
   const unreadable = unreadableFolders(folder).map(
     path => `the folder ${quotedPath(path)} ${UNREADABLE_FOLDER_MESSAGE}`,
   )
@@ -139,12 +141,12 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
     context.warn(`skipped: ${quotedPath(file)} is not a .ts or .js file named after an exercise`)
   const tasks = students.flatMap(student => exercises.map(exercise => prepareForGrading(student, exercise)))
   const grades = await judgeAll(tasks, seed, runs, context)
-  const print = {
+  const formatters = {
     text: () => formatGradesText(grades, exercises, folder, context.unicode),
     csv: () => formatGradesCsv(grades, exercises, folder),
     json: () => formatGradesJson(grades, seed),
   }
-  context.stdout.write(print[format]())
+  context.stdout.write(formatters[format]())
   if (runs !== undefined && exercises.some(exercise => runs < exercise.runs) && grades.some(({ passed }) => passed))
     context.warn('so few runs can miss a bug; leave out --runs for a full check')
   const unjudged = grades.filter(({ status }) => status === 'unjudged').length

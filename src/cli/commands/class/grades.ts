@@ -111,16 +111,21 @@ export const prepareForGrading = (
 }
 
 /**
- * The solution's grade, given the judge's verdict. Code that never ran is `unusable`, and code that threw or hung while
- * running is an `error`. If the judge was interrupted, its verdict is still `judging`, and the grade stays `unjudged`.
+ * Builds a solution's grade from the judge's verdict. Code that does not compile is `unusable`, and code that threw or
+ * hung while running is an `error`. If the judge was interrupted, the result is `initialGrade`, whose status is
+ * `unjudged`.
  */
 export const gradeFromVerdict = (
-  { exercise, initialGrade: grade }: GradingTask,
-  { status, runs, broken, codeError }: ExerciseVerdict,
+  { exercise, initialGrade }: GradingTask,
+  { status, runs, broken: failedRunCountByRule, codeError }: ExerciseVerdict,
 ): ExerciseGrade => {
-  if (status === 'judging') return grade
-  if (status === 'unusable') return { ...grade, status, error: codeError }
-  if (codeError !== null) return { ...grade, status: 'error', runs, error: codeError }
-  const rules = Object.entries(exercise.rules).map(([id, text]) => ({ id, text, broken: broken[id] ?? 0 }))
-  return { ...grade, status, passed: status === 'passed', runs, rules }
+  if (status === 'judging') return initialGrade
+  if (status === 'unusable') return { ...initialGrade, status, error: codeError }
+  if (codeError !== null) return { ...initialGrade, status: 'error', runs, error: codeError }
+  const rules = Object.entries(exercise.rules).map(([id, text]) => ({
+    id,
+    text,
+    broken: failedRunCountByRule[id] ?? 0,
+  }))
+  return { ...initialGrade, status, passed: status === 'passed', runs, rules }
 }

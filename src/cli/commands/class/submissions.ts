@@ -129,13 +129,17 @@ export const findSubmissions = (folder: string, knownExercises: readonly Exercis
     return { ...owner, misnamed }
   }
   const topLevelSolutions = solutionsIn(filesBelow(folder, 0))
-  const folders = foldersIn(folder).map(path => ({ path, files: solutionsIn(filesBelow(path)) }))
-  const top = attributeToStudents(folder, [...topLevelSolutions, ...folders.flatMap(({ files }) => files)])
-  const subfolders = folders.map(({ path, files }) => ({ path, ...attributeToStudents(path, files) }))
+  const solutionsBySubfolder = foldersIn(folder).map(path => ({ path, files: solutionsIn(filesBelow(path)) }))
+  const allSolutions = [...topLevelSolutions, ...solutionsBySubfolder.flatMap(({ files }) => files)]
+  const ungrouped = attributeToStudents(folder, allSolutions)
+  const subfolders = solutionsBySubfolder.map(({ path, files }) => ({ path, ...attributeToStudents(path, files) }))
   const areStudentsGrouped =
     topLevelSolutions.length === 0 && subfolders.length > 0 && subfolders.every(holdsSeveralStudents)
   if (!areStudentsGrouped)
-    return { students: mergeByName(top.students).map(withMisnamed), unrecognisedFiles: top.unrecognisedFiles }
+    return {
+      students: mergeByName(ungrouped.students).map(withMisnamed),
+      unrecognisedFiles: ungrouped.unrecognisedFiles,
+    }
   const students = subfolders.flatMap(({ path, students }) => {
     const subfolderName = basename(path)
     const isClass = subfolders.length > 1 && !knownExercises.flatMap(exerciseNamesOf).includes(subfolderName)

@@ -101,6 +101,7 @@ export const classResultsForExercises = (
         .map(([rule, description]) => ({
           id: rule,
           say: description,
+          // Count the people who never passed, and whose last attempt failed on this rule.
           stopped: countPeople(tried.filter(({ passed, stoppedBy }) => !passed && stoppedBy === rule)),
           everBroken: countPeople(tried.filter(({ broken }) => broken.includes(rule))),
         }))
@@ -110,16 +111,18 @@ export const classResultsForExercises = (
   })
 
 /**
- * How the participants did in each incident that somebody has solved. Failures do not appear, because a person's
- * `Progress` records an incident only when they first solve it.
+ * Summarises each incident that somebody has solved: who solved it, and who needed several tries, needed tips or named
+ * the wrong cause. Unsolved attempts are not recorded in `Progress`, so they do not appear.
  */
 export const classResultsForIncidents = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
   const results = people.map(({ name, progress }) => ({
     name,
+    // `Progress` stores each result under a lesson, as the line of text that the learner can share.
     incidents: new Map([...progress.lessons.values()].flatMap(({ incidents }) => [...incidents])),
   }))
-  return [...new Set(results.flatMap(({ incidents }) => [...incidents.keys()]))]
-    .filter(id => isIncidentNumber(id) || isIncidentDate(id))
+  const recordedIds = new Set(results.flatMap(({ incidents }) => [...incidents.keys()]))
+  const validIds = [...recordedIds].filter(id => isIncidentNumber(id) || isIncidentDate(id))
+  return validIds
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map(id => {
       const countWhere = (isMatch: (result: IncidentResult) => boolean): Headcount =>

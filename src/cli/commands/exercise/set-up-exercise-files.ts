@@ -54,8 +54,9 @@ export const setUpExerciseFiles = async (
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // If the learner has newer work in another folder, record the other folder as the most recently used. Otherwise the
-  // next interactive run would assume that the learner had chosen `folder`, and would not offer the newer work.
+  // Record the folders, most recent first. If the learner has newer work in another folder, put that folder ahead of
+  // `folder`. Otherwise the next interactive run would take `folder` for the learner's latest choice, and would not
+  // offer the newer work.
   const recentFolders = newerFileElsewhere === null ? [folder] : [dirname(newerFileElsewhere), folder]
   await recordRecentExerciseFolders(configDir, recentFolders.map(canonicalFolderPath))
   printFileLocation(exercise, file, newerFileElsewhere, context)
