@@ -31,13 +31,13 @@ export const sampleDistributionMs = (distribution: DurationDistributionMs, u: nu
 const MIXTURE_QUANTILE_SAMPLES = 1000
 
 /**
- * Returns the `p`-quantile of a distribution (0 < p < 1), in milliseconds. For example, 0.5 gives the median. The
- * result is only an estimate for a mixture of distributions.
+ * Returns the `p`-quantile of a distribution (0 < p < 1), in milliseconds. For example, 0.5 gives the median. If the
+ * distribution is a `mixture`, the result is approximate.
  */
 export const distributionQuantileMs = (distribution: DurationDistributionMs, p: number): number => {
   if (typeof distribution === 'number') return distribution
-  // Pass `1 - p` for these two distributions, because `sampleDistributionMs` maps small inputs to their large values.
-  // For example, the input 0.01 gives their 99th percentile.
+  // Use `sampleDistributionMs(distribution, u)` as the inverse CDF. The exponential and Pareto samplers return the
+  // quantile at `1 - u` rather than at `u`, so pass them `1 - p`.
   if ('exponential' in distribution || 'pareto' in distribution) return sampleDistributionMs(distribution, 1 - p)
   if ('empirical' in distribution)
     return sampleDistributionMs({ empirical: distribution.empirical.toSorted((a, b) => a - b) }, p)

@@ -144,12 +144,13 @@ export const crashNode = (step: StepContext, id: NodeId): void => {
 }
 
 /**
- * Stops a node from handling events. The node keeps its state, and its clock runs on, so timers that fall due meanwhile
- * fire when it resumes. If `forUs` is given, it resumes by itself after that time.
+ * Stops a node from handling events, without losing its state. Timers that fall due during the pause fire when the node
+ * resumes. If `forUs` is given, the node resumes by itself after that time.
  */
 export const pauseNode = (step: StepContext, id: NodeId, forUs: number | undefined): void => {
   suspendTimers(step, id)
-  // A `wake` event would make the node handle the next item in its inbox.
+  // Cancel the node's `wake` event, so that the node stops working through its inbox. `resumeNode` schedules a new
+  // `wake` event.
   heapRemoveAll(step.world.queue, due => due.type === 'wake' && due.node === id)
   if (forUs !== undefined) scheduleEvent(step, step.world.nowUs + forUs, { type: 'resume', node: id })
   setStatus(step, id, 'paused')

@@ -26,8 +26,8 @@ export const createStepContext = (spec: SimSpec, world: World): StepContext => (
 /** Finishes a simulation step, and returns the trace event that records the step's cause and effects. */
 export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   const { world } = step
-  // Bring the event that is really due next to the head of the queue. When a timer is extended or a node becomes busy,
-  // the affected queue entries keep their old times, and are rescheduled lazily once they reach the head.
+  // Make sure that the first entry in the queue is the next event to run. This step may have delayed that entry's
+  // event, for example by extending a timer, without updating the time in the queue.
   refreshQueueHead(step)
   return { index: world.nextIndex++, atUs: world.nowUs, cause, effects: step.effects }
 }

@@ -74,7 +74,7 @@ const equivocate: ByzantineStrategy = {
 const audienceOf = (context: ByzantineContext, node: NodeId): Json => {
   const entryName = `side of ${node}`
   if (context.sharedState[entryName] === undefined) {
-    // The strategies that use audiences keep nothing else in `sharedState`.
+    // Count the nodes that already have an audience. `sharedState` has exactly one key for each of these nodes.
     const assignedCount = Object.keys(context.sharedState).length
     context.sharedState[entryName] = assignedCount % 2 === 0 ? 'group-a' : 'group-b'
   }

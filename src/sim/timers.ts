@@ -7,12 +7,11 @@ import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { NodeState, TimerState } from './world.ts'
 
 /**
- * The number of hash buckets in `NodeState.timerSampleCounts`. Each timer name hashes to a bucket, whose counter is the
- * timer's position in a sequence of random delays.
+ * The length of `NodeState.timerSampleCounts`.
  *
- * The value is a rough compromise. With a single counter, drawing a delay for one timer would change the later delays
- * of all the node's timers. With a counter per name, the node's state could grow without bound, because a protocol may
- * use any number of timer names.
+ * A timer's random delay is computed from the seed, the node, the timer's name and a counter, which is incremented so
+ * that the next delay differs. Timer names are hashed onto this fixed number of counters, because a counter per name
+ * could make the node's state grow without bound.
  */
 export const TIMER_SAMPLE_COUNTERS_PER_NODE = 32
 

@@ -72,7 +72,7 @@ export type InboxItem =
 /** Everything that changes about a node during a run: the protocol's state, and the simulator's bookkeeping. */
 export interface NodeState {
   status: NodeStatus
-  /** The protocol's state; null while the node is down. */
+  /** The protocol's own data on this node, such as a Raft server's log. Null while the node is down. */
   state: ProtocolState<Json, Json> | null
   /**
    * The disk contents with which the node would restart, as of the last finished fsync. With `syncMs: 0` the whole disk
@@ -84,10 +84,9 @@ export interface NodeState {
   clock: ClockState
   timers: TimerState[]
   /**
-   * How many random timer delays the node has drawn, per hash bucket of timer names. The count is fed to the random
-   * generator, so that a timer gets a new delay each time.
-   *
-   * A fixed number of buckets keeps the state small, even if a protocol uses a new timer name for every request.
+   * Counters that are fed to the random generator, so that a timer gets a new random delay each time. A timer uses the
+   * counter that its name hashes to, and increments that counter with each delay. Two timers may safely share a
+   * counter, because the generator is given the timer's name too.
    */
   timerSampleCounts: number[]
   /** The events that wait because the node is paused or busy, oldest first. */

@@ -48,12 +48,14 @@ export const webServerOptions = defineOptions({
   charset: enumOption(TEXT_ENCODINGS, {
     doc: 'The encoding that the server answers in, and that it assumes when a client does not say which it uses.',
   }),
+  /** The text encodings that the server supports. YAML: `reads`. */
   reads: textListOption<TextEncoding>({
     default: ['utf-8'],
     doc: 'The encodings that the server supports: it reads requests in them, and answers in one of them if a client does not accept `charset`.',
   }),
+  /** Whether every response states its text encoding. YAML: `declares`. */
   declares: booleanOption({ default: false, doc: 'The server declares the encoding of each response.' }),
-  /** The server has a built-in dummy document named `report`, which labs fetch to produce large packets. */
+  /** The size of the dummy document `report`, which labs fetch to produce large packets. YAML: `largeBytes`. */
   largeBytes: numberOption({
     integer: true,
     min: 1,

@@ -37,10 +37,12 @@ const updateScreen = <Kind extends keyof StateByScreen>(
 }
 
 /**
- * Handles the result of a `record` effect, which saves progress events. An open lesson or quiz is told too, because a
- * question shows its feedback only once the learner's answer has been saved.
+ * Updates the model after an attempt to save progress events. If the save failed, `notice` tells the learner, and the
+ * app carries on as usual.
  */
 export const onProgressSaved = (model: AppModel, { events, progress, notice }: AppMessageOf<'recorded'>): AppModel => {
+  // Let an open lesson or quiz show its feedback now. The feedback waits for the save, so that the learner never sees
+  // the outcome before their answer is recorded.
   const next = updateScreen(model, 'lesson', state => onLessonProgressSaved(state, events))
   return {
     ...updateScreen(next, 'quiz', state => onQuizProgressSaved(state, events)),
@@ -63,8 +65,10 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
   )
 
 /**
- * Handles a progress report from the sandbox's search for a run with a chosen finding. If the search succeeds, its
- * result replaces the run on the stage. If it fails, the notice says why.
+ * Handles a report from the sandbox's background search for a run with a chosen finding:
+ * - `searching`: updates the status text.
+ * - `found`: puts the run that was found on the stage.
+ * - `not-found`: ends the search, and tells the learner why.
  */
 export const onFindingSearchProgress = (
   model: AppModel,
@@ -135,7 +139,7 @@ const onJudgingProgress = (
   return [next, event === null ? [] : [{ type: 'record', events: [event] }]]
 }
 
-/** Handles the messages that concern an exercise: those that open it, and the judge's results. */
+/** Updates the model when an exercise opens or the judge reports a result. */
 export const dispatchExerciseMessage = (
   model: AppModel,
   message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'judging-progress' | 'exercise-replayed'>,

@@ -5,17 +5,15 @@ import type { AppModel } from './model.ts'
 import { effectToOpenRoutePage } from './route-transitions.ts'
 
 /**
- * Returns the app's first update for when the command line names nothing to open. A first-time user goes straight into
- * the first lesson. Anybody who has saved progress or is on a route stays on the home screen.
- *
- * For the home screen, `shouldShow: false` loads the page that "Continue" leads to without leaving the menu, so that
- * the menu can show a preview of the page.
+ * Decides what to load at start-up when the command line names nothing to open. A first-time user goes straight into
+ * the first lesson. Everybody else stays on the home screen, which previews the page that "Continue" leads to.
  */
 export const openDefaultStartScreen = (model: AppModel): AppUpdateResult => {
   const { course, progress } = model
   const route = routeToContinue(course, progress)
   if (route !== undefined) {
     const page = routePageToContinue(route, progress)
+    // Load the page for the home screen's preview only, without leaving the home screen.
     return [model, page === null ? [] : [{ ...effectToOpenRoutePage(route, page), shouldShow: false }]]
   }
   const next = lessonToContinue(course, progress)

@@ -73,6 +73,8 @@ const afterLastPage = (model: AppModel, state: LessonState): AppUpdateResult => 
 export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): AppUpdateResult => {
   if (transition.advancesInWorkshopPlan) {
     const { id } = transition.state.judgingSetup.exercise
+    // A workshop's plan lists each of its exercises under a lesson. Find that lesson, and continue with whatever the
+    // plan has next: the lesson's next exercise, or else the next lesson.
     const precedingLesson = lessonBeforeExercise(model, id)
     const isExerciseInPlan = precedingLesson !== undefined
     if (isExerciseInPlan) return advanceAfterLesson(popScreen(model), precedingLesson, id)
@@ -139,8 +141,10 @@ const shouldSolveEarlierGoals = (
 export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-loaded'>): AppUpdateResult => {
   const { lab, shouldShow, route } = message
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
-  const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
-  const pageIndex = page === undefined ? pageIndexToResume(lesson, model.progress) : resolvePageIndex(lesson, page)
+  // Page numbers count from 1. If the route's page is missing, the number is 0, which opens the first page.
+  const pageNumber = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
+  const pageIndex =
+    pageNumber === undefined ? pageIndexToResume(lesson, model.progress) : resolvePageIndex(lesson, pageNumber)
   // A page can continue the simulation of earlier pages. Rebuild that simulation, if needed, by playing the author's
   // solutions to the earlier pages' goals.
   const previousRun = shouldSolveEarlierGoals(model, message, lesson, pageIndex)
@@ -148,12 +152,12 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
     : null
   const state = withSavedAnswers(initialLessonStateAt(lesson, lab, pageIndex, model.progress, previousRun), model)
   if (!shouldShow) return [{ ...model, lastLesson: state }, []]
-  // If the lesson is already open beneath other screens and no page was requested, show the same screen again on top,
-  // so that the learner keeps their current page and run.
+  // Reuse the lesson's screen if the lesson is already open and no page was requested, so that the learner keeps their
+  // page and run. Ignore a screen that was opened on a route, because that screen has only the route's pages.
   const alreadyOpen = model.screens.find(
     screen => screen.kind === 'lesson' && screen.state.lesson.id === lesson.id && !screen.state.lesson.route,
   )
-  if (alreadyOpen !== undefined && page === undefined) return [pushScreen(model, alreadyOpen), []]
+  if (alreadyOpen !== undefined && pageNumber === undefined) return [pushScreen(model, alreadyOpen), []]
   return [
     pushScreen(model, { kind: 'lesson', state }),
     [{ type: 'record', events: [progressEventForCurrentPage(state)] }],

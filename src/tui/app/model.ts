@@ -48,16 +48,15 @@ export interface AppModel extends ScreenContext {
   /** The stack of open screens, with the home screen first and the current one last. */
   readonly screens: readonly [AppScreen, ...AppScreen[]]
   /**
-   * The lesson that the home screen previews and "Continue" resumes. At start-up it is the lesson that the learner's
-   * progress suggests, and later the one that they left last. Reaching the end of a lesson or a route resets it to
-   * null.
+   * The lesson that the home screen previews and "Continue" opens. This is the lesson that the learner most recently
+   * left or, at start-up, the lesson that their saved progress points to. Null after the end of a lesson or a route.
    */
   readonly lastLesson: LessonState | null
   /** The sandboxes that the learner has left, kept so that they can be resumed. */
   readonly suspendedSandboxes: { readonly [labId: string]: SandboxState }
   /** The incidents that the learner has navigated away from, by id, kept so that they can be resumed. */
   readonly suspendedIncidents: { readonly [id: string]: IncidentState }
-  /** The run code that the share dialogue shows, or null if it is closed. The dialogue captures key presses. */
+  /** The run code that the share dialogue is showing for the learner to copy. Null while the dialogue is closed. */
   readonly sharedRunCode: string | null
 }
 
@@ -101,6 +100,10 @@ export const createAppModel = (
   screens: [HOME_SCREEN],
 })
 
+/**
+ * Whether the screen is a menu. In `AppScreen`, a menu is a bare `MenuState`, and every other screen has the form `{
+ * kind, state }`.
+ */
 export const isMenu = (screen: AppScreen): screen is MenuState => !('state' in screen)
 
 export const currentScreen = (model: AppModel): AppScreen => model.screens.at(-1)!
@@ -127,13 +130,12 @@ export const withWorkshopChanges = (model: AppModel, patch: Partial<WorkshopStat
   workshop: { ...model.workshop, ...patch },
 })
 
-/**
- * Sets the user's role in a workshop. The instructor's screen is assumed to be on a projector. That fact is stored with
- * the terminal's `size`, because both decide the layout: a projector shows one pane at a time.
- */
+/** Sets the user's role in a workshop. */
 export const withWorkshopRole = (model: AppModel, role: WorkshopRole): AppModel =>
   editState(model, ({ workshop, size }) => {
     workshop.role = role
+    // Switch an instructor to the projector layout, which shows one pane at a time. The flag is part of `size` because
+    // the layout is computed from `size`.
     size.isProjected = role === 'instructor'
   })
 

@@ -32,8 +32,8 @@ export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
 }
 
 /**
- * Opens the screen on which the user types a lesson and page to jump to. In a workshop, this also closes any
- * full-screen banner, and clears the digits typed so far to unlock a page.
+ * Opens the screen on which the user types a lesson and page to jump to. Also dismisses a workshop's banner, and
+ * discards any half-typed code for a locked workshop page.
  */
 export const openGoToScreen = (model: AppModel): AppModel =>
   pushScreen(withWorkshopChanges(model, { banner: null, typedUnlockDigits: '' }), { kind: 'go-to', state: '' })

@@ -40,17 +40,19 @@ const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['p
 ]
 
 /**
- * Opens a route at `startPage`. Without `startPage`, the learner's progress decides:
- * - If the lesson that they left last was opened on this route, it resumes exactly as it was.
- * - A new route opens at its introduction.
- * - A started route opens at the page that their saved progress has reached.
- * - A fully read route opens at its quiz or its closing menu.
+ * Opens a route at `startPage`. Without `startPage`, opens the first of these that applies:
+ * - the lesson screen that the learner last left, if they were following this route at the time
+ * - the introduction, if the route is new to the learner
+ * - the page that their saved progress has reached
+ * - the route's quiz or closing menu, if they have read every page
  */
 export const openRoute = (model: AppModel, id: string, startPage?: RoutePageRef): AppUpdateResult => {
   const route = findRoute(model.course, id)
   if (route === undefined) return [model, []]
-  if (startPage === undefined && model.lastLesson?.lesson.route === id)
-    return [pushScreen(model, { kind: 'lesson', state: model.lastLesson }), []]
+  const { lastLesson } = model
+  const wasFollowingThisRoute = lastLesson?.lesson.route === id
+  if (startPage === undefined && wasFollowingThisRoute)
+    return [pushScreen(model, { kind: 'lesson', state: lastLesson }), []]
   if (startPage === undefined && statusOfRoute(route, model.progress) === 'new')
     return openOverview(model, route, 'introduction')
   const page = startPage ?? routePageToContinue(route, model.progress)

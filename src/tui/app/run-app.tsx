@@ -21,8 +21,8 @@ import { isMenuVisible, updateApp } from './update.ts'
 /** The I/O and background work that `runApp` needs from its caller, such as saving to disk and judging exercises. */
 export interface AppPorts {
   /**
-   * Adds the events to the learner's progress, saves them to disk, and returns the new progress. If saving fails, the
-   * new progress is still returned, along with a `notice` that tells the learner about the failure.
+   * Saves progress events, such as "page read", to the learner's journal on disk, and returns the updated progress. If
+   * saving fails, the updated progress is still returned, with a `notice` for the learner.
    */
   record(events: readonly NewProgressEvent[]): Promise<{ readonly progress: Progress; readonly notice: string | null }>
   /** Saves the user's settings. If this method throws, the app shows the error's message and carries on. */
@@ -44,7 +44,7 @@ export interface AppPorts {
   /** Watches the learner's solution file until `signal` aborts, and judges it after every save. */
   judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
   /**
-   * Performs an effect that has no dedicated method above, such as loading a lesson, and returns the result as a
+   * Performs any other effect, such as loading a lesson. These effects share one method because each simply produces a
    * message for the app. If this method throws, the app shows the error's message and carries on.
    */
   perform(
@@ -109,11 +109,13 @@ export const runApp = (
     if (effect.type === 'quit') return terminal.close()
     if (effect.type === 'copy') {
       const sentence = noticeAfterCopy(await ports.copy(effect.text))
-      // The clipboard can be slow, so avoid overwriting a notice that a later key press has shown in the meantime.
+      // Report the copy only if no other notice is showing. The clipboard can be slow, so a later key press may already
+      // have shown a newer notice.
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // Put off computing the review schedule until the first frame is visible, because the computation loads a lot of
-    // code. Do not wait if the schedule is for opening a review: at start-up, no frame is drawn until the review opens.
+    // Put off computing which questions are due for review until the first frame is visible, because the computation
+    // loads a lot of code. Do not wait if the learner is starting a review: the first frame may be the review itself,
+    // so waiting could deadlock.
     if (effect.type === 'schedule-review' && !effect.startsReview) await waitForFirstFrameOnScreen()
     try {
       if (effect.type === 'record') {

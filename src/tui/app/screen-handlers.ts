@@ -90,7 +90,10 @@ const HANDLERS_BY_SCREEN: {
   'go-to': (model, state) => ({ onKey: key => applyScreenTransition(model, 'go-to', onGoToKey(state, key, model)) }),
 }
 
-/** Ink handles a menu's cursor keys. Any other key focuses the prose pane, where the menu is drawn. */
+/**
+ * Handles a key on a menu screen: focuses the prose pane, where menus are drawn, and scrolls any text that was opened
+ * from the help menu. The menu's React component moves the cursor, so this function does not.
+ */
 const onMenuKey = (model: AppModel, menu: MenuState, key: PressedKey): AppModel => {
   const focused: AppModel = { ...model, focus: 'prose' }
   if (menu.kind !== 'help') return focused
@@ -98,7 +101,10 @@ const onMenuKey = (model: AppModel, menu: MenuState, key: PressedKey): AppModel 
   return replaceCurrentScreen(focused, { ...menu, scrolledRows })
 }
 
-/** The type parameter lets the compiler see that `state` belongs to `kind`. */
+/**
+ * Returns the event handlers for a screen of the given `kind`. The function is generic so that TypeScript can check
+ * that `state` has the type that `HANDLERS_BY_SCREEN[kind]` expects.
+ */
 const handlersOf = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,

@@ -43,7 +43,8 @@ const isSweeping = ({ screens }: AppModel): boolean =>
  */
 export const updateFocus = (before: AppModel, next: AppModel, isTick: boolean): AppModel => {
   const hasNewText = proseFingerprintOf(before) !== proseFingerprintOf(next)
-  // A learner who plays a puzzle's run from its explanation wants to watch the run, even though the text changes.
+  // Show the stage if the learner starts playback while reading a puzzle's explanation. Starting playback changes the
+  // prose fingerprint too, which would otherwise keep the focus on the prose and hide the run.
   const playsExplainedRun = showsPuzzleExplanation(before) && isScreenPlaying(next)
   if (hasNewText && !playsExplainedRun) return { ...next, focus: 'prose' }
   const actsOnRun =

@@ -128,13 +128,14 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
 }
 
 /**
- * Whether this letter or symbol is a command on the current screen. A bound key is handled exactly as typed. An unbound
- * key is handled too, but `resolveIntendedKey` first checks the key for a caps lock or keyboard layout mistake.
+ * Whether this letter or symbol is a command on the current screen. `resolveIntendedKey` uses the answer to spot typing
+ * mistakes: an unbound key may be the result of caps lock or of another keyboard layout.
  */
 const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
-  // Have every key checked while a workshop's page is locked and the learner must type a numeric code. On AZERTY, the 6
-  // key types `-` without shift. If `-` counted as bound, `resolveIntendedKey` would not give its "hold shift" hint.
+  // Report all keys as unbound while the learner must type a numeric code to unlock a workshop's page, because only
+  // unbound keys get keyboard layout hints. For example, an AZERTY user who presses 6 without shift types `-`, and
+  // should be told to hold shift even though `-` is normally a command.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   return keyActionOf(id, keyScopesOf(screen)) !== undefined || (currentScreenHandlers(model).isKeyBound?.(id) ?? false)
 }

@@ -36,8 +36,13 @@ export type AtlasSystemPageName = (typeof PAGES)[number]
 export const systemPagesOf = (system: AtlasSystem): readonly AtlasSystemPageName[] =>
   PAGES.filter(page => system[page] !== null)
 
-/** The state of the screen about one real system. `page` is an index into `systemPagesOf`. */
-export type AtlasSystemScreenState = { readonly experiments: SimulatedSystem; readonly page: number }
+/** The state of the screen that describes one real system, such as MongoDB. */
+export type AtlasSystemScreenState = {
+  /** The system on display, with the results of its two experiments: with a network partition, and without faults. */
+  readonly experiments: SimulatedSystem
+  /** The index of the current page in the array that `systemPagesOf` returns. */
+  readonly page: number
+}
 
 /**
  * The state of the screen that compares two systems. Each row of its table is one client request. `row` is the selected
@@ -59,13 +64,14 @@ export type ComparisonMenuState = {
 }
 
 /**
- * Simulates `system` in its first predefined configuration, and returns the state of a screen that compares the result
- * with `first`. To compare a system with itself, uses the configuration after `first.preset`, so that the sides differ.
+ * Creates the state of the comparison screen, with the already simulated `left` on the left and `right` on the right.
+ * Simulates `right` in its default configuration (preset 0). If both are the same system, uses the preset after
+ * `left.preset` instead, so that the sides differ.
  */
-export const simulateComparison = (first: SimulatedSystem, system: AtlasSystem): AtlasComparisonScreenState => ({
+export const simulateComparison = (left: SimulatedSystem, right: AtlasSystem): AtlasComparisonScreenState => ({
   comparedSystems: [
-    first,
-    system.id === first.system.id ? runExperimentsOnNextPreset(first) : runExperimentsOnPreset(system, 0),
+    left,
+    right.id === left.system.id ? runExperimentsOnNextPreset(left) : runExperimentsOnPreset(right, 0),
   ],
   row: 0,
 })

@@ -39,7 +39,11 @@ const drawCode = (text: string, lineNumber: number, width: number, height: numbe
   return [...above, ...current, ...others.slice(lineNumber - first + 1).slice(0, spare - above.length)]
 }
 
-/** Draws line `lineNumber` alone and without indentation, wrapped into as many rows as it needs. */
+/**
+ * Draws line `lineNumber` alone and without indentation. Asking `drawCode` for a height of 1 achieves this, because
+ * `drawCode` strips the indentation common to the lines shown, and always wraps line `lineNumber` in full, even beyond
+ * the requested height.
+ */
 const drawUnindentedLine = (text: string, lineNumber: number, width: number, theme: Theme): Line[] =>
   drawCode(text, lineNumber, width, 1, theme)
 

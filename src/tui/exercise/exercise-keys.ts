@@ -111,12 +111,12 @@ const onReplayKey = (
 }
 
 /**
- * Whether escape stays in the exercise, and only closes the instructions, the reference solution or a step's details.
- * If false, escape leaves the exercise.
+ * Whether the escape key should close the text on display (the instructions, the reference solution or a step's
+ * details) and return to the replay. If false, the key closes the whole exercise.
  */
 export const exerciseHandlesEscape = (state: ExerciseState): boolean => {
-  // Let escape leave the exercise from the instructions until the learner edits the file, because the instructions are
-  // then the exercise's first screen.
+  // An exercise opens on its instructions (`task` mode), and switches to the replay after the first edit. Before that
+  // edit, "back" from the instructions therefore means closing the exercise.
   const showsOpeningInstructions = state.mode === 'task' && isUnedited(state)
   return showsFullWidthText(state) && !showsOpeningInstructions
 }

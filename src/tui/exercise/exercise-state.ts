@@ -64,7 +64,11 @@ export const initialExerciseState = (judgingSetup: JudgingSetup, inheritsPreviou
   inheritsPreviousFile,
 })
 
-/** Whether the learner has yet to edit the file for this exercise. */
+/**
+ * Whether the learner's file still holds the code with which this exercise began. That code is either the starter code
+ * or, on the first visit to a project's next exercise (`inheritsPreviousFile`), the learner's solution to the previous
+ * exercise.
+ */
 export const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean => {
   const isUnchangedSinceOpening = attempt.version === 1
   return attempt.isStarter || (inheritsPreviousFile && isUnchangedSinceOpening)
@@ -130,12 +134,14 @@ export const onExerciseAttemptUpdated = (state: ExerciseState, attempt: Exercise
   // Show the replay after an edit. Do not switch for an unedited file, because the learner may still be reading the
   // instructions.
   const isNewEdit = isNew && !isUnedited(stored)
-  const switchesToRun = isNewEdit || showsStepOfOldReplay
-  const next: ExerciseState = switchesToRun ? { ...stored, mode: 'run', panelGroupIndex: 0 } : stored
+  const switchesToReplay = isNewEdit || showsStepOfOldReplay
+  // `run` is the mode that shows the replay.
+  const next: ExerciseState = switchesToReplay ? { ...stored, mode: 'run', panelGroupIndex: 0 } : stored
   // The judge may first report a violated rule, and only later find that the learner's code fails with an error. The
   // replay on the stage is then replaced.
   const hasNewError = attempt.verdict.codeError !== null && state.attempt.verdict.codeError === null
-  return isNew || hasNewError || state.playback === null ? startReplay(next, 0) : next
+  const firstReplayIndex = 0
+  return isNew || hasNewError || state.playback === null ? startReplay(next, firstReplayIndex) : next
 }
 
 /**

@@ -63,10 +63,11 @@ const adviceIfStuck = ({ id, continues }: Exercise, exercises: readonly Exercise
   ].join('')
 
 /**
- * The text that fills the screen if `showsFullWidthText` is true. It depends on `mode`:
+ * Returns the lines of the document that the learner is reading, which takes up the whole width of the screen. `mode`
+ * selects the document:
  * - `task`: the exercise's instructions.
  * - `step`: the details of the replay's current step.
- * - `solution`: why the reference solution is right, followed by its code.
+ * - `solution`: why the reference solution is right (`exercise.reasons`), followed by its code.
  */
 export const fullWidthTextLines = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,

@@ -81,15 +81,18 @@ export const visiblePacketsInFlight = ({
   })
 
 /**
- * The cluster's latest state up to `nowUs`, ignoring the replay's steps after index `step`. Both limits matter: the
- * state can change between two steps, and several steps can have the same time.
+ * Returns the cluster's state at the time `nowUs`, when the replay has been played up to and including index `step`.
  */
 export const clusterStateAt = (
   replay: JudgedRecording,
   step: number,
   nowUs = replay.steps[step]?.atUs ?? 0,
-): RecordedClusterState =>
-  replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= step + 1)!
+): RecordedClusterState => {
+  const stepsPlayed = step + 1
+  // Check `stepCount` (the number of steps before a state) as well as the time, because several steps can have the same
+  // time.
+  return replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= stepsPlayed)!
+}
 
 const cursorAt = (
   replay: JudgedRecording,
@@ -122,6 +125,8 @@ const advanceCursor = (cursor: ReplayCursor, { simulatedUs, maxStoryLines }: Pla
   return { ...furthest, step: replay.steps.findLastIndex(({ atUs }) => atUs <= targetUs), nowUs: targetUs }
 }
 
+const NO_FIXED_PACE = 0
+
 /** Adapts an exercise's replay to the shared playback controls: play, pause and step. */
 export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
   // Keep only the fields of `ReplayCursor`, and drop the fields that `Playback` adds, such as `playing`.
@@ -133,10 +138,11 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
     hasSteppedBack,
   }),
   storyLineCount: cursor => positionAmongVisibleSteps(cursor) + 1,
-  // Always allow top speed. Returning true would lower the speed limit, which is meant for runs that never end.
+  // Playback slows down for a learner who has asked to watch background traffic, such as heartbeats. Replays do not use
+  // this slow-down.
   showsBackgroundTraffic: () => false,
-  // 0 means no fixed pace: playback adapts to the packets' latencies.
-  fixedPaceUsPerS: () => 0,
+  // Let playback choose its own pace from `latenciesUs`, so that each packet is slow enough to follow.
+  fixedPaceUsPerS: () => NO_FIXED_PACE,
   latenciesUs: cursor => visiblePacketsInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
   advance: (cursor, options) => {
     const next = advanceCursor(cursor, options)

@@ -25,14 +25,14 @@ import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-curso
 const MIN_WIDTH_FOR_CODE_LINE_NUMBERS = 60
 const MAX_SENTENCE_ROWS = 3
 /** The rows of the panel that a long sentence must leave free: one for the heading, and two for other sentences. */
-const RESERVED_ROWS = 3
+const ROWS_FOR_HEADING_AND_OTHER_SENTENCES = 3
 /** Beside a sequence diagram the story has the stage's full height, and so room for long sentences. A rough choice. */
 const MAX_SENTENCE_LENGTH_BESIDE_DIAGRAM = 300
 /**
  * An estimate of the columns in a story row that a sentence cannot use. It allows for the cursor, the timestamp, and
  * the ragged right edge of wrapped text.
  */
-const RESERVED_COLUMNS = 16
+const ROW_MARGIN_COLUMNS = 16
 
 const SCREEN_READER_BLOCK_LINES = 50
 
@@ -158,13 +158,12 @@ const describeRecentStory = ({ lines, current, ...rest }: StoryView, theme: Them
 }
 
 /**
- * Whether to hide the middle of a long story, so that its earlier faults stay on the screen beside the broken rule.
- * This is for the summary of a failed run, once it has played to the end. Before that, the learner is following it step
- * by step.
+ * Whether to hide the middle of a long story, so that the faults near the start and the broken rule at the end fit on
+ * the screen together. Applies only to the summary of a failed run that has played to its end.
  */
-const shouldKeepFaultsInView = ({ judgingSetup }: ExerciseState, cursor: ReplayCursor): boolean => {
-  // Hide nothing if exercise.yaml has an `outline`. The outline already cuts the summary down to the faults and a few
-  // key events, so the summary needs no further shortening.
+const shouldHideMiddleOfStory = ({ judgingSetup }: ExerciseState, cursor: ReplayCursor): boolean => {
+  // Hide nothing if the exercise's author has already chosen the few events that the summary shows (`outline` in
+  // exercise.yaml).
   if (judgingSetup.exercise.outline !== undefined) return false
   return cursor.showsSummary && cursor.replay.rule !== null && isAtReplayEnd(cursor)
 }
@@ -177,16 +176,15 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
 }
 
 /**
- * Creates the panel that shows a replay's story, beside the sequence diagram if `diagram` is given.
- *
- * The panel's minimum height is the height of the whole story, clamped to `minHeightBounds`. The panel has no maximum
- * height.
+ * Creates the panel that shows a replay's story, beside the sequence diagram if `diagram` is given. The panel asks the
+ * layout for enough rows to show the whole story, but for no fewer than `rowsToRequest.min` and no more than
+ * `rowsToRequest.max`.
  */
 export const storyPanelOfReplay = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,
   diagram: SequenceDiagramView | null,
-  minHeightBounds: { readonly min: number; readonly max: number },
+  rowsToRequest: { readonly min: number; readonly max: number },
 ): Panel => {
   const { replay, step, nowUs, showsSummary, hasSteppedBack, playing } = playback
   const rule = state.judgingSetup.exercise.rules[replay.rule ?? '']
@@ -199,8 +197,9 @@ export const storyPanelOfReplay = (
     playing,
   })
   const linesAt = (width: number, height: number): readonly StoryLine[] => {
-    const sentenceRows = Math.max(1, Math.min(MAX_SENTENCE_ROWS, height - RESERVED_ROWS))
-    const maxLength = diagram === null ? (width - RESERVED_COLUMNS) * sentenceRows : MAX_SENTENCE_LENGTH_BESIDE_DIAGRAM
+    const sentenceRows = Math.max(1, Math.min(MAX_SENTENCE_ROWS, height - ROWS_FOR_HEADING_AND_OTHER_SENTENCES))
+    const maxLength =
+      diagram === null ? (width - ROW_MARGIN_COLUMNS) * sentenceRows : MAX_SENTENCE_LENGTH_BESIDE_DIAGRAM
     return shortenLines(
       storyLinesOf(replay, showsSummary, width >= MIN_WIDTH_FOR_CODE_LINE_NUMBERS),
       maxLength,
@@ -209,16 +208,16 @@ export const storyPanelOfReplay = (
   }
   return {
     heightRange: width => {
-      const needed = 1 + countRows(linesAt(width, minHeightBounds.max).slice(0, minHeightBounds.max), width)
-      const min = Math.max(minHeightBounds.min, Math.min(minHeightBounds.max, needed))
+      const needed = 1 + countRows(linesAt(width, rowsToRequest.max).slice(0, rowsToRequest.max), width)
+      const min = Math.max(rowsToRequest.min, Math.min(rowsToRequest.max, needed))
       return { min, ideal: min, max: Infinity }
     },
     draw: (width, height, theme) => {
       const lines = linesAt(width, height)
       // Do not use `withFaultsInView` beside a sequence diagram. That function makes room for the faults by dropping
       // story lines, so the diagram would lose the arrows of the dropped lines.
-      const keepsFaultsInView = diagram === null && shouldKeepFaultsInView(state, playback)
-      const view = viewOf(keepsFaultsInView ? withFaultsInView(lines, width, height - 1) : lines)
+      const hidesMiddle = diagram === null && shouldHideMiddleOfStory(state, playback)
+      const view = viewOf(hidesMiddle ? withFaultsInView(lines, width, height - 1) : lines)
       return storyPanel(view, diagram).draw(width, height, theme)
     },
     describe: theme => {

@@ -99,13 +99,14 @@ const serverCardLines = (exercise: Exercise, state: RecordedClusterState, id: st
 }
 
 /**
- * The map of a replay at the cursor. Each server is a card. Clients that share a `spot` (a position on the map) are
- * drawn as one.
+ * Builds the map of a replay at the cursor. Each server gets a card. Clients at the same map position (`spot`) are
+ * merged into one entry, such as "3 users".
  */
 export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView => {
   const { replay } = cursor
   const clusterState = clusterStateAt(replay, cursor.step, cursor.nowUs)
-  const { cards: shownLinesById, statuses, cuts } = clusterState
+  // The recording's `cards` hold only the text that each machine has displayed with `machine.show`.
+  const { cards: cardLinesById, statuses, cuts } = clusterState
   const participants = participantsOf(exercise, replay)
   const machinesAtSameSpot = (id: string) =>
     participants.filter(
@@ -136,7 +137,7 @@ export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): 
         name: machinesAtSameSpot(id).length > 1 ? `${machinesAtSameSpot(id).length} users` : name,
         spot,
         homeServer: at,
-        statusText: statuses[id] === 'paused' ? 'frozen' : takeColumns(shownLinesById[id]?.[0] ?? '', 10),
+        statusText: statuses[id] === 'paused' ? 'frozen' : takeColumns(cardLinesById[id]?.[0] ?? '', 10),
         style: 'plain',
         ...NOT_SELECTABLE,
       })),

@@ -24,9 +24,9 @@ type MachineStates = RecordedClusterState['machineStates']
 const MAX_HEADER_COLUMNS = 16
 /** The narrowest table cell, in columns, in which a variable's value is considered legible. */
 const MIN_CELL_WIDTH = 9
-/** The narrowest table cell, in columns, in which a long value is still considered legible once abbreviated. */
+/** The narrowest table cell, in columns, in which an abbreviated value still shows enough to be useful. */
 const MIN_WIDTH_FOR_ABBREVIATED_VALUES = 18
-/** In a cell too narrow for abbreviated values, the whole value must fit in this many wrapped rows. */
+/** The most rows into which a value may wrap in a narrow table cell and still count as legible. */
 const MAX_VALUE_ROWS_IN_NARROW_CELL = 3
 /**
  * Limits on the number of rows that one value may take. They are tried in order until the whole panel fits its height.
@@ -131,13 +131,12 @@ const rowsFor = (
   before: MachineStates,
 ): readonly MachineStateRow[] => machineStateRows(machines, states, before, machines.length > 1)
 
-/**
- * Whether all values are legible in table cells of this width. A wide cell can show any value, abbreviated if
- * necessary. A narrow cell is acceptable only if the values are short enough to show in full.
- */
+/** Whether every value is legible in table cells that are `width` columns wide. */
 const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean => {
   if (width < MIN_CELL_WIDTH) return false
   if (width >= MIN_WIDTH_FOR_ABBREVIATED_VALUES) return true
+  // Require each value to fit whole, wrapped over a few rows, because an abbreviation would show too little in such a
+  // narrow cell.
   const maxLength = MAX_VALUE_ROWS_IN_NARROW_CELL * width
   return rows.every(({ cells }) =>
     cells.every(cell => formatValueSnapshot(cell?.value, { shortensUuids: true }).length <= maxLength),

@@ -92,11 +92,12 @@ const diskCells = (
 type MachineStates = Readonly<Record<string, RecordedMachineState>>
 
 /**
- * Builds the table rows for some machines: first their variables, then their disk keys. Values that differ from
- * `before` are marked as changed.
+ * Builds the rows of a table that has a column for each machine: first the variables, then the disk keys. Values that
+ * differ from `before` are marked as changed.
  *
- * `hasNarrowCells` puts less into each cell. A small object is split into a row for each field, and unsynced keys are
- * shown without their durable value.
+ * Set `hasNarrowCells` to save width in two ways:
+ * - An object with a few scalar fields gets a row per field, such as `vote.term`.
+ * - A disk key that is not yet synced is shown without its last durable value.
  */
 export const machineStateRows = (
   machines: readonly string[],
@@ -104,17 +105,17 @@ export const machineStateRows = (
   before: MachineStates,
   hasNarrowCells = false,
 ): readonly MachineStateRow[] => {
-  const pairs = machines.map(
+  const statesNowAndBefore = machines.map(
     id => [states[id] ?? EMPTY_RECORDED_MACHINE_STATE, before[id] ?? EMPTY_RECORDED_MACHINE_STATE] as const,
   )
-  const parts = [
-    pairs.map(pair => variableCells(...pair, hasNarrowCells)),
-    pairs.map(pair => diskCells(...pair, hasNarrowCells)),
+  const tableSections = [
+    statesNowAndBefore.map(pair => variableCells(...pair, hasNarrowCells)),
+    statesNowAndBefore.map(pair => diskCells(...pair, hasNarrowCells)),
   ]
-  return parts.flatMap(columns =>
-    [...new Set(columns.flatMap(cells => [...cells.keys()]))].map(name => ({
+  return tableSections.flatMap(machineColumns =>
+    [...new Set(machineColumns.flatMap(cells => [...cells.keys()]))].map(name => ({
       name: replaceUnprintable(name),
-      cells: columns.map(cells => cells.get(name)),
+      cells: machineColumns.map(cells => cells.get(name)),
     })),
   )
 }

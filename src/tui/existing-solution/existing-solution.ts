@@ -18,10 +18,11 @@ export interface ExistingSolutionPromptState {
  */
 export const onExistingSolutionPromptKey = (
   state: ExistingSolutionPromptState,
-  { id }: PressedKey,
+  key: PressedKey,
 ): ScreenTransition<ExistingSolutionPromptState> => {
-  const file = [state.existingPath, state.freshPath][Number(id) - 1]
-  if (file === undefined) return { state, notice: id === 'enter' ? 'Press 1 or 2 to choose.' : null }
+  const file = key.id === '1' ? state.existingPath : key.id === '2' ? state.freshPath : undefined
+  if (file === undefined) return { state, notice: key.id === 'enter' ? 'Press 1 or 2 to choose.' : null }
   const location = { folder: dirname(file), ...(file === state.existingPath && { existingPath: file }) }
+  // Close this prompt, and open the exercise in the chosen file's folder. The exercise determines the file's name.
   return { state, leaves: 'back', effects: [{ type: 'open-exercise', id: state.id, ...location }] }
 }

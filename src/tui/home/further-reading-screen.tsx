@@ -39,18 +39,19 @@ const scrollWindowOfOpenText = (
 }
 
 /**
- * Returns the further-reading screen's new scroll offset after a key press, in rows from the top of the text. Returns 0
- * if that screen is not open.
+ * Returns how many rows the help menu's open text (a page's further reading, or a lesson's sources) is scrolled down
+ * after a key press. Returns 0 if no text is open. `lessonState` is the lesson from which help was opened, or null
+ * outside a lesson, where the menu offers neither text.
  */
 export const furtherReadingScrollOffsetAfterKey = (
   helpMenu: HelpMenuState,
-  state: LessonState | null,
+  lessonState: LessonState | null,
   key: PressedKey,
   context: ScreenContext,
 ): number =>
-  state === null || helpMenu.openText === null
+  lessonState === null || helpMenu.openText === null
     ? 0
-    : scrollWindowOfOpenText(helpMenu, state, context).topAfterKey(key.id)
+    : scrollWindowOfOpenText(helpMenu, lessonState, context).topAfterKey(key.id)
 
 /**
  * Shows the text that was opened from the help menu: a page's further reading or its lesson's sources. The text scrolls

@@ -19,7 +19,10 @@ import { type CourseSearchItem, createSearchIndex, findSearchHits, menuValueOfSe
 /** The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. */
 export type MenuState =
   | { readonly kind: 'home'; readonly highlighted: string; readonly expandedTrack: string | null }
-  /** The plain lists. `labs` has the title "Sandbox", `topics` "Quiz", and `systems` "Real systems". */
+  /**
+   * The menus whose only state is the cursor position. Three have a different title on the screen: `labs` is "Sandbox",
+   * `topics` is "Quiz", and `systems` is "Real systems".
+   */
   | {
       readonly kind: 'exercises' | 'labs' | 'puzzles' | 'gallery' | 'topics' | 'glossary' | 'systems'
       readonly highlighted: string

@@ -19,9 +19,9 @@ export const offeredOptionalPages = ({ course }: ScreenContext, lesson: string):
     ?.optionalPages.filter(({ revealsPredictionAnswer }) => !revealsPredictionAnswer) ?? []
 
 /**
- * What the learner goes on to after a lesson: an exercise in the workshop's plan, a track's recap, or the next lesson.
- * Null if the home screen comes next. If the learner has just done one of the lesson's exercises, pass its id as
- * `finishedExercise`.
+ * Returns the label for the key hint that says what follows a lesson: an exercise in the workshop's plan, a track's
+ * recap, or the next lesson. Null if the home screen follows. Pass `finishedExercise` to get what follows that exercise
+ * of the lesson instead.
  */
 export const activityAfterLesson = (
   context: ScreenContext,

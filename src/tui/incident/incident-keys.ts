@@ -134,7 +134,8 @@ const showNextTip = (state: IncidentState): IncidentTransition => {
   const tips = incidentTips(simulation.incident)
   const tipsShown = Math.min(state.tipsShown + 1, tips.length)
   const wrongRemedies = simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)
-  // Tell the learner how to undo each wrong remedy that is still active.
+  // Build the advice on undoing the learner's wrong remedies. Only the last tip includes this advice, because the
+  // advice reveals which remedies are wrong.
   const undoAdvice = wrongRemedies.map(name => ` ${remedyOrUndoAction(simulation, name).description}.`).join('')
   const tip = `Tip ${tipsShown} of ${tips.length}: ${tips[tipsShown - 1]}`
   const notice = tipsShown < tips.length ? tip : tip + undoAdvice

@@ -24,7 +24,10 @@ export type IncidentPhase =
   | { readonly kind: 'remedy'; readonly guess: IncidentCause }
   | { readonly kind: 'db'; readonly guess: IncidentCause; readonly remedy: RemedyName }
 
-/** The menu label of one kind of evidence, such as the traces, and the function that builds that evidence. */
+/**
+ * A source of evidence that the learner can inspect, such as the logs: a menu label, and a function that builds the
+ * evidence.
+ */
 export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
 
 /**
@@ -68,7 +71,10 @@ export interface IncidentState {
 /** Progress is saved by lesson id, so all solved incidents are saved under this made-up one. */
 export const INCIDENTS_PSEUDO_LESSON_ID = 'incidents'
 
-/** What `currentIncidentShareText` returned when the learner first solved this incident. */
+/**
+ * Returns the short score report, meant for sharing with others, that was saved when the learner first solved this
+ * incident. Undefined if they have not solved the incident yet.
+ */
 export const savedIncidentShareText = (progress: Progress, id: string): string | undefined =>
   lessonProgress(progress, INCIDENTS_PSEUDO_LESSON_ID).incidents.get(id)
 
@@ -79,7 +85,10 @@ export const savedIncidentShareText = (progress: Progress, id: string): string |
 export const hasShopFullyRecovered = (simulation: IncidentSimulation): boolean =>
   simulation.drainedDb === null && areRecentRequestsHealthy(simulation)
 
-/** Whether the shop has fully recovered, and the dashboard's animation has caught up with the simulation. */
+/**
+ * Whether the learner has ended the outage, whatever causes they guessed. Stays false until the dashboard's animation
+ * has shown the recovery, so that success is not announced while the graphs still show the outage.
+ */
 export const isIncidentSolved = ({ simulation, shownMs }: IncidentState): boolean =>
   shownMs >= simulation.nowMs && hasShopFullyRecovered(simulation)
 
@@ -91,11 +100,14 @@ export const initialIncidentState = (id: string): IncidentState => {
   const simulation = startIncidentSimulation(incidentOf(id))
   return {
     simulation,
+    // This copy stops following `simulation` once customers are no longer affected, so that the clues remain.
     simulationForEvidence: simulation,
+    // Draw the dashboard up to the present, with nothing left to animate.
     shownMs: simulation.nowMs,
     phase: { kind: 'evidence' },
     shownEvidence: 'dashboard',
     timesEvidenceReopened: 0,
+    // The dashboard does not count as evidence that the learner has opened.
     seenEvidence: [],
     tipsShown: 0,
     guessedCauses: [],

@@ -24,18 +24,13 @@ export const sessionWithGoalSolved = (lab: Lab, goal: Goal): LabSession => {
  */
 export const inheritedRunWithGoalsSolved = (lesson: Lesson, lab: Lab, pageIndex: number): StageRun | null => {
   if (!inheritsRun(lesson, pageIndex)) return null
-  const before = initialLessonStateAt(
-    lesson,
-    lab,
-    pageIndex - 1,
-    foldProgress([]),
-    inheritedRunWithGoalsSolved(lesson, lab, pageIndex - 1),
-  )
-  // Run only the last goal's solution. Each solution starts from a fresh run, so the earlier solutions would have no
-  // effect on the result.
+  const emptyProgress = foldProgress([])
+  // Recurse, because the previous page may have no goals and merely pass on the run of an earlier page.
+  const earlierRun = inheritedRunWithGoalsSolved(lesson, lab, pageIndex - 1)
+  const before = initialLessonStateAt(lesson, lab, pageIndex - 1, emptyProgress, earlierRun)
+  // If the previous page has several goals, solve only the last. Each goal's solution is a complete run from the start.
   const lastGoal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
   if (lastGoal === undefined) return before.run
-  // Clear `story` so that `stageRunWithSession` always takes the story from the new session. Otherwise a new session
-  // with the same commands and a shorter story would be mistaken for a rewind, and the old story would be kept.
+  // Replace the session with the solved one, and discard the old `story`, which describes the replaced session.
   return stageRunWithSession({ ...before.run, story: [] }, sessionWithGoalSolved(lab, lastGoal))
 }

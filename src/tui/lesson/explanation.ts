@@ -15,8 +15,9 @@ export const correctionOfMissedPrediction = ({ task }: LessonState): string | nu
 }
 
 /**
- * The text that tells the learner why the page's goal was reached, or why their prediction was wrong.
- * Null if there is none, or if the page's text already explains the wrong prediction in much the same words.
+ * Returns the author's feedback on the outcome of the page's task. For a goal that has been reached, the feedback
+ * explains why the learner's actions worked. For a wrong prediction, the feedback explains what is wrong with the
+ * chosen option. Null if there is no feedback, or if the page's prose already says much the same.
  */
 export const taskExplanationOf = (state: LessonState): string | null => {
   const { task, run } = state

@@ -24,11 +24,8 @@ interface Props {
 }
 
 /**
- * Shows one of a puzzle's conditions, with a mark and its progress in the scenario that is playing on the stage.
- *
- * All scenarios are simulated before one is played, so their results are known in advance. If every scenario that tests
- * this condition has passed, the tick appears at once. Otherwise the mark describes only the scenario on the stage, and
- * appears when that scenario has played to its end.
+ * Shows one of a puzzle's conditions, with a pass or fail mark and the condition's progress in the scenario on the
+ * stage.
  */
 const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPart }): ReactNode => {
   const { puzzle, scenarioResults, scenarioIndex } = task
@@ -44,6 +41,8 @@ const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPar
   // A scenario stops as soon as one condition fails, which leaves the others undecided.
   const isLeftUndecided = isScenarioOver(task, run) && !isJudged && !holdsInAllItsScenarios
   const heldSoFar = isLeftUndecided && conditionState?.holds
+  // Show a pass at once if the condition's scenarios all passed when they were simulated in advance. Otherwise show the
+  // result of the scenario on the stage, once the learner has watched that scenario to its end.
   const mark = <ConditionMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.holds : undefined)} />
   return (
     <HangingIndent marker={heldSoFar ? <StyledText style="ok">{`${glyph.half} `}</StyledText> : mark}>

@@ -132,8 +132,9 @@ const invitesPlayback = (state: LessonState): boolean => {
 }
 
 /**
- * The footer hints for the general lesson keys that work on this page, such as enter and space. `afterLesson` is where
- * enter leads from the last page, or null for the home screen.
+ * Returns the footer hints for the keys that are common to all lessons, such as enter and space. `pageKeyHints` covers
+ * the keys that a page defines itself. `afterLesson` is where enter leads from the last page, or null for the home
+ * screen.
  */
 export const lessonCommonKeyHints = (
   state: LessonState,
@@ -143,8 +144,8 @@ export const lessonCommonKeyHints = (
   const { task, run, stageMode } = state
   const page = currentPageOf(state)
   const enter = enterLabelsOf(state, context, afterLesson)
-  const isPlayable = invitesPlayback(state)
-  const canRestart = isPlayable && run.session.commands.length > 0
+  const showsPlaybackHints = invitesPlayback(state)
+  const canRestart = showsPlaybackHints && run.session.commands.length > 0
   const hasTip = task.kind === 'goal'
   // The footer has no room for "more about this" beside the hint for a tip or a restart.
   const hasRoomForLongLabel = !hasTip && !canRestart
@@ -170,13 +171,15 @@ export const lessonCommonKeyHints = (
       priority: 5,
       ...(task.kind === 'predict' ? { label: 'to the end' } : enter),
     },
-    ...(isPlayable && !run.session.ended ? [{ key: 'space', priority: 3, label: run.playing ? 'stop' : 'run' }] : []),
+    ...(showsPlaybackHints && !run.session.ended
+      ? [{ key: 'space', priority: 3, label: run.playing ? 'stop' : 'run' }]
+      : []),
     ...(run.playing
       ? [{ key: '+', label: 'faster' }]
       : hasLiveContent(page.showList, state.lab) && task.kind !== 'questions'
         ? [{ key: '← →', label: 'step' }]
         : []),
-    ...(isPlayable ? [{ key: 'u', label: 'undo' }] : []),
+    ...(showsPlaybackHints ? [{ key: 'u', label: 'undo' }] : []),
     ...(canRestart ? [{ key: '!', label: 'again' }] : []),
     ...(hasTip ? [{ key: 't', priority: 3, label: 'tip' }] : []),
     ...tab,

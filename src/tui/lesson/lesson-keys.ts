@@ -114,11 +114,13 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   // End the tick at the very event that puts the goals out of reach, so that `onRunChanged` pauses there.
   const shouldEndTick = (view: RunView): boolean => !wereUnreachable && areGoalsUnreachable(state, view)
   const run = tickStageRun(state.run, elapsedMs, shouldEndTick)
-  // Once the run that the learner predicted has finished, turn to the next page, which reveals the answer.
+  // Turn to the page that reveals the answer once the predicted run stops playing. The pause key does nothing on a
+  // prediction's page, so a run that has stopped has finished.
   const hasPredictionRunEnded = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
   if (hasPredictionRunEnded) return turnPage({ ...state, run }, 1, progress)
   const transition = onRunChanged(state, run)
-  const goal = run !== state.run && isAutoPaused(run) ? firstOpenGoal(transition.state) : undefined
+  const hasJustPausedByItself = run !== state.run && isAutoPaused(run)
+  const goal = hasJustPausedByItself ? firstOpenGoal(transition.state) : undefined
   if (goal === undefined) return transition
   // Playback ran out of things to show before `goal` was reached, so tell the learner what to do next.
   return {
@@ -159,19 +161,21 @@ const warnOrSkip = (state: LessonState, warning: string, progress: Progress): Le
 const resetSkipWarning = (state: LessonState): LessonState => ({ ...state, hasWarnedAboutSkipping: false })
 
 /**
- * Handles the enter key, which moves to the next question or page. If the page's goal, prediction, puzzle or incidents
- * are unfinished, the first press only warns, and the next one skips them.
+ * Handles the enter key, which moves to the next question or page. If the page's task is unfinished, the learner gets a
+ * warning, and must press enter again to skip the task.
  */
 export const onEnterKeyInLesson = (state: LessonState, progress: Progress): LessonScreenTransition => {
   const { task } = state
   if (task.kind === 'questions' && task.quiz !== null) {
+    // Keep the results on the task, because `quiz` becomes null after the last question.
     const { results } = task.quiz
     return { state: withTaskChanges(state, task, { quiz: advanceQuiz(task.quiz) ?? null, results }) }
   }
   // Let the learner skip the rest of a prediction's run without a warning. The next page shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
-  // Ignore the key while the learner's answer to a prediction is being saved. Otherwise the page could turn before the
-  // save starts the run, and the learner would never see the run.
+  // Ignore enter between the learner's answer and the start of the run, which waits for the answer to be saved.
+  // Otherwise the page could turn before the learner sees the run. A vote starts no run, so there is nothing to wait
+  // for.
   const isSavingAnswer = task.kind === 'predict' && task.chosenIndex !== null && !task.hasRunStarted && !task.isVoting
   if (isSavingAnswer) return { state }
   const warning = skipWarningOf(state)
@@ -179,11 +183,12 @@ export const onEnterKeyInLesson = (state: LessonState, progress: Progress): Less
 }
 
 /**
- * Selects option number `digit` as the learner's answer to the page's prediction. The returned transition includes a
- * `predicted` progress event, and `onLessonProgressSaved` starts the run once that event is saved.
+ * Records the learner's answer to the page's prediction. `digit` is the number shown beside the chosen option on the
+ * screen. The run starts later, in `onLessonProgressSaved`, so that the learner cannot see the outcome before the
+ * answer is recorded.
  *
- * Pass `voteRound` for a workshop vote, which is a provisional answer given before or after a discussion. A vote
- * replaces any earlier vote, and does not start the run.
+ * Pass `voteRound` for a workshop vote, which is a provisional answer. A vote replaces any earlier vote, and does not
+ * start the run.
  */
 export const answerPrediction = (state: LessonState, digit: number, voteRound?: number): LessonScreenTransition => {
   const { task, lesson } = state
@@ -281,10 +286,14 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (task.kind === 'puzzle' && action !== undefined && action !== 'share')
     return onPuzzleKeyAction({ ...resetSkipWarning(state), task }, action)
   if (action === 'tip') return showNextTip(state)
+  // An incident's id is a digit, and pressing that digit opens the incident.
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
-  if (action !== undefined) return applyRunAfterKeyPress(state, applyRunControlAction(state.run, action))
+  if (action !== undefined) {
+    const keyPressResult = applyRunControlAction(state.run, action)
+    return applyRunAfterKeyPress(state, keyPressResult)
+  }
   const letter = offeredKeyFor(state, key.id)
   if (task.kind === 'puzzle') return onLabKeyOrDigitInPuzzle({ ...resetSkipWarning(state), task }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLabKey(state, letter)

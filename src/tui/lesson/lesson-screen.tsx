@@ -212,19 +212,18 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const { run, lesson, task } = state
   const layout = layoutOf(size)
   const lessonNumber = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
-  const correction = correctionOfMissedPrediction(state)
+  const rightAnswerText = correctionOfMissedPrediction(state)
   // On a tall screen, show feedback on the page's task directly below the prose, because the footer is too far away to
-  // be noticed. The feedback is the right answer to a missed prediction, and the reason why a prediction was wrong or a
-  // goal was reached.
-  const textsBelowProse = layout.isTall ? [correction, taskExplanationOf(state)].filter(text => text !== null) : []
-  const correctionInFooter = layout.isTall ? null : correction
+  // be noticed.
+  const textsBelowProse = layout.isTall ? [rightAnswerText, taskExplanationOf(state)].filter(text => text !== null) : []
+  const rightAnswerInFooter = layout.isTall ? null : rightAnswerText
   const exerciseHints = exerciseOffersOf(state, context)
   const frameProps = {
     context,
     title: workshop.role === 'alone' ? lesson.title : `${lessonNumber}. ${lesson.title}`,
     indicator: <LessonProgressIndicator context={context} state={state} />,
     notice: noticeOf(state, context),
-    aside: task.kind === 'predict' ? task.knobSummary : correctionInFooter,
+    aside: task.kind === 'predict' ? task.knobSummary : rightAnswerInFooter,
     keys: workshopFooterOf(state, context)?.keys ?? pageKeyHints(state, page).concat(exerciseHints),
     commonKeyHints: lessonCommonKeyHints(state, context, activityAfterLastPage(context, lesson, page)),
   }

@@ -35,10 +35,11 @@ export const drawRunStage = (
     return drawStage(run, layout, theme, { story, showList, highlightedNames: highlighted })
   }
   const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
-  // Switch the stage to the map and the story, because the upcoming commands appear in the story and `showList` might
-  // not include the story. Do not switch if the page shows a diagram, which the switch would hide.
+  // Show the map and the story instead of the page's own sections, so that the learner can read the upcoming commands
+  // in the story. A page with a diagram (`lanes`, or a `panel` from the lab file) keeps its own sections, and so lists
+  // the commands only if those sections include the story.
   const hasDiagram = showList.includes('lanes') || namesInShowList(showList, 'panel').length > 0
-  const switchesToMapAndStory = lines.length > 0 && !hasDiagram
+  const showsMapAndStory = lines.length > 0 && !hasDiagram
   const story = {
     ...storyViewOf(run, lines.length === 0 ? 'what happens next?' : 'what will happen'),
     lines,
@@ -46,7 +47,7 @@ export const drawRunStage = (
   }
   return drawStage(run, layout, theme, {
     story,
-    showList: switchesToMapAndStory ? entriesShownInStageMode('map', showList) : showList,
+    showList: showsMapAndStory ? entriesShownInStageMode('map', showList) : showList,
     highlightedNames: highlighted,
   })
 }

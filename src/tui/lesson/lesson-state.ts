@@ -36,7 +36,7 @@ import { createPuzzleRun, initialPuzzleTaskState, type PuzzleTaskState } from '.
 export type PageTaskState =
   | { readonly kind: 'read' }
   | PuzzleTaskState
-  /** Incidents to solve. Each is given by its number, a digit that serves as its id and as the key that opens it. */
+  /** Incidents to solve. Both arrays hold incident ids, such as "3". Pressing that digit opens the incident. */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[]; readonly solved: readonly string[] }
   /**
    * Goals to reach. A goal's id stays in `reached` for good, even on a later visit. `tipText` is the latest tip shown.
@@ -45,6 +45,7 @@ export type PageTaskState =
       readonly kind: 'goal'
       readonly goals: readonly Goal[]
       readonly reached: readonly string[]
+      /** How many tips the learner has been shown. */
       readonly tipsShown: number
       readonly tipText: string | null
     }
@@ -322,8 +323,9 @@ export const inheritsRun = (lesson: Lesson, page: number): boolean => {
 }
 
 /**
- * The run with which the previous page opens, for a learner who has jumped straight to `page`. Null if `page` starts
- * its own run.
+ * Rebuilds the run that `page` continues from the previous page, for a learner who has jumped straight to `page`. The
+ * learner did nothing on the previous page, so the result is that page's opening run. Null if `page` starts its own
+ * run.
  */
 const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): StageRun | null =>
   inheritsRun(lesson, page) ? initialLessonStateAt(lesson, lab, page - 1, progress, null).run : null
@@ -364,15 +366,16 @@ export const initialLessonStateAt = (
 }
 
 /**
- * Returns the index of the page at which to open a lesson, which is normally where the learner left off. Falls back to
- * the first page that is not `skipped` if the learner has finished the lesson, or if the saved page has been removed or
- * is `skipped`.
+ * Returns the index of the page at which to open a lesson: the page where the learner left off or, if there is nothing
+ * to resume, the first page. Never returns a page that an excerpt leaves out (`skipped`).
  */
 export const pageIndexToResume = (lesson: Lesson, progress: Progress): number => {
   const { page, excerptPage, status, pagesRead } = lessonProgress(progress, lesson.id)
   const isMidwayThroughOptionalPage = lesson.pages.some(
     ({ id, optional }) => optional && id === page && !pagesRead.includes(id),
   )
+  // Start a finished lesson from the beginning, unless the learner left in the middle of an optional page. Optional
+  // pages are offered at the end of a lesson, so the learner may still be reading after finishing.
   const pageInFullLesson = status === 'finished' && !isMidwayThroughOptionalPage ? null : page
   // Resume an excerpt at its own saved page, whatever the `status`, because `status` describes the full lesson.
   const storedId = lesson.isExcerpt ? excerptPage : pageInFullLesson
@@ -384,22 +387,23 @@ export const pageIndexToResume = (lesson: Lesson, progress: Progress): number =>
  * Updates the state after the lesson's files have changed. The learner stays on the page with the same id or, if that
  * id is gone, at the same position. What else is kept depends on the change:
  * - After a change to the lab or the puzzle, the page opens afresh.
- * - After a change to the quiz, or to this page's task or set-up, the task starts again. The current run goes on,
- *   unless the page starts its own.
+ * - After a change to the quiz, to this page's task or to how this page starts its run, the task starts again. The
+ *   current run goes on, unless the page starts its own.
  * - After any other change, the run and the answers are kept.
  */
 export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab, progress: Progress): LessonState => {
   const before = currentPageOf(state)
   const found = lesson.pages.findIndex(page => page.id === before.id)
   const index = found < 0 ? Math.min(state.page, lesson.pages.length - 1) : found
-  const setup = ({ task, startScript, jumpToCondition, showsBackgroundTraffic }: Page): unknown => [
+  const taskAndRunStartOf = ({ task, startScript, jumpToCondition, showsBackgroundTraffic }: Page): unknown => [
     task,
     startScript,
     jumpToCondition,
     showsBackgroundTraffic,
   ]
+  // Compare the order of keys too, because a lab's keys give the order of its knobs and of their values.
   const isSameLab = isSameJsonIncludingKeyOrder([lesson.lab, lesson.puzzle], [state.lesson.lab, state.lesson.puzzle])
-  const isSamePage = isSameJsonIncludingKeyOrder(setup(pageAt(lesson, index)), setup(before))
+  const isSamePage = isSameJsonIncludingKeyOrder(taskAndRunStartOf(pageAt(lesson, index)), taskAndRunStartOf(before))
   if (isSameLab && isSamePage && isSameJsonIncludingKeyOrder(lesson.quiz, state.lesson.quiz))
     return { ...state, lesson, page: index }
   return isSameLab

@@ -35,13 +35,12 @@ const maxProsePaneRows = (state: LessonState, columns: number): number => {
 }
 
 /**
- * Whether the page's prose and stage both fit into `rows` rows. The screen asks when a long footer leaves fewer rows
- * than the usual `layout.rows`. The prose's height is overestimated, so the result can be false for a page that only
- * just fits.
+ * Estimates whether the page's prose and stage both fit into `rows` rows. `rows` is the height that remains when a long
+ * footer takes a few rows from the usual `layout.rows`.
  */
 export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): boolean => {
-  // Measure the prose only in a short terminal. Pages are written to fit 24 rows and `isTall` means at least 28, so we
-  // assume that a tall terminal has enough spare rows for the footer.
+  // Assume that the prose fits in a tall terminal (28 rows or more), because every page is written to fit a terminal of
+  // 24 rows.
   if (!layout.isTall && maxProsePaneRows(state, layout.proseColumns) > rows) return false
   const options = { showList: entriesShownInStageMode(state.stageMode, currentPageOf(state).showList) }
   const panels = layOutStage(state.run, { ...layout, rows }, options)

@@ -34,24 +34,25 @@ const layout = layoutOf({ columns: 80, rows: 24 })
 const theme = createTheme({ colour: false, unicode: true, screenReader: false })
 
 /**
- * Finds the problems that would show only when a lesson's pages are on the screen, in a terminal of 80x24:
+ * Finds the authoring mistakes that show only when a lesson's pages are drawn and played in a terminal of 80x24:
  * - content that is cut off
  * - `[words](stage:NAME)` links with nothing to highlight
- * - a puzzle's solution that plays too fast for a person to press its keys in time
+ * - a puzzle whose run plays too fast for a person to press the solution's keys in time
  */
 export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem[] => {
+  // Test the worst case for height: the page after a prediction quotes the learner's answer, so assume the longest.
   const progress = progressWithLongestAnswers(lesson, lab)
   // Overlong text on the map tends to recur from page to page, so each card and each text is reported at most once.
   const seenCardIds = new Set<string>()
   const seenTexts = new Set<string>()
-  let before: StageRun | null = null
+  let previousRun: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {
-    const state = initialLessonStateAt(lesson, lab, index, progress, before)
-    before = state.run
+    const state = initialLessonStateAt(lesson, lab, index, progress, previousRun)
+    previousRun = state.run
     if (page.skipped) return []
     if (takesWholeWidth(page)) return fullWidthPageFitErrors(page).map(problem => ({ page, problem }))
     const rows = Math.max(...statesToMeasure(state).map(countProseRows))
-    const proseError = `this page needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words, or move some below "### More"`
+    const tooTallMessage = `this page needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words, or move some below "### More"`
     const cards = overfullCards(state, page).flatMap(({ id, text, room }) => {
       const isRepeat = seenCardIds.has(id) || seenTexts.has(text)
       seenCardIds.add(id)
@@ -59,7 +60,12 @@ export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem
       if (isRepeat) return []
       return `the card of ${id} has room for ${room} characters, and "${text}" has more; shorten it with "cards" or "words" in the lab`
     })
-    return [...(rows > layout.rows ? [proseError] : []), ...cards, ...explanationFitErrors(state), ...paceErrors(state)]
+    return [
+      ...(rows > layout.rows ? [tooTallMessage] : []),
+      ...cards,
+      ...explanationFitErrors(state),
+      ...paceErrors(state),
+    ]
       .map(problem => ({
         page,
         problem,

@@ -23,9 +23,8 @@ interface Props {
 const { rows: MAX_PAGE_ROWS } = layoutOf({ columns: 80, rows: 24 })
 
 /**
- * Shows the glossary entries that a page links to, as many as fit completely below its prose. They appear only on a
- * tall screen without a screen reader. Pages with a prediction or questions show none, because a definition could give
- * away the answer.
+ * Fills the spare rows below a page's prose, on a tall screen, with the definitions of the glossary terms that the page
+ * links to. Pages with a prediction or questions show no definitions, because a definition could give away the answer.
  */
 export const PageGlossaryTerms = memo(({ page, glossary, size, feedbackRows }: Props): ReactNode => {
   const theme = useTheme()
@@ -41,7 +40,8 @@ export const PageGlossaryTerms = memo(({ page, glossary, size, feedbackRows }: P
     id => glossary.find(entry => entry.id === id) ?? [],
   )) {
     const entry = wrapText([...line(sanitizeLine(term), 'accent'), ...line(`: ${sanitizeLine(says)}`, 'dim')], width)
-    const above = lines.length === 1 ? drawPanelHeading('glossary', '', width, theme) : blankLine
+    const isFirstEntry = lines.length === 1
+    const above = isFirstEntry ? drawPanelHeading('glossary', '', width, theme) : blankLine
     const newLines = [above, ...entry]
     if (pageRows + feedbackRows + lines.length + newLines.length <= rows) lines.push(...newLines)
   }

@@ -8,14 +8,14 @@ const TICK_MS = 100
 /** A person's assumed reaction time. `isSolutionPlayableByHand` delays the solution's key presses by this much. */
 const REACTION_MS = 500
 /**
- * How long the simulated player watches the run before giving up on waiting. This is playback time as a learner would
- * experience it: `isSolutionPlayableByHand` only adds up ticks, and never sleeps.
+ * The limit on each wait in `isSolutionPlayableByHand`, either for the time of the next key press or for the end of the
+ * run. The limit is in playback time, so no real time passes.
  */
 const MAX_WATCH_MS = 60_000
 
 /**
- * Whether the author's solution to a `break` puzzle still works with a person's reaction time. Replays the solution as
- * a simulated player, who presses a key `REACTION_MS` late whenever the solution waits before that key.
+ * Whether a person could carry out the author's solution to a `break` puzzle. Replays the solution with `REACTION_MS`
+ * added to every wait between key presses, and checks that the puzzle still gets solved.
  */
 export const isSolutionPlayableByHand = (lessonState: LessonState, task: PuzzleTaskState): boolean => {
   const { settings, commands } = task.puzzle.solution
@@ -32,6 +32,7 @@ export const isSolutionPlayableByHand = (lessonState: LessonState, task: PuzzleT
   for (const { key, atUs } of timedKeyPressesIn(commands)) {
     if (atUs > lastUs) {
       state = { ...state, run: playStageRun(state.run) }
+      // Measure each wait from the previous, delayed key press, so the delays add up.
       watch(MAX_WATCH_MS, state.run.session.nowUs + atUs - lastUs)
       watch(REACTION_MS)
     }
@@ -40,6 +41,7 @@ export const isSolutionPlayableByHand = (lessonState: LessonState, task: PuzzleT
   }
   state = { ...state, run: playStageRun(state.run) }
   watch(MAX_WATCH_MS)
+  // `fewestMoves` stays null until the puzzle is first solved.
   const isSolved = state.task.fewestMoves !== null
   return isSolved
 }

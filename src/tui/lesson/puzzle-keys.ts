@@ -245,15 +245,15 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
   if (task.puzzle.kind === 'hold') {
     // Test the knob settings when the learner first tries to play or step forward.
     const startsTest = movesForward && task.scenarioResults.length === 0
-    // Restart the scenario from its beginning if the learner presses play after the scenario has finished.
+    // Play the scenario again if the learner presses play after its end. `testSettingsAndPlay` reuses the test results.
     const replaysScenario = action === 'toggle-playback' && isScenarioOver(task, run)
     if (startsTest || replaysScenario) return testSettingsAndPlay(state, learnerSettingsOf(state))
   } else if (movesForward && isAttemptOver(task, session)) {
-    // A finished attempt goes no further, so the learner is only told its result again.
+    // Do not play past the end of the attempt. `checkBreakPuzzle` tells the learner again whether they succeeded.
     return checkBreakPuzzle(state)
   }
   if (action === 'undo' && session.canUndo) {
-    // Undo also rewinds to just before the last key press, so that another move can replace it.
+    // Rewind to one microsecond before the undone key press, so that the learner can make a different move there.
     const lastPressUs = timedKeyPressesIn(session.commands).at(-1)?.atUs ?? session.nowUs
     return {
       state: {
@@ -268,7 +268,8 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
 
 /**
  * Handles a letter or digit on a puzzle's page. A lab key (one of the page's `offeredKeys`) issues a command or changes
- * a knob. Any other digit plays the scenario with that number.
+ * a knob. In a `hold` puzzle, any other digit plays the scenario with that number, after testing the knob settings if
+ * they are still untested.
  */
 export const onLabKeyOrDigitInPuzzle = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
   const { task, run } = state
@@ -281,7 +282,7 @@ export const onLabKeyOrDigitInPuzzle = (state: PuzzleLessonState, keyId: string)
   if (task.isShowingSolution || task.isShowingExplanation) return onLabKeyOrDigitInPuzzle(restartAttempt(state), keyId)
   if (task.lab.knobs.some(({ key }) => key === keyId))
     return { state: restartAttempt({ ...state, run: onLabKey(run, keyId).run }) }
-  // A finished attempt takes no more moves, so the learner is only told its result again.
+  // Refuse further moves once the attempt is over. `checkBreakPuzzle` tells the learner again whether they succeeded.
   if (isAttemptOver(task, run.session)) return checkBreakPuzzle(state)
   return onPuzzleRunChanged(state, onLabKey(run, keyId))
 }
@@ -295,11 +296,11 @@ const tickScenario = (
   precomputedRun: RunView,
   elapsedMs: number,
 ): StageRun => {
-  // Stop playback at the event that decided the scenario, such as the first stale read. `precomputedRun` was halted at
-  // that event, so its `ended` is false unless the scenario ran to its time limit.
-  const isDecidedEarly = !precomputedRun.ended
+  // Stop playback where `precomputedRun` stopped. A scenario that passes or fails before its time limit, for example at
+  // the first stale read, is simulated no further. `ended` is true only for a run that reached the time limit.
+  const stopsBeforeTimeLimit = !precomputedRun.ended
   const shouldStop = (view: RunView): boolean =>
-    isPauseDue(task, view) || (isDecidedEarly && view.eventCount >= precomputedRun.eventCount)
+    isPauseDue(task, view) || (stopsBeforeTimeLimit && view.eventCount >= precomputedRun.eventCount)
   const run = tickStageRun(before, elapsedMs, shouldStop)
   const hasPausedTooSoon = isAutoPaused(run) && !isScenarioOver(task, run) && !isPauseDue(task, run.session)
   if (!hasPausedTooSoon) return run

@@ -50,8 +50,8 @@ export const NEW_ATTEMPT_FIELDS = {
 /** The task's state when the puzzle's page opens. It includes the fewest moves in which the learner has solved it. */
 export const initialPuzzleTaskState = (lab: Lab, { puzzleMoves, tipsOpened }: LessonProgress): PuzzleTaskState => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
-  // The tip key shows the solution once the tips have run out, so the journal records that as one more tip. The journal
-  // does not say how many tips there were, so this can be wrong if the author has since changed their number.
+  // Infer from the number of tips opened whether the learner has seen the solution. The solution is shown after the
+  // last tip and counts as a tip, so in a puzzle with 3 tips, a count of 4 means that the solution was shown.
   const hasSeenSolution = (tipsOpened.get(lab.puzzle.id) ?? 0) > lab.puzzle.tips.length
   return {
     kind: 'puzzle',
@@ -100,8 +100,8 @@ export const withScenarioResults = (task: PuzzleTaskState, settings: KnobSetting
 }
 
 /**
- * Whether the stage has played the current scenario up to the point at which the scenario passes or fails.
- * `withScenarioResults` finds that point by simulating the scenario in advance, so the result is false until then.
+ * Whether playback has reached the point at which the current scenario passes or fails. Always false while the knob
+ * settings are untested, because that point comes from `scenarioResults`.
  */
 export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTaskState, { session }: StageRun): boolean => {
   const precomputedRun = scenarioResults[scenarioIndex]?.run

@@ -18,21 +18,16 @@ const mentionsKey = (text: string, key: string): boolean =>
     `(?<![\\w']|\\d )${key}(?![\\w'])${key === 'a' ? '(?=[,.]| and| then| once| twice| until| first| again)' : ''}`,
   ).test(text)
 
-/**
- * Whether the learner has already used a keyboard key that the tip mentions. A key counts as used if its press was
- * carried out in this run. A knob's key also counts if the knob has been changed from its default to the solution's
- * value.
- */
+/** Whether the learner has already used a keyboard key that the tip mentions. */
 const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog }: LabSession): boolean => {
   const wanted = settingsForEveryKnob(lab, goal.solution.settings)
-  return (
-    lab.knobs.some(
-      ({ key, name, initial }) =>
-        key !== null && mentionsKey(tip, key) && settings[name] === wanted[name] && wanted[name] !== initial,
-    ) ||
-    commandLog.some(
-      ({ command, state }) => command.do.verb === 'key' && state !== 'skipped' && mentionsKey(tip, command.do.key),
-    )
+  const hasSetKnobToSolutionValue = lab.knobs.some(
+    ({ key, name, initial }) =>
+      key !== null && mentionsKey(tip, key) && settings[name] === wanted[name] && wanted[name] !== initial,
+  )
+  if (hasSetKnobToSolutionValue) return true
+  return commandLog.some(
+    ({ command, state }) => command.do.verb === 'key' && state !== 'skipped' && mentionsKey(tip, command.do.key),
   )
 }
 
@@ -121,16 +116,17 @@ export const explainKeysPressedTooSoon = ({ solution }: Goal, { commands, settin
 }
 
 /**
- * The notice to show when playback stops by itself before the goal is reached, or when the goal has just become
- * unreachable. `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
+ * Returns a notice that tells the learner what went wrong, if that is known, and what to try next. The notice is shown
+ * when playback stops short of the goal, or when the goal becomes unreachable. `offeredKeys` are the lab's keyboard
+ * keys that work on this page.
  */
 export const unreachedGoalNotice = (goal: Goal, session: LabSession, offeredKeys: readonly string[]): string => {
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
   const reason = explainWrongAttempt(goal, session) ?? explainKeysPressedTooSoon(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
   const needsOnlyWatching = timedKeyPressesIn(goal.solution.commands).length === 0
-  // Suggest another setting only once the current settings have had a fair try: something went wrong, the learner has
-  // issued a command, or the solution needs no commands at all.
+  // Do not suggest another knob setting until the learner has seen the current settings fail. That takes a known
+  // `reason` for the failure, or a command from the learner. If the goal needs no commands, watching the run is enough.
   const hasTriedSettings = reason !== null || session.commands.length > 0 || needsOnlyWatching
   const needsKnobThatRestarts =
     advice?.do === 'set-knob' && session.lab.knobs.some(knob => knob.key === advice.key && restartsRunWhenPressed(knob))
@@ -142,7 +138,8 @@ export const unreachedGoalNotice = (goal: Goal, session: LabSession, offeredKeys
     const mayRestartHelp = whyUnreachable !== null || session.canUndo
     return `${reason} ${mayRestartHelp ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
   }
-  // Nothing is known to have gone wrong, so the learner is only prompted to act.
+  // There is no specific mistake to report, so only prompt the learner to act. Offer a restart merely as an option:
+  // `restart` here means that `adviceForGoal` found no way to the goal, although a way may still exist.
   return advice?.do === 'restart'
     ? 'Not there yet. Keep going, press ! to start again, or t for a tip.'
     : 'Your turn. Press t if you want a tip.'
@@ -165,13 +162,13 @@ export const goalTipText = (
   const knobsToChange = session.lab.knobs.filter(
     ({ key, name }) => offeredKeys.includes(key ?? '') && openingSettings[name] !== wanted[name],
   )
-  const areKnobsSet =
+  const hasCorrectedKnobs =
     knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
-  // Treat a tip as done once the learner has used a key that the tip names. Early tips are often vague and name no key,
-  // so treat every tip except the last as done once the knobs are right. The last tip normally lists the exact keys.
+  // Replace the tip with the solution's next step if the learner has already followed the tip. An early tip may name no
+  // key ("Try another setting"), so an early tip also counts as followed once the learner has corrected the knobs.
   const isEarlyTip = tipNumber < goal.tips.length
-  const isTipDone = hasUsedKeyFromTip(tip, goal, session) || (isEarlyTip && areKnobsSet)
-  return isTipDone ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip
+  const hasFollowedTip = hasUsedKeyFromTip(tip, goal, session) || (isEarlyTip && hasCorrectedKnobs)
+  return hasFollowedTip ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip
 }
 
 /**

@@ -27,8 +27,8 @@ const correctOptionEvents = ({ lesson, task }: LessonState, progress: Progress):
   const saved = lessonProgress(progress, lesson.id).predictions.get(id)
   const correctOptionId = options[task.correctIndex]?.id
   if (saved === undefined || saved.truth !== null || correctOptionId === undefined) return []
-  // Fill in `option` although only `truth` is read. Older versions of netsplit may read the same progress file, and
-  // they discard an `observed` event that has no `option`.
+  // Store the correct option in `truth`. The `option` field is unused, but needs some value because older versions of
+  // netsplit, which may share this progress file, discard an `observed` event without `option`.
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: correctOptionId, truth: correctOptionId }]
 }
 
@@ -57,15 +57,17 @@ export const progressEventForCurrentPage = (state: LessonState): NewProgressEven
 })
 
 /**
- * Moves to the next or previous page that is not `skipped`, and returns the progress events to save. A learner who
- * leaves a group of optional pages before finishing the lesson is taken back to the main path.
+ * Turns to the next or previous page, and returns the progress events to save.
  *
- * At either end of the lesson, stays on the page and sets `goesForwardFromLastPage` or `goesBackFromFirstPage`, so that
- * the caller can leave the lesson. The end of the main path counts as an end of the lesson.
+ * If there is no page to turn to, stays on the page and sets `goesForwardFromLastPage` or `goesBackFromFirstPage`, so
+ * that the caller can close the lesson. The last page of the main path counts as a last page, even if optional pages
+ * follow.
  */
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTurnResult => {
   const { lesson, lab } = state
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
+  // If the learner turns past either end of a group of optional pages, and the lesson is unfinished, jump to the first
+  // unread page of the main path.
   const jumpTarget = pageToRejoinMainPath(state, direction, progress)
   const finish: readonly NewProgressEvent[] = lesson.isExcerpt ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
   if (direction === 1 && jumpTarget === null && isLastPage(state))
@@ -81,6 +83,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   const bypassesPreviousPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
   const runToContinue = bypassesPreviousPage ? inheritedRunWithGoalsSolved(lesson, lab, to) : currentRun
   const turned = initialLessonStateAt(lesson, lab, to, progress, runToContinue)
+  // Remember the quiz in progress, so that the learner can reread an earlier page without losing their answers.
   const quizTaskToResume = state.task.kind === 'questions' ? state.task : state.quizTaskToResume
   const next: LessonState = {
     ...turned,

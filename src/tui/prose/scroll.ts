@@ -6,11 +6,11 @@ import { layoutOf } from '../screen/layout.ts'
 /** The visible part of a long text. */
 export interface ScrollWindow {
   readonly lines: Line[]
-  /** The hints for the keys that scroll to the rest of the text. */
+  /** The footer's key hints for scrolling to the rest of the text. */
   readonly keys: KeyHint[]
   /**
-   * The index of the first visible line after this key. Up and down scroll by a screenful, less `OVERLAP_ROWS`. The
-   * result may be past the end, which `scrollWindowOf` corrects.
+   * Returns the new scroll offset, in lines, that results from pressing `key`. Up and down scroll by a screenful, less
+   * `OVERLAP_ROWS`. The offset may be past the end of the text, which `scrollWindowOf` corrects.
    */
   topAfterKey(key: string): number
 }

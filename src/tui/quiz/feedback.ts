@@ -100,8 +100,9 @@ export const drawOptionExplanations = (quiz: QuizState, { columns, rows }: Size,
 }
 
 /**
- * Draws an answered question, followed by its options, their explanations or both. If there are too few rows, the blank
- * rows are dropped first, then the options without an explanation, and then the question.
+ * Draws an answered question, followed by its options, their explanations or both. If there are too few rows, drops the
+ * blank rows first, then the options without an explanation, then the question, and finally the notice that the
+ * question will come back in the review.
  */
 export const drawAnsweredQuestion = (
   quiz: QuizState,
@@ -109,7 +110,7 @@ export const drawAnsweredQuestion = (
   { columns, rows }: Size,
   theme: Theme,
 ): LineBlock => {
-  const stem = wrapAfterPrefix([], line(sanitizeLine(currentQuizQuestion(quiz).stem)), columns)
+  const question = wrapAfterPrefix([], line(sanitizeLine(currentQuizQuestion(quiz).stem)), columns)
   const blockOf = (option: GradedOption): LineBlock => {
     const style = option.chosen ? 'strong' : option.right ? 'plain' : 'dim'
     const indent = line(' '.repeat(lineWidth(option.prefix)))
@@ -121,16 +122,16 @@ export const drawAnsweredQuestion = (
     ]
   }
   const graded = gradedOptionsOf(quiz, theme)
-  const all = parts === 'explanations' ? explanationBlocks(quiz, columns, theme) : graded.map(blockOf)
-  const explained =
-    parts === 'explanations' ? all : graded.filter(({ showsExplanation }) => showsExplanation).map(blockOf)
+  const allOptions = parts === 'explanations' ? explanationBlocks(quiz, columns, theme) : graded.map(blockOf)
+  const explainedOptions =
+    parts === 'explanations' ? allOptions : graded.filter(({ showsExplanation }) => showsExplanation).map(blockOf)
   const reviewNotice = parts === 'options' ? [] : drawReviewNotice(quiz, columns)
   const layouts = [
-    joinWithBlankRows([stem, ...all, reviewNotice]),
-    joinWithBlankRows([stem, all.flat(), reviewNotice]),
-    [stem, ...all, reviewNotice].flat(),
-    [stem, ...explained, reviewNotice].flat(),
-    [...explained, reviewNotice].flat(),
+    joinWithBlankRows([question, ...allOptions, reviewNotice]),
+    joinWithBlankRows([question, allOptions.flat(), reviewNotice]),
+    [question, ...allOptions, reviewNotice].flat(),
+    [question, ...explainedOptions, reviewNotice].flat(),
+    [...explainedOptions, reviewNotice].flat(),
   ]
-  return layouts.find(lines => theme.screenReader || lines.length <= rows) ?? explained.flat()
+  return layouts.find(lines => theme.screenReader || lines.length <= rows) ?? explainedOptions.flat()
 }

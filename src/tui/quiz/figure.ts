@@ -55,7 +55,8 @@ const drawLines = (lines: readonly string[], width: number): readonly Line[] => 
 }
 
 /**
- * The panel with a question's figure: a history of operations, a space-time diagram, or lines of text to fit `width`.
+ * Creates the panel for a question's illustration (`QuestionFigure`): a history of operations, a space-time diagram, or
+ * lines of text. Only the lines of text use `width`.
  */
 export const figurePanel = (figure: QuestionFigure, width: number): Panel => {
   if (figure.kind === 'history') return historyPanel(figure.history)

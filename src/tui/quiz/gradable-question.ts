@@ -6,8 +6,8 @@ import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 
 /**
- * A question that is ready for the quiz screen to show and grade. Extends `SelfContainedQuestion`, which has the text
- * and the right answer, with optional details for display. Use `toGradableQuestion` to convert a lesson's question.
+ * A question in the form that the quiz screen uses: the text and the right answer (`SelfContainedQuestion`), plus
+ * optional details for display. Use `toGradableQuestion` to convert a lesson's question.
  */
 export type GradableQuestion = SelfContainedQuestion & {
   readonly figure?: QuestionFigure

@@ -3,8 +3,12 @@ import { createPredictionRun, currentPageOf, withTaskChanges } from '../lesson/l
 import { playStageRun, stageRunWithSession, tickStageRun } from '../stage/stage-run.ts'
 import type { TopicQuizState } from './topic-quiz.ts'
 
-/** Plays the prediction's run from its start, beside the question. Does nothing if the question is not a prediction. */
+/**
+ * Starts playing the run whose outcome the quiz question asked the learner to predict. Does nothing for other kinds of
+ * question.
+ */
 export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState => {
+  // The run is kept in a temporary `LessonState`, because the quiz draws runs with the lesson screen's code.
   const { predictionLessonState } = state
   if (predictionLessonState?.task.kind !== 'predict') return state
   const run = playStageRun(
