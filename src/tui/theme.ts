@@ -3,18 +3,19 @@ import { ASCII_GLYPHS, type Glyphs, toAscii, UNICODE_GLYPHS } from './glyphs.ts'
 import { stringWidth } from './width.ts'
 
 /**
- * A named way to draw text. Most tones say what the text means, and the theme picks a colour or weight for that.
+ * The name of one text attribute, which the theme turns into a colour or a weight. Most tones are named after their
+ * purpose, so several tones can look alike. A `Style` combines tones.
  *
  * - `ok`, `unknown`, `bad`: outcomes and verdicts
- * - `fresh`: just changed (bold)
+ * - `fresh`: a value that has just changed (bold)
  * - `dim`: past or secondary, such as a caption
- * - `accent`: has the focus
+ * - `accent`: draws the eye, as for code or the marker of the story's current line (cyan)
  * - `title`, `key`: headings, and names of keys
- * - `selected`: under the cursor
- * - `strong`: emphasised in prose
+ * - `selected`: the item under the cursor (reverse video)
+ * - `strong`: emphasis in prose (bold)
  * - `message`: a message between nodes
- * - `highlight`: mentioned by the page's text
- * - `filled`: on a coloured background, so `['ok', 'filled']` is black text on green
+ * - `highlight`: a name on the stage that the page's text mentions (bold yellow)
+ * - `filled`: uses another tone's colour as the background, so `['ok', 'filled']` is black text on green
  * - a `CategoricalColour`: a colour that tells one value, term or version from another
  */
 export type Tone =

@@ -10,17 +10,17 @@ import { DEFAULT_WORKSPACE_NAME } from '../exercise/judging-setup.ts'
 import { learnerSolutionPath } from '../exercise/workspace.ts'
 import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
 
-/** The folder in which an exercise would open, and what to do if the learner last worked on it in another folder. */
+/** The folder in which an exercise would open, and whether the learner has more recent work on it in another folder. */
 export interface ExerciseLocation {
   readonly folder: string
   /**
-   * The path of the learner's most recently edited solution, if it is in another folder than `folder`. Otherwise null.
-   * The search covers the recently used folders, and `netsplit-exercises` in or above the current folder.
+   * The path of a solution in another folder that the learner edited more recently than any solution in `folder`, or
+   * null. The search covers the recently used folders, and `netsplit-exercises` in or above the current folder.
    */
   readonly newerFileElsewhere: string | null
   /**
-   * Whether the learner has to choose between `folder` and `newerFileElsewhere` before the exercise can open. False if
-   * they have already edited a solution in `folder`, or have already chosen `folder`.
+   * Whether to ask the learner to choose between `folder` and `newerFileElsewhere` before opening the exercise. False
+   * if `newerFileElsewhere` is null, or if the learner has already chosen `folder` or edited a solution there.
    */
   readonly needsChoice: boolean
 }

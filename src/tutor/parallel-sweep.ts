@@ -104,7 +104,10 @@ export const estimateStalenessInParallel = (
     pool,
   )
 
-/** A rough choice. It is small because results are reported only when a batch ends. */
+/**
+ * How many runs a worker thread is given at a time. The number is small so that the sweep's progress updates often,
+ * because a worker reports only after finishing a whole batch. The exact value is not tuned.
+ */
 const LAB_RUNS_PER_BATCH = 5
 
 /**

@@ -8,7 +8,8 @@ import type { AppPorts } from '../tui/app/run-app.tsx'
 type Persistence = Pick<AppPorts, 'record' | 'saveSettings'>
 
 /**
- * Saves progress to the `ProgressStore`, and the user's settings to `directory`.
+ * Creates the app's functions for saving to disk: `record` for progress events, and `saveSettings` for the user's
+ * settings.
  *
  * If saving progress fails, the events stay in memory and the next save retries them. Consecutive disk failures with
  * the same error message are reported to the learner only once.
@@ -29,12 +30,13 @@ export const diskPersistence = (openStore: () => Promise<ProgressStore>, directo
       return { progress: store.progress, notice }
     },
     saveSettings: async settings => {
-      // The `conf` package, which stores the settings, writes synchronously and would freeze the screen if the disk
-      // hung. So the disk is tested first with `sync`, which has a timeout. If that fails, the settings are not saved.
+      // Check that the disk responds before writing the settings, because the write is synchronous and a hung disk
+      // would freeze the screen. The progress store is in the same directory and its `sync` has a timeout, so use
+      // `sync` as the check.
       const diskStatus = await (await openStore()).sync()
       const problem = diskStatus.saved ? await saveUserSettings(directory, settings) : noticeOfNewFailure(diskStatus)
-      // Throw so that the app shows `problem` as a notice. A repeated disk failure leaves `problem` null, because the
-      // learner has already been told.
+      // Report the failure by throwing, because `saveSettings` has no return value. The app shows the error as a
+      // notice. `problem` is null for a repeated disk failure, which the learner has already seen.
       if (problem !== null) throw new Error(problem)
     },
   }

@@ -31,10 +31,7 @@ import { loadQuestion, loadTrackRecap } from './load-question.ts'
 import { openQuizByTopicId } from './open-quiz-by-topic-id.ts'
 import { diskPersistence, inMemoryPersistence } from './persistence.ts'
 
-/**
- * The screen on which the app opens, with the flags that apply to every screen. A lab is passed already loaded, because
- * only the CLI can read run codes and lab files.
- */
+/** The screen on which the app opens, with the flags that apply to every screen. */
 export type AppStartOptions = {
   /**
    * True with `--fresh` or `--projector`. Saved progress is then ignored, and neither progress nor the user's settings
@@ -50,9 +47,12 @@ export type AppStartOptions = {
   | ({ readonly kind: 'exercise' } & ExerciseLaunchOptions)
   /** `id` is the date of a daily incident (`netsplit today`) or the number of a fixed one (`netsplit incident`). */
   | { readonly kind: 'incident'; readonly id: string }
+  /** `opened` holds the lab, which the CLI has already loaded, as the message that makes the app open a lab. */
   | { readonly kind: 'lab'; readonly opened: Extract<AppMessage, { type: 'lab-opened' }> }
   | { readonly kind: 'review' }
+  /** The gallery is a list of runs that show classic failures. `name` picks a run to play, and null opens the list. */
   | { readonly kind: 'gallery'; readonly name: string | null }
+  /** A null `topic` means the whole course. With `all`, the quiz asks every question instead of a sample. */
   | { readonly kind: 'quiz'; readonly topic: string | null; readonly all?: boolean }
 )
 

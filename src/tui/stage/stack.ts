@@ -74,7 +74,8 @@ export const layOutPanelStack = <P extends Panel>(
   let spare = rows - sum(fitting.map(({ min }) => min))
   const gap = spare >= fitting.length - 1 ? 1 : 0
   spare -= gap * (fitting.length - 1)
-  // `fitting` is sorted by importance.
+  // Hand out the spare rows, most important panel first. Grow every panel to its `ideal` height before growing any
+  // panel to its `max`.
   for (const target of ['ideal', 'max'] as const)
     for (const request of fitting) {
       const growth = Math.min(spare, Math.max(0, request[target] - request.height))

@@ -76,9 +76,10 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
 }
 
 /**
- * The rows that the map claims if the screen shows one pane at a time and the page has no diagram or chart. The map
- * claims all but the story's minimum, so that it is as large as possible while the story still fits. Undefined in any
- * other case, where the map works out its own minimum height.
+ * The map's minimum height on a screen that is too small to show the prose beside the stage. The map gets every row
+ * except the `MIN_STORY_ROWS` that the story needs.
+ *
+ * Returns undefined, meaning the map's default minimum, on a larger screen or if the page has a diagram or chart.
  */
 const singlePaneMinMapRows = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || asksForDiagramOrChart(context) ? undefined : context.layout.rows - MIN_STORY_ROWS

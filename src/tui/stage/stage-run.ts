@@ -70,10 +70,10 @@ export const playStageRun = (run: StageRunData): ActivePlayback<StageRunData> =>
 export const pauseStageRun = (run: StageRunData): PausedPlayback<StageRunData> => pausePlayback(labPlaybackDriver, run)
 
 /**
- * Pauses a playing run, and returns a paused run unchanged.
+ * Pauses the run if it is playing.
  *
- * Unlike `pauseStageRun`, this preserves the `autoPaused` flag. The flag marks a run that has run out of things to
- * show, and that should resume as soon as the learner presses one of the lab's keys.
+ * Use this instead of `pauseStageRun` if the run may already have paused automatically. `pauseStageRun` would turn the
+ * automatic pause into a manual pause, and pressing one of the lab's keys would then no longer resume playback.
  */
 export const pauseStageRunIfPlaying = (run: StageRun): PausedPlayback<StageRunData> =>
   run.playing ? pauseStageRun(run) : run
@@ -102,15 +102,17 @@ export const createStageRun = (
 ): StageRun => openSession(LabSession.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
- * Restarts the run, paused where the learner first started watching, and schedules the run's `script` again.
+ * Restarts the run from the beginning, and pauses at the end of the lab's set-up (`setupEndUs`). The commands that the
+ * run was created with (`script`) are scheduled again, and any commands that the learner added are dropped.
  *
- * Only knobs that have a keyboard key take their value from `settings`. The others go back to their initial values,
- * because only scripted commands change them, and those will be replayed.
+ * `settings` supplies the values of the knobs that the learner can change.
  */
 export const restartStageRun = (
   { session, script, showsBackgroundTraffic, setupEndUs }: StageRun,
   settings: KnobSettings,
 ): StageRun => {
+  // Keep only the knobs that have a key for the learner to press. Any other knob is changed only by scripted commands,
+  // and the restarted run will replay those commands.
   const learnerSettings = session.lab.knobs.filter(({ key }) => key !== null).map(({ name }) => [name, settings[name]])
   return openSession(
     session.reset({ settings: Object.fromEntries(learnerSettings), commands: script }),
@@ -170,11 +172,8 @@ const visibleMessageLatenciesUs = ({ session, showsBackgroundTraffic }: StageRun
 const AUTO_PAUSE_MS = 2500
 
 /**
- * How long playback continues with nothing to see before pausing by itself, if a scheduled command has yet to run.
- *
- * The wait is longer than usual to give the command a chance. Playback fast-forwards while there is nothing to see, so
- * 5 s of playback cover about a minute of simulated time. A command that has not run by then is probably waiting for
- * the learner to do something.
+ * Replaces `AUTO_PAUSE_MS` while a scheduled command has yet to run, to give the command more time. Playback still
+ * pauses in the end, because the command may be waiting for a condition that never becomes true.
  */
 const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
 
@@ -197,7 +196,10 @@ const isWaitingForLearner = ({ session, quietMs }: ActivePlayback<StageRunData>)
   )
 }
 
-/** Whether a workload, a pending request or a scheduled command will give the learner something to watch. */
+/**
+ * Whether the run has client activity or commands still to come, even if the learner does nothing. Used to decide
+ * whether to suggest playing the run after a restart.
+ */
 export const willActWithoutInput = ({ session }: StageRun): boolean =>
   hasWorkload(session) ||
   session.history.some(isAwaitingReply) ||
@@ -281,11 +283,10 @@ export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageR
 export const currentStoryLineIndex = ({ story, session }: Pick<StageRun, 'story' | 'session'>): number =>
   story.findLastIndex(({ index: eventIndex, atUs }) => {
     if (eventIndex < session.eventCount) return true
-    // Decide by time if the line has the index of the next event, because the line may describe a command that has
-    // already run. A command that produces no event of its own gets the next event's index for its story line.
-    const hasNextEventIndex = eventIndex === session.eventCount
-    // Use `<` rather than `<=`, because the next event may be due at `nowUs` and has not happened yet.
-    return hasNextEventIndex && atUs < session.nowUs
+    // A command that produces no event, such as a knob change, has a story line with the index of the next event. So a
+    // line with this index may be about a past command or about the upcoming event. Count the line as past only if its
+    // time is strictly before `nowUs`, because the upcoming event may be due exactly at `nowUs`.
+    return eventIndex === session.eventCount && atUs < session.nowUs
   })
 
 /** Moves the run to the next or previous story line, skipping other lines about the current event. */

@@ -80,8 +80,8 @@ export const storyRows = (
   height: number,
   theme: Theme,
 ): readonly StoryRow[] => {
-  // A long run has hundreds of story lines. Each takes at least one row, so only those within about `height` lines of
-  // the current line can be visible. The `+ 2` covers the current line itself and one line to spare.
+  // Lay out only the story lines near the current line, because a long run has hundreds. Each line takes at least one
+  // row, so lines further away cannot be visible. `view.current` is -1 if no line has happened yet.
   const first = Math.max(0, view.current - height)
   const near = view.lines.slice(first, Math.max(0, view.current) + height + 2)
   const timeColumns = Math.max(MIN_TIME_COLUMNS, formatUsAsSeconds(Math.max(0, ...near.map(({ atUs }) => atUs))).length)

@@ -17,6 +17,10 @@ export type StageMode = 'default' | 'map' | 'timeline'
 export interface TabDestination {
   readonly stageMode: StageMode
   readonly focus: Pane
+  /**
+   * The word that the footer shows next to `tab`. The footer calls the stage "picture" and the prose "words", and says
+   * "page" for a return to the panels that the page asks for.
+   */
   readonly label: string
 }
 
@@ -40,14 +44,14 @@ export const tabKeyDestination = (
   const showsRun = hasLiveContent(showList, lab)
   if (showList.length === 0 || (isSideBySide && !showsRun)) return null
   if (!isSideBySide && focus === 'prose') return { stageMode: 'default', focus: 'stage', label: 'picture' }
-  // End the cycle by returning to the prose. Side by side, the prose is already visible and the learner sees the page's
-  // own panels come back, so the label is "page".
+  // After the last step of the cycle, go back to the start: the stage in its default mode, and the focus on the prose.
   if (stageMode === 'timeline' || !showsRun)
     return { stageMode: 'default', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const [asksForMap, asksForStory] = [showList.includes('map'), showList.includes('story')]
   const asksForDiagramOrChart = requestedSections(showList).some(isDiagramOrChart)
   const alreadyShowsMapAndStory = isWide && asksForMap && asksForStory
   if (stageMode === 'default' && asksForDiagramOrChart && !alreadyShowsMapAndStory) {
+    // Label the key "story" if the map is already on the screen, because the story is then what the learner gains.
     const addsOnlyStory = !isWide && asksForMap && !asksForStory
     return { stageMode: 'map', focus: 'stage', label: addsOnlyStory ? 'story' : 'map' }
   }
@@ -69,12 +73,14 @@ export const tabHints = (
   return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
 }
 
-/** The `show:` entries that the stage draws in this mode. `showList` has the entries that the page asks for. */
+/**
+ * The list of `show:` entries to draw in `stageMode`. The `default` mode uses the page's own `showList`, and the other
+ * modes replace the list.
+ */
 export const entriesShownInStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
   if (stageMode === 'default') return showList
-  // Ask for only the story, because `createStagePanels` adds a sequence diagram whenever the story is the only
-  // requested section. The story and the diagram together are the timeline.
+  // The stage draws a lone `story` entry as the full timeline: the story with a sequence diagram beside it.
   if (stageMode === 'timeline') return ['story']
-  // In `map` mode, keep the page's `cards=NAME` entries, which choose the text on the map's cards.
-  return ['map', 'story', ...showList.filter(entry => entry.startsWith('cards='))]
+  const cardTextEntries = showList.filter(entry => entry.startsWith('cards='))
+  return ['map', 'story', ...cardTextEntries]
 }

@@ -5,8 +5,8 @@ import { InkInput } from './ink-input.ts'
 import type { Terminal } from './open-terminal.ts'
 
 /**
- * Renders React elements on a terminal with Ink. It also takes the keys for menus, because a menu is an Ink component
- * that moves its own cursor.
+ * Draws React elements on a terminal with Ink, and forwards key presses to Ink's menu component. The app handles all
+ * other keyboard input without Ink.
  */
 export interface TerminalRenderer {
   /** Draws the element. The first call draws at once. After that, calls in one turn of the event loop share a frame. */

@@ -19,8 +19,8 @@ const US_LAYOUT_KEYS = new Map([
 // cspell:enable
 
 /**
- * Maps the symbols that an AZERTY keyboard's digit keys type without shift to their digits. The digit 6 appears twice,
- * because its key types `-` in France and `§` in Belgium.
+ * Maps the punctuation that an AZERTY keyboard's digit keys type without shift to the digits on those keys. The 6 key
+ * types `-` in France and `§` in Belgium. The keys 2, 7, 9 and 0 type accented letters, and are in `US_LAYOUT_KEYS`.
  */
 const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 

@@ -34,9 +34,11 @@ export interface NextActivity {
 }
 
 /**
- * A short label for the key that opens the next activity, for a crowded footer. It is normally just "next". A
- * workshop's plan mixes lessons and exercises, so there the label says which kind comes, as in "next lesson" or "the
- * exercise".
+ * The short footer label for the key that opens the next activity. The label is normally "next".
+ *
+ * If the course follows a workshop's plan (`isWorkshopSelection`), lessons and exercises are mixed, so the label names
+ * the kind of activity. A lesson becomes "next lesson". Any other activity keeps its `label`, which is already a short
+ * phrase such as "the exercise".
  */
 export const shortLabelOfNextActivity = ({ course }: ScreenContext, { label, isLesson }: NextActivity): string => {
   if (!course.isWorkshopSelection) return 'next'

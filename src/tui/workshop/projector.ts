@@ -60,9 +60,8 @@ export const answerExplanationFooter = (task: PageTaskState): WorkshopFooter | n
 }
 
 /**
- * Handles the instructor's keys on a question. Before anything is chosen, enter skips the question. After the question
- * is answered, a digit shows why the option with that number is right or wrong. Returns null if the key keeps its
- * normal meaning.
+ * Handles the instructor's two extra keys on a question: enter skips an unanswered question, and a digit explains an
+ * option of an answered question. Returns null to leave the key to the lesson's usual handler.
  */
 export const onInstructorQuestionKey = (
   state: LessonState,
@@ -71,7 +70,9 @@ export const onInstructorQuestionKey = (
 ): LessonScreenTransition | null => {
   const { task } = state
   if (task.kind !== 'questions' || task.quiz === null) return null
+  // Go straight to the next question. The usual handler would treat enter as an attempt to answer.
   if (key.action === 'next' && showsUntouchedQuestion(state)) return onEnterKeyInLesson(state, progress)
+  // `gradedOptions` is empty until the question is answered, so until then a digit goes to the usual handler.
   const option = gradedOptions(task)[Number(key.id) - 1]
   if (option === undefined) return null
   return {

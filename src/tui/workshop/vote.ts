@@ -14,8 +14,11 @@ import type { WorkshopFooter, WorkshopRole } from './workshop.ts'
 // neighbour, vote again, and only then see the run.
 
 /**
- * How many of the two rounds the learner has voted in, or null if no voting is in progress. In a workshop, voting
- * begins when the page opens. A learner on their own begins it by pressing V. It ends when the run starts.
+ * The number of voting rounds that the learner has completed on a prediction: 0, 1 (voted alone) or 2 (voted again
+ * after talking to a neighbour).
+ *
+ * Null if the page has no open vote. Voting closes when the lab starts running to reveal the answer. Outside a
+ * workshop, voting opens only when the learner presses `V`.
  */
 const roundsVoted = (task: PageTaskState, role: WorkshopRole): number | null =>
   task.kind === 'predict' && !task.hasRunStarted && (task.isVoting || role !== 'alone') ? task.lastVoteRound : null
@@ -61,14 +64,12 @@ export const onVoteKey = (
   return { state, notice }
 }
 
-/**
- * The footer to show while a workshop votes on the answer to a prediction. Null if no vote is in progress. To "hold up"
- * a vote is to fill one's own screen with it in large letters, for the room to see.
- */
+/** The footer's instruction and key hints during a vote on a prediction. Null if no vote is in progress. */
 export const footerDuringVote = (task: PageTaskState, role: WorkshopRole): WorkshopFooter | null => {
   const rounds = roundsVoted(task, role)
   if (rounds === null || task.kind !== 'predict') return null
   const digits = task.order.map((_, index) => index + 1).join(' ')
+  // `V` shows the learner's vote in large letters, for the room to see.
   const holdUpHint = { key: 'V', label: 'hold it up' }
   if (role === 'instructor')
     return {

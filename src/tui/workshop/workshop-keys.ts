@@ -51,8 +51,8 @@ const onVoteBannerKey = (state: LessonState): LessonScreenTransition => {
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
   if (task.chosenIndex === null) return { state: withTaskChanges(state, task, { isVoting: true }) }
   const banner = { digit: task.order.indexOf(task.chosenIndex) + 1, optionText: chosenOptionOf(task)?.say ?? '' }
-  // Switch off the guard that ignores a digit key pressed twice in quick succession. The user has pressed `V` since
-  // voting, so the next digit is a deliberate new vote.
+  // Let the next digit count as the second-round vote straight away. A digit soon after the first vote is normally
+  // ignored as an accidental double tap, but a digit that follows this `V` press is deliberate.
   return { state, workshop: { banner, doubleTapGuardStartMs: null } }
 }
 

@@ -40,10 +40,11 @@ export interface WorkshopState {
   /** The digits that the user has typed so far on a locked page. */
   readonly typedUnlockDigits: string
   /**
-   * When the guard against accidental double votes was switched on, or null if the guard is off.
+   * The wall-clock time of the participant's first-round vote on a prediction, or null if double taps need not be
+   * ignored.
    *
-   * Participants vote on a prediction twice, before and after a discussion, by pressing a digit. The first vote
-   * switches the guard on, and for the next `DOUBLE_TAP_MS` a digit does not count as the second vote.
+   * A digit pressed within `DOUBLE_TAP_MS` of this time is ignored as an accidental double tap. Otherwise the digit
+   * would cast the second-round vote, which is meant to follow a discussion.
    */
   readonly doubleTapGuardStartMs: number | null
 }
