@@ -37,6 +37,17 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
 type VariantValues = { readonly [knobOrPlaceholder: string]: string }
 
 /**
+ * Replaces each `$name` in a script with its value. The longest matching name wins: if both `who` and `whom` are
+ * placeholders, `$whom` gets the value of `whom`.
+ */
+const substitutePlaceholders = (script: string, placeholders: readonly (readonly [string, string])[]): string =>
+  placeholders.reduce((text, [name, value]) => {
+    const hasLongerNameAt = (offset: number): boolean =>
+      placeholders.some(([other]) => other.length > name.length && text.startsWith(`$${other}`, offset))
+    return text.replaceAll(`$${name}`, (match, offset: number) => (hasLongerNameAt(offset) ? match : value))
+  }, script)
+
+/**
  * Converts a lab file's description of a run into inputs for the simulator. Throws LabError.
  *
  * A claim can repeat a run with different values, and `variantValues` holds the values for one repetition:
@@ -51,9 +62,8 @@ export const resolveRunDefinition = (
 ): ResolvedRunDefinition => {
   const isKnob = ([name]: readonly [string, string]): boolean => Object.hasOwn(names.knobs, name)
   const variant = Object.entries(variantValues)
-  const text = variant
-    .filter(entry => !isKnob(entry))
-    .reduce((result, [name, value]) => result.replaceAll(`$${name}`, value), run.do ?? '')
+  const placeholders = variant.filter(entry => !isKnob(entry))
+  const text = substitutePlaceholders(run.do ?? '', placeholders)
   return {
     label: variant.map(([name, value]) => `${name}=${value}`).join(' '),
     settings: validateSettings({ ...run.knobs, ...Object.fromEntries(variant.filter(isKnob)) }, names, [

@@ -184,6 +184,16 @@ describe('a claim', () => {
     expect(readFigure(result, 'hits', 'who=bob')).toBe(1)
   })
 
+  it.each([
+    ['a name that starts a later one', 'crash($who) crash($whom)', { who: ['bob'], whom: ['store'] }],
+    ['a name that starts an earlier one', 'crash($who) crash($whom)', { whom: ['store'], who: ['bob'] }],
+    ['a name that letters follow', 'crash(bob) crash($startore)', { start: ['st'] }],
+    ['a name inside an earlier value', 'crash(bob) $fault', { fault: ['crash($who)'], who: ['store'] }],
+  ])('substitutes %s', (_, script, over) => {
+    const lab = resolveLab({ ...quiet, claims: [{ id: 'c', run: { do: script, over }, expect: 'alice ok' }] }, registry)
+    expect(first(first(lab.claims).variants).text).toBe('crash(bob) crash(store)')
+  })
+
   it('measures numbers over all its runs', () => {
     const result = claimIn(registerDefinition, {
       run: {},
