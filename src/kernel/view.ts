@@ -4,8 +4,6 @@ import type { Json } from './json.ts'
 /** The value that one node stores for one key. */
 export interface ReplicaValue {
   readonly value: Json
-  /** A short version label in the protocol's own terms, such as `v5`, or `t3 i7` (term 3, index 7). */
-  readonly version: string
   /** The client operation that wrote the value; null for the initial value. */
   readonly op: RequestId | null
   /** Concurrent values kept side by side (Dynamo siblings), each with the operation that wrote it. */

@@ -28,7 +28,7 @@ export const register: Protocol<UnreplicatedStore, Memory, Call | CallReply, nev
   },
   view: ({ disk, memory }) => ({
     role: 'server',
-    values: displayedValuesOf(disk.values, ({ index }) => `v${index}`),
+    values: displayedValuesOf(disk.values),
     facts: [numberFact('asked', memory.asked)],
   }),
   describe: describeCallOrReply,

@@ -70,7 +70,7 @@ export const pingPong: Protocol<Disk, Memory & { config: PingConfig }, Message, 
   },
   view: ({ disk, memory }) => ({
     role: 'replica',
-    values: { pings: { value: disk.pings, version: `${disk.pings}`, op: null } },
+    values: { pings: { value: disk.pings, op: null } },
     facts: [{ label: 'pongs', value: `${memory.pongs}` }],
   }),
   describe: message => ({

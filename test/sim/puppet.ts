@@ -65,7 +65,7 @@ export const puppet: Protocol<Disk, Memory, Letter, string, Json> = {
       }
     }
   },
-  view: ({ disk }) => ({ role: 'server', values: { w: { value: disk.written, version: '1', op: null } }, facts: [] }),
+  view: ({ disk }) => ({ role: 'server', values: { w: { value: disk.written, op: null } }, facts: [] }),
   describe: ({ text, bytes = 0, costUs = 0 }) => ({ label: text, purpose: 'control', bytes, costUs }),
 }
 

@@ -312,8 +312,7 @@ const on = (state: ApiState, event: NodeEvent<ApiMessage, ApiTimer, ApiConfig>, 
 const view = ({ disk, memory }: ApiState): NodeView => {
   const { config, waiting, working, cpuNs, calls, peakBytes } = memory
   const values: { [key: string]: ReplicaValue } = {}
-  for (const [key, { value, version, op }] of Object.entries(disk.resources))
-    values[key] = { value, op, version: `v${version}` }
+  for (const [key, { value, op }] of Object.entries(disk.resources)) values[key] = { value, op }
   const busy = Object.keys(working).length
   return {
     role: 'server',

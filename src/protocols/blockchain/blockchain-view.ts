@@ -19,16 +19,15 @@ export const blockchainView = ({ disk: { chain, deepestReorg, mined }, memory }:
   const secretTip = attack?.secretBlocks.at(-1)
   const values: { [coin: string]: ReplicaValue } = {}
   let mostConfirmations = 0
-  for (const [coin, { payment, height }] of Object.entries(chain.spent)) {
+  for (const [coin, { payment }] of Object.entries(chain.spent)) {
     const depth = confirmationsOf(chain, coin)
     mostConfirmations = Math.max(mostConfirmations, depth)
-    const coinValue = { value: payment.value, version: `block ${height}`, op: payment.op }
+    const coinValue = { value: payment.value, op: payment.op }
     values[coin] = depth < config.confirmations ? { ...coinValue, tentative: true } : coinValue
   }
   // An attacker shows its own version of events: on its secret fork, the coin was paid to the attacker itself.
   const firstSecretBlock = attack?.secretBlocks[0]
-  for (const { key, value, op } of firstSecretBlock?.payments ?? [])
-    values[key] = { value, version: `block ${firstSecretBlock?.height}`, op, tentative: true }
+  for (const { key, value, op } of firstSecretBlock?.payments ?? []) values[key] = { value, op, tentative: true }
   const facts: Fact[] = [
     ...(attack === null
       ? []

@@ -356,8 +356,8 @@ const reportedOrderFacts = ({ instance, generals, self }: Memory): readonly Fact
 
 const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
   const { instance, config, self } = memory
-  const { decision, signedOrders, number } = instance
-  const values = decision === null ? {} : { order: { value: decision, version: `battle ${number}`, op: null } }
+  const { decision, signedOrders } = instance
+  const values = decision === null ? {} : { order: { value: decision, op: null } }
   const commander = commanderOf(memory)
   if (self === commander) return { role: 'commander', values, facts: [textFact('order', config.order)] }
   const facts = [

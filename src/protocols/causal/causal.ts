@@ -300,7 +300,7 @@ const view = ({ disk }: CausalState): NodeView => {
   const values: { [key: string]: ReplicaValue } = {}
   for (const key of [...new Set(disk.applied.map(applied => applied.key))].sort()) {
     const write = winningWrite(disk.applied, key)
-    if (write !== undefined) values[key] = { value: write.value, version: `${write.by}:${write.n}`, op: write.op }
+    if (write !== undefined) values[key] = { value: write.value, op: write.op }
   }
   const clock = vectorClockOf(disk.applied)
   const facts: Fact[] = disk.heldBack.map(write => {

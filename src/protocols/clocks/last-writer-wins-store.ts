@@ -191,9 +191,7 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
   return {
     role: 'replica',
     clockCorrectionUs: correctionUs,
-    values: Object.fromEntries(
-      writes.map(({ key, value, op, stampUs }) => [key, { value, op, version: formatUsAsSeconds(stampUs) }]),
-    ),
+    values: Object.fromEntries(writes.map(({ key, value, op }) => [key, { value, op }])),
     facts: [
       ...writes.slice(-1).map(({ stampUs }) => decimalFact('stamp', stampUs / 1e6, 2)),
       ...(memory.uncertaintyUs > 0 ? [numberFact('uncertainty', toRoundedMs(memory.uncertaintyUs))] : []),

@@ -156,7 +156,7 @@ const on = (
 
 const view = ({ disk }: ParticipantState): NodeView => ({
   role: 'storage',
-  values: displayedValuesOf(disk.values, ({ index }) => `v${index}`),
+  values: displayedValuesOf(disk.values),
   facts: [
     { label: 'promised', value: Object.keys(disk.prepared).join(' ') || '-' },
     { label: 'lock', value: Object.keys(disk.prepared).length > 0 ? 'locked' : 'unlocked' },

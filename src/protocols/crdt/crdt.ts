@@ -297,7 +297,6 @@ const view = ({ disk, memory }: CrdtState): NodeView => {
   for (const [key, item] of Object.entries(disk.items))
     values[key] = {
       value: crdtDataTypes[type].valueOf(crdtChangesOf(item, type)),
-      version: formatCausalContext(item.context),
       op: lookup(disk.lastAppliedOps, key) ?? null,
     }
   const changes = Object.values(disk.items).reduce((sum, { versions }) => sum + versions.length, 0)

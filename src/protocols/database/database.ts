@@ -372,8 +372,8 @@ const view = (state: Node): NodeView => {
     ...new Set([...parseNameValuePairs(memory.config.start).map(([key]) => key), ...Object.keys(disk.versions)]),
   ]
   const values = keys.map((key): [string, ReplicaValue] => {
-    const { value, op, at } = latestVersion(state, key)
-    return [key, { value, op, version: `c${at}` }]
+    const { value, op } = latestVersion(state, key)
+    return [key, { value, op }]
   })
   const facts = [
     { label: 'isolation', value: memory.config.isolation },

@@ -126,8 +126,7 @@ const on = (state: FencedStoreState, event: NodeEvent<LeaseMessage, never, Fence
 
 const view = ({ disk, memory }: FencedStoreState): NodeView => {
   const values: { [key: string]: ReplicaValue } = {}
-  for (const [key, { value, op, version }] of Object.entries(disk.values))
-    values[key] = { value, op, version: `v${version}` }
+  for (const [key, { value, op }] of Object.entries(disk.values)) values[key] = { value, op }
   const { fence } = memory.config
   const highest = Object.values(disk.highestTokens).reduce((max, token) => Math.max(max, token), 0)
   const facts = fence === 'off' ? [] : [numberFact('fence', highest), numberFact('refused', disk.refusedCount)]

@@ -196,8 +196,7 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
  */
 export const archiveView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const values: { [key: string]: ReplicaValue } = {}
-  for (const [key, log] of Object.entries(disk.logs))
-    values[key] = { value: log.length, version: `v${log.length}`, op: log.at(-1)?.op ?? null }
+  for (const [key, log] of Object.entries(disk.logs)) values[key] = { value: log.length, op: log.at(-1)?.op ?? null }
   const lastSeqTexts = Object.values(disk.logs).flat().slice(-MAX_LISTED_SEQS).map(seqTextInBody)
   const facts = [
     numberFact('kept', countRecords(disk)),

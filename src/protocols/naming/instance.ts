@@ -134,7 +134,7 @@ const on = (state: Instance, event: NodeEvent<DiscoveryMessage, 'beat', Config>,
 
 const view = ({ disk, memory }: Instance): NodeView => ({
   role: 'server',
-  values: displayedValuesOf(disk.values, ({ index }) => `v${index}`),
+  values: displayedValuesOf(disk.values),
   facts: [textFact('serves', serviceNameOf(memory)), numberFact('opened', memory.opened)],
 })
 

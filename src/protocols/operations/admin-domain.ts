@@ -149,7 +149,7 @@ const view = ({ disk, memory }: AdministrativeDomainState): NodeView => {
   const hasMadeBreakingChange = newDefaultH !== null && compressedHoursSinceStart(nowUs) >= newDefaultH
   return {
     role: phase,
-    values: displayedValuesOf(disk.values, ({ index }) => `#${index}`),
+    values: displayedValuesOf(disk.values),
     facts: [
       { label: 'time', value: formatLocalDayAndHour(zoneH, nowUs) },
       numberFact('errors', failed === 0 ? 0 : Math.round((100 * failed) / results.length), ' %'),

@@ -367,7 +367,7 @@ const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
 
 const view = (state: PbftState): NodeView => {
   const { disk, memory } = state
-  const values = displayedValuesOf(disk.machine.values, ({ index }) => `#${index}`)
+  const values = displayedValuesOf(disk.machine.values)
   const facts: Fact[] = [
     disk.changing ? { label: 'view', value: `to ${disk.view}` } : numberFact('view', disk.view),
     numberFact('executed', disk.executed),

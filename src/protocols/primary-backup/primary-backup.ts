@@ -198,8 +198,8 @@ const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out):
 const view = (state: PrimaryBackupState): NodeView => {
   const { disk, memory } = state
   const values: { [key: string]: ReplicaValue } = {}
-  for (const [key, { value, op, term, index }] of Object.entries(disk.machine.values)) {
-    const copy = { value, op, version: `e${term} i${index}` }
+  for (const [key, { value, op, index }] of Object.entries(disk.machine.values)) {
+    const copy = { value, op }
     values[key] = index > disk.commitIndex ? { ...copy, tentative: true } : copy
   }
   const isPrimary = isServingPrimary(state)

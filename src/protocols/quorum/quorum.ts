@@ -38,7 +38,7 @@ import { armAntiEntropyTimer } from '../shared/anti-entropy.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { countDotsOfWriter } from '../shared/causal-context.ts'
 import { timerSubject } from '../shared/timer.ts'
-import { formatItemVersion, visibleValue } from '../shared/versioned-item.ts'
+import { visibleValue } from '../shared/versioned-item.ts'
 import type { QuorumConfig } from './config.ts'
 import {
   handleReplicaTimeout,
@@ -195,10 +195,9 @@ const view = ({ disk, memory }: QuorumState): NodeView => {
   for (const [key, item] of Object.entries(disk.items)) {
     const last = item.versions.at(-1)
     if (last === undefined) continue
-    const version = item.versions.map(sibling => formatItemVersion(conflict, sibling)).join(' ')
     const visible = visibleValue(item, conflict)
     const siblings = item.versions.map(({ value, op }) => ({ value: conflict === 'union' ? visible : value, op }))
-    const copy = { value: visible, version, op: last.op }
+    const copy = { value: visible, op: last.op }
     values[key] = siblings.length > 1 ? { ...copy, siblings } : copy
   }
   const facts: Fact[] = [{ label: 'quorum', value: `N=${n} R=${r} W=${w}${sloppy ? ' sloppy' : ''}` }]

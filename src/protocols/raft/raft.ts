@@ -196,7 +196,7 @@ const leadershipClaim = ({ disk, memory }: RaftState): NodeView['authority'] =>
 
 /** What the stage shows of a server. The fact `log 12/14` means 14 entries, of which 12 are committed. */
 const view = ({ disk, memory }: RaftState): NodeView => {
-  const values = displayedValuesOf(memory.machine.values, ({ term, index }) => `t${term} i${index}`)
+  const values = displayedValuesOf(memory.machine.values)
   const { currentTerm, votedFor } = disk
   const facts: Fact[] = [
     numberFact('log', memory.commitIndex, `/${lastLogIndex(disk)}`),

@@ -295,7 +295,7 @@ const view = ({ disk, memory }: Server): NodeView => {
       .slice(-MAX_NONCES_SHOWN)
       .map(nonce => ({ label: `used ${nonce}`, value: 'yes' })),
   ]
-  return { role: 'server', values: displayedValuesOf(disk.values, ({ index }) => `v${index}`), facts }
+  return { role: 'server', values: displayedValuesOf(disk.values), facts }
 }
 
 const initialValues = (pairs: readonly string[]): UnreplicatedStore['values'] =>

@@ -288,7 +288,7 @@ const view = ({ disk, memory }: ServerState): NodeView => {
   )
   return {
     role: 'server',
-    values: displayedValuesOf(disk.values, ({ index }) => `v${index}`),
+    values: displayedValuesOf(disk.values),
     facts: [
       numberFact('carried out', disk.applied),
       ...(memory.config.inOrder ? [numberFact('held back', heldBack.length)] : []),

@@ -88,13 +88,6 @@ export const itemForWrite = (rule: ConflictRule, version: ItemVersion, seen: Cau
 })
 
 /**
- * A short label for a version. With last write wins, the label is the timestamp in milliseconds and the writer, as in
- * `1402.0@n2`. Otherwise it is the dot, as in `n2.5`.
- */
-export const formatItemVersion = (rule: ConflictRule, { atUs, dot }: ItemVersion): string =>
-  rule === 'lww' ? `${(atUs / 1000).toFixed(1)}@${dot.node}` : formatDot(dot)
-
-/**
  * A digest of a key's versions and causal context. Two items have equal digests exactly when merging them would change
  * neither item.
  */

@@ -269,7 +269,6 @@ const view = ({ disk, memory }: ConnectionState): NodeView => {
   for (const [key, messages] of Object.entries(disk.delivered))
     values[key] = {
       value: messages.map(({ body }) => body),
-      version: `${messages.length} delivered`,
       op: messages.at(-1)?.op ?? null,
     }
   const { to } = memory.config

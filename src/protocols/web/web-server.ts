@@ -249,7 +249,7 @@ const on = (state: WebServerState, event: NodeEvent<IpPacket, WebServerTimer, We
 const view = ({ disk, memory }: WebServerState): NodeView => {
   const { config, refused, latestMssBytes } = memory
   const values: { [key: string]: ReplicaValue } = {}
-  for (const [key, { text, op, n }] of Object.entries(disk.texts)) values[key] = { value: text, op, version: `#${n}` }
+  for (const [key, { text, op }] of Object.entries(disk.texts)) values[key] = { value: text, op }
   return {
     role: 'server',
     values,

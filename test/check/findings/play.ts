@@ -148,7 +148,7 @@ export class Play {
     more: { key?: string; index?: number } = {},
   ): this {
     const key = more.key ?? 'x'
-    this.holds(node, { [key]: { value, version: '', op: op as RequestId } })
+    this.holds(node, { [key]: { value, op: op as RequestId } })
     const data = { key, op, over, ...(more.index === undefined ? {} : { index: more.index }) }
     return this.event(atMs, { type: 'timer', node: nodeId(node), timer: 'work' }, [
       { type: 'note', node: nodeId(node), text: 'applied', data },

@@ -235,7 +235,7 @@ describe('dirty-read', () => {
 
   test('not when the copy comes back with it', () => {
     const { play, two } = readThenCrash()
-    play.holds('n1', { x: { value: 2, version: '', op: two } })
+    play.holds('n1', { x: { value: 2, op: two } })
     play.status(30, 'n1', 'up').tick(2000)
     expect(play.found).toEqual([])
   })

@@ -51,7 +51,7 @@ describe('acked-write-lost', () => {
       play.complete(12, a, 'ok').complete(12, b, 'ok')
       play.note(20, 'n1', 'applied', { key: 'x', op: a, over: null, keeps })
       play.note(21, 'n1', 'applied', { key: 'x', op: b, over: a, keeps })
-      play.holds('n1', { x: { value: 2, version: '', op: b } }).tick(5000)
+      play.holds('n1', { x: { value: 2, op: b } }).tick(5000)
       return play.found.map(one => one.ops)
     }
     expect(lost(true)).toEqual([])
@@ -83,7 +83,6 @@ describe('acked-write-lost', () => {
     const { play, a, b } = splitThenLastWriteWins()
     const both = {
       value: 'B',
-      version: '',
       op: b,
       siblings: [
         { value: 'A', op: a },

@@ -185,22 +185,26 @@ describe('SM(m), with signatures', () => {
 })
 
 describe('battles', () => {
+  const battleOf = (run: Laboratory, node: string) =>
+    (run.world.nodes[node]?.state?.memory as { instance: { number: number; decision: string | null } } | undefined)
+      ?.instance
+
   test('follow one another, each decided anew', () => {
     const run = new Laboratory({ protocol: byzantineGenerals, servers: 4, clients: [], config: { everyMs: 1000 } }).run(
       400,
     )
-    expect(run.view('n2').values.order?.version).toBe('battle 1')
+    expect(battleOf(run, 'n2')).toMatchObject({ number: 1, decision: 'attack' })
     run.act({ act: 'byzantine', node: nodeId('n1'), strategy: 'corrupt-values' }).run(1000)
-    expect(run.view('n2').values.order).toMatchObject({ version: 'battle 2', value: 'retreat' })
+    expect(battleOf(run, 'n2')).toMatchObject({ number: 2, decision: 'retreat' })
     run.act({ act: 'byzantine', node: nodeId('n1'), strategy: null })
     for (let i = 1; i <= 4; i += 1) run.configure(`n${i}`, { order: 'retreat' })
-    expect(run.run(1000).view('n4').values.order).toMatchObject({ version: 'battle 3', value: 'retreat' })
+    expect(battleOf(run.run(1000), 'n4')).toMatchObject({ number: 3, decision: 'retreat' })
   })
 
   test('a general who was away takes part in the next', () => {
     const run = new Laboratory({ protocol: byzantineGenerals, servers: 4, clients: [], config: { everyMs: 1000 } })
     run.crash('n3').run(700).restart('n3').run(700)
-    expect(run.view('n3').values.order).toMatchObject({ version: 'battle 2', value: 'attack' })
+    expect(battleOf(run, 'n3')).toMatchObject({ number: 2, decision: 'attack' })
   })
 
   test('a clock that is behind by less than a round misses nothing', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Laboratory } from '../../support/laboratory.ts'
-import { lab, values } from './lab.ts'
+import { lab, storedValues, values } from './lab.ts'
 
 const whenDone = (run: Laboratory, id: string) => (run.operation(id).returnedUs ?? Number.NaN) / 1000
 
@@ -121,6 +121,7 @@ describe('a backup that is behind', () => {
     for (let i = 1; i <= 1300; i += 1) run.ask('alice', 'write', `k${i % 7}`, i)
     run.run(100).restart('n3').run(500)
     expect(run.view('n3').values).toEqual(run.view('n1').values)
+    expect(storedValues(run, 'n3')).toEqual(storedValues(run, 'n1'))
     expect(run.sent('n1', 'n3').filter(({ info }) => info.label.startsWith('snapshot')).length).toBeGreaterThan(0)
     expect(run.applied('n3').length).toBeLessThan(100)
   })

@@ -7,6 +7,7 @@ import { primaryBackup } from '../../../src/protocols/primary-backup/primary-bac
 import { Choices } from '../../support/choices.ts'
 import type { Laboratory } from '../../support/laboratory.ts'
 import { failing, playStore } from '../../support/store-faults.ts'
+import { storedValues } from './lab.ts'
 
 // Hundreds of random runs under cuts, crashes, pauses, loss, duplication and reordering. A seed decides everything.
 
@@ -95,7 +96,7 @@ const notLinearizable = ({ run }: Found): string | null => {
 
 const notConverged = ({ run }: Found): string | null => {
   const nodes = run.spec.nodes.filter(({ kind }) => kind === 'server')
-  const copies = new Set(nodes.map(({ id }) => canonicalJson(run.view(id).values as never)))
+  const copies = new Set(nodes.map(({ id }) => canonicalJson([run.view(id).values, storedValues(run, id)] as never)))
   return copies.size > 1 ? [...copies].join(' and ') : null
 }
 
