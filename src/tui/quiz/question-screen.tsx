@@ -103,10 +103,11 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
 }
 
 /**
- * The rows that a question on a lesson's page can count on, below the page's title. They are measured at 80x24 for
- * panes side by side, and at 60x18 for a single pane.
+ * The height to assume for a question when the caller passes no `rows`. Each value is the space below a lesson page's
+ * title in a small terminal: 80x24 for `sideBySide`, and 60x18 for `singlePane`. Update the values by hand if the title
+ * or the footer changes height.
  */
-const ROWS_BELOW_PAGE_TITLE = { sideBySide: 17, singlePane: 12 }
+const DEFAULT_QUESTION_ROWS = { sideBySide: 17, singlePane: 12 }
 
 interface QuestionProseProps {
   readonly quiz: QuizState
@@ -114,7 +115,7 @@ interface QuestionProseProps {
   readonly isRunOnStage?: boolean
   /**
    * The height available, in rows. Used only after the question is answered, to decide how much of the feedback fits.
-   * Defaults to the `ROWS_BELOW_PAGE_TITLE` for the layout.
+   * Defaults to the `DEFAULT_QUESTION_ROWS` for the layout.
    */
   readonly rows?: number
 }
@@ -129,7 +130,7 @@ export const QuestionProse = ({
   quiz,
   isSideBySide,
   isRunOnStage = false,
-  rows = isSideBySide ? ROWS_BELOW_PAGE_TITLE.sideBySide : ROWS_BELOW_PAGE_TITLE.singlePane,
+  rows = isSideBySide ? DEFAULT_QUESTION_ROWS.sideBySide : DEFAULT_QUESTION_ROWS.singlePane,
 }: QuestionProseProps): ReactNode => {
   const theme = useTheme()
   const columns = useContext(ProseColumnsContext)

@@ -95,10 +95,7 @@ const onResultKey = (
   return { state, effects: page ? [{ type: 'open-lesson', id: page.lesson, page: page.position }] : [] }
 }
 
-/**
- * Handles a key press in a quiz outside a lesson. Every such quiz has a topic, such as a track, a lesson or the
- * spaced-repetition review (`SPACED_REVIEW_TOPIC`).
- */
+/** Handles a key press on the screen that quizzes the learner on a topic, such as a track. */
 export const onTopicQuizKey = (
   state: TopicQuizState,
   key: PressedKey,
@@ -108,7 +105,7 @@ export const onTopicQuizKey = (
   const { course, progress } = context
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
     return withQuestionLoading(startOrResumeQuizRound(state.topic, course, progress))
-  const { currentRef, currentQuestionState: quiz } = state
+  const { currentRef, currentQuestionState } = state
   const isOnResultScreen = currentRef === null
   if (isOnResultScreen) return onResultKey(state, key, context)
   if (action === 'leave') {
@@ -116,16 +113,18 @@ export const onTopicQuizKey = (
     const stopped = stopTopicQuiz(state, progress)
     return firstTryResults(stopped).length > 0 ? { state: stopped } : { state, leaves: 'back' }
   }
-  const isQuestionLoading = quiz === null
+  const isQuestionLoading = currentQuestionState === null
   if (isQuestionLoading) return { state }
-  const isUnanswered = quiz.feedback === null
+  const isUnanswered = currentQuestionState.feedback === null
   if (isUnanswered) {
-    const next = onCurrentQuestionKey(quiz, id, ownerIdOfQuestion(currentRef), progress)
+    const next = onCurrentQuestionKey(currentQuestionState, id, ownerIdOfQuestion(currentRef), progress)
     return { state: { ...state, currentQuestionState: next.quiz }, events: next.events }
   }
   if (id === 'space') return { state: playQuizPredictionRun(state) }
   if (action !== 'next') return { state }
-  if (state.predictionLessonState !== undefined) return { state: { ...state, predictionLessonState: undefined } }
+  // Close a prediction's run before moving on, because the answer's explanations are hidden while the run is shown.
+  const isShowingRun = state.predictionLessonState !== undefined
+  if (isShowingRun) return { state: { ...state, predictionLessonState: undefined } }
   return withQuestionLoading(advanceTopicQuiz(state, progress))
 }
 

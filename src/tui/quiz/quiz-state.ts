@@ -65,8 +65,8 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
   // If the options are lines of a code listing, keep them in source order.
   if (question.kind === 'line')
     return question.options.toSorted((a, b) => a.line - b.line).map(option => question.options.indexOf(option))
-  // When the review repeats a prediction from a lesson, avoid the order that the learner saw on the lesson's page.
-  // Check the id as well, because a quiz's own questions about a run also have a `sourcePrediction`.
+  // If the question repeats a prediction that the learner made on a lesson's page, avoid the order of the options on
+  // that page.
   const { sourcePrediction: prediction } = question
   const isRepeatedPrediction = prediction !== undefined && question.id === predictionQuestionId(prediction.id)
   const orderOnLessonPage = isRepeatedPrediction ? shuffledOrder(count, prediction.id) : []

@@ -27,8 +27,8 @@ export type LoadedQuestion = GradableQuestion & {
 }
 
 /**
- * The state of the screen that asks about a topic, such as a track, outside a lesson. Its questions come from many
- * lessons or are generated, so unlike a `QuizState` it holds only references to them, and loads one at a time.
+ * The state of the screen that quizzes the learner on a topic, such as a track. The screen loads one question at a
+ * time, because the questions come from many lessons or are generated.
  */
 export interface TopicQuizState {
   readonly topic: QuizTopic
@@ -43,7 +43,10 @@ export interface TopicQuizState {
   /** Identifies the questions to ask, in order. Empty in an endless quiz of generated questions. */
   readonly questionRefs: readonly QuestionRef[]
   readonly questionIndex: number
-  /** Identifies the current question. Null once the quiz is over and shows its result screen. */
+  /**
+   * Identifies the current question: `questionRefs[questionIndex]`, or a generated question if that list is empty. Null
+   * once the quiz is over and shows its result screen.
+   */
   readonly currentRef: QuestionRef | null
   /**
    * The current question, with the learner's input and any feedback. Null while the question is loading, and on the
@@ -51,7 +54,10 @@ export interface TopicQuizState {
    * a lesson's questions.
    */
   readonly currentQuestionState: QuizState | null
-  /** For a question that asks the learner to predict a run: the lesson state that draws the run beside the question. */
+  /**
+   * Holds the run that the current question asks the learner to predict, if any. The type is a `LessonState` so that we
+   * can reuse the lesson screen's code to draw the run.
+   */
   readonly predictionLessonState?: LessonState | undefined
   /**
    * The results of the questions that the learner has moved past. The list is emptied when a retry of the mistakes
@@ -163,10 +169,9 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
  */
 export const canStartQuizRound = ({ topic, id, currentRef, currentQuestionState: quiz }: TopicQuizState): boolean => {
   const isOnResultScreen = currentRef === null
-  // A round or a retry has a different id, such as `cap#2` or `retry`.
-  const isFullQuiz = id === topic.id
+  const asksAllQuestions = id === topic.id
   const isQuestionUntouched = quiz !== null && isAnswerInputEmpty(quiz.input)
-  return topic.hasRounds === true && (isOnResultScreen || (isFullQuiz && isQuestionUntouched))
+  return topic.hasRounds === true && (isOnResultScreen || (asksAllQuestions && isQuestionUntouched))
 }
 
 /** The effect that loads the quiz's current question. Empty once the quiz is over. */
@@ -176,7 +181,7 @@ export const effectsToLoadQuestion = ({ currentRef }: TopicQuizState): readonly 
 const isLoadingQuestion = (state: TopicQuizState, ref: QuestionRef): boolean =>
   state.currentQuestionState === null && isDeepStrictEqual(state.currentRef, ref)
 
-/** Shows a question that has been loaded, unless the quiz is no longer waiting for it. */
+/** Shows a question that has finished loading. Does nothing if the quiz is no longer waiting for that question. */
 export const withLoadedQuestion = (
   state: TopicQuizState,
   ref: QuestionRef,
@@ -185,30 +190,30 @@ export const withLoadedQuestion = (
 ): TopicQuizState => {
   if (!isLoadingQuestion(state, ref)) return state
   const asked = { ...question, isGenerated: ref.kind === 'generated' }
-  const attempts = countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)
-  // The code that asks and grades questions works on a quiz, so this question becomes a quiz of its own.
-  const quiz = startQuiz([asked], { id: state.id, timesAsked: [attempts] }) ?? null
-  return { ...state, currentQuestionState: quiz, predictionLessonState: question.predictionLessonState }
+  const timesAsked = countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)
+  // Wrap the question in a one-question `QuizState`, so that we can reuse the code that asks and grades a lesson's
+  // questions.
+  const currentQuestionState = startQuiz([asked], { id: state.id, timesAsked: [timesAsked] }) ?? null
+  return { ...state, currentQuestionState, predictionLessonState: question.predictionLessonState }
 }
 
 /**
- * Records the result of the current question, and moves on to the next question or to the result screen.
- * `currentQuestionState` is null until the caller has loaded the next question with `effectsToLoadQuestion`.
+ * Records the result of the current question, and moves on to the next question or to the result screen. The caller
+ * must then load the next question with `effectsToLoadQuestion`.
  */
 export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => {
-  const { topic, questionRefs, currentRef, currentQuestionState: quiz } = state
-  if (currentRef === null || quiz === null) return state
+  const { topic, questionRefs, currentRef, currentQuestionState } = state
+  if (currentRef === null || currentQuestionState === null) return state
   const questionIndex = state.questionIndex + 1
-  // `quiz` holds only the current question, so this list has a single entry.
-  const results = quiz.results.map(result => ({
+  const newResults = currentQuestionState.results.map(result => ({
     ...result,
     questionRef: currentRef,
-    misconceptions: result.right ? [] : misconceptionsOf(quiz),
+    misconceptions: result.right ? [] : misconceptionsOf(currentQuestionState),
   }))
   return {
     ...state,
     questionIndex,
-    results: [...state.results, ...results],
+    results: [...state.results, ...newResults],
     currentRef: questionRefAt(topic, questionRefs, questionIndex, progress),
     currentQuestionState: null,
   }

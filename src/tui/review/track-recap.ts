@@ -27,8 +27,9 @@ const hasAnswers = ({ progress }: ScreenContext, { lessons }: Track): boolean =>
   questionHistories(lessons, progress).length > 0
 
 /**
- * The track whose recap should follow this lesson, if any. A lesson ends its track if it is the last one, or the only
- * one not yet finished. A track in which the learner has answered no question has no recap.
+ * Returns the track whose recap to show when the learner finishes `lesson`, if any. The recap follows a track's final
+ * lesson, even if earlier lessons are unfinished. It also follows any lesson that completes the track. There is no
+ * recap if the learner has answered none of the track's questions.
  */
 export const findTrackToRecap = (context: ScreenContext, lesson: string): Track | undefined =>
   context.course.tracks.find(track => {

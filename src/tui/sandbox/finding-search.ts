@@ -12,25 +12,20 @@ import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
 import { createSweepMode } from './sweep.ts'
 
 /**
- * A request to search for a run that shows `finding`, such as a stale read. `findRunWithFinding` searches in two
- * phases:
- *
- * 1. The seed sweep repeats the sandbox's run with other seeds.
- * 2. If no seed produces the finding, the model checker searches the lab's runs exhaustively.
+ * The input to `findRunWithFinding`, which searches for a run that shows an anomaly (a `Finding`), such as a stale
+ * read. The search first repeats the sandbox's run with other seeds. If no seed produces the anomaly, the model checker
+ * searches the lab's runs exhaustively.
  */
 export interface FindingSearchJob {
-  /** For phase 1: the run to repeat, and how many seeds to try. */
+  /** The run to repeat with other seeds, and how many seeds to try. */
   readonly seedSweep: LabSweepRequest
-  /**
-   * For phase 1: true if the learner has sent no client requests, so that we added requests to `seedSweep` ourselves. A
-   * run that is found is then shrunk to the commands that the finding needs.
-   */
+  /** True if `seedSweep` contains generated client requests, which are added when the learner has sent no requests. */
   readonly usesSyntheticRequests: boolean
-  /** For phase 2: the knobs' current values. `seedSweep` may hold older values, from the start of the learner's run. */
+  /** The knob values for the model checker to use: the values that the learner has currently selected. */
   readonly settings: KnobSettings
   /**
-   * For phase 2: the client requests to interleave, taken from the `request` commands of the learner's run. If the list
-   * is empty, the model checker uses the requests that the lab binds to keyboard keys.
+   * The learner's client requests, for the model checker to interleave. If the list is empty, the model checker uses
+   * the requests that the lab binds to keyboard keys.
    */
   readonly requests: readonly ScheduledCommand[]
   readonly finding: FindingName
@@ -96,8 +91,8 @@ export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | n
 const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
 
 /**
- * Builds the first phase of the search, which repeats the learner's run with other seeds. If the learner has sent no
- * client requests, the repeated run gets synthetic requests: one press of each lab key that sends a request.
+ * Builds the seed sweep, which repeats the learner's run with other seeds. If the learner has sent no client requests,
+ * the repeated run gets synthetic requests: one press of each lab key that sends a request.
  */
 const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = session
@@ -115,7 +110,8 @@ const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSwee
         when: { type: 'at', atUs: nowUs + 1 + index * SYNTHETIC_REQUEST_INTERVAL_US },
       }),
     )
-  // Drop the learner's knob changes, because the synthetic run already starts with the knobs' current `settings`.
+  // Start the repeated run with the knobs' current `settings`. Drop the commands that changed a knob, because
+  // `settings` already includes those changes.
   const withoutKnobChanges = commands.filter(({ do: command }) => !isKnobCommand(lab, command))
   return {
     seedSweep: {
@@ -127,8 +123,8 @@ const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSwee
 }
 
 /**
- * Collects the learner's client requests for the second phase of the search, the model checker. The requests lose their
- * times and the learner's faults are left out, because the model checker chooses the order and the faults by itself.
+ * Collects the learner's client requests for the model checker. The requests lose their times and the learner's faults
+ * are left out, because the model checker chooses the order and the faults by itself.
  */
 const requestsForModelChecker = ({ commands }: LabSession): readonly ScheduledCommand[] =>
   commands.flatMap(({ do: command }): readonly ScheduledCommand[] =>

@@ -234,10 +234,12 @@ const idOf = (selection: Exclude<SelectableMapItem, { type: 'link' }>): string =
  * clears the selection. Clicks are ignored while the stage shows the story's timeline or the charts of a seed sweep.
  */
 export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y: number): SandboxState => {
-  if (state.stageMode === 'timeline' || state.mode.kind === 'sweep') return state
-  const hit = hitTestStage(state.run, layout, x, y, sandboxStageOptions(state.run, state, layout))
-  // The stage does not report clicks on links.
+  const showsTimeline = state.stageMode === 'timeline'
+  const showsSweepCharts = state.mode.kind === 'sweep'
+  if (showsTimeline || showsSweepCharts) return state
+  const clickedId = hitTestStage(state.run, layout, x, y, sandboxStageOptions(state.run, state, layout))
+  // Skip links, because only nodes and messages have an id to compare with `clickedId`.
   const selection =
-    selectableItems(state.run).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null
+    selectableItems(state.run).find(candidate => candidate.type !== 'link' && idOf(candidate) === clickedId) ?? null
   return { ...state, selection, menuPage: 0, run: pauseStageRunIfPlaying(state.run) }
 }

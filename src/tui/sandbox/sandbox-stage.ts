@@ -28,28 +28,23 @@ const showListOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
 /**
  * Chooses the panels for the sandbox's stage. Drawing and click handling both call this function, so that they agree on
  * where the map is.
- *
- * The stage usually shows the lab's own panel. If space is short, the stage switches to the map and the story while the
- * learner is selecting something on the map or filtering the story.
  */
 export const sandboxStageOptions = (
   run: DrawableRun,
-  {
-    stageMode,
-    selection,
-    mode: inputMode,
-    isStoryCausallyFiltered,
-  }: Pick<SandboxState, 'stageMode' | 'selection' | 'mode' | 'isStoryCausallyFiltered'>,
+  state: Pick<SandboxState, 'stageMode' | 'selection' | 'mode' | 'isStoryCausallyFiltered'>,
   layout: Layout,
 ): StageOptions => {
+  const { stageMode, selection } = state
   const usualOptions = {
     showList: entriesShownInStageMode(stageMode, showListOf(run.session.lab, layout)),
     fillsSpareRows: true,
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
-  const isSelectingByLetter = inputMode.kind === 'selecting-by-letter'
+  const isSelectingByLetter = state.mode.kind === 'selecting-by-letter'
   const isSelecting = selection !== null || isSelectingByLetter
-  const storyNeedsRoom = isStoryCausallyFiltered && !layout.isWide
+  // Fall back to just the map and the story if space is short while the learner is using either: selecting something
+  // on the map, or filtering the story to one event's causes and effects.
+  const storyNeedsRoom = state.isStoryCausallyFiltered && !layout.isWide
   const mapNeedsRoom = isSelecting && heightOfMapPanel(run, layout, usualOptions) === 0
   const selectionState = { selection, letters: isSelectingByLetter ? selectableItemsByLetter(run) : new Map() }
   const mapAndStoryOptions = { showList: DEFAULT_SHOW_LIST }

@@ -47,16 +47,26 @@ export interface SandboxState {
   readonly run: StageRun
   /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
   readonly selection: SelectableMapItem | null
-  /** Which page of the selection's commands is listed. It counts from 0 and wraps around. */
+  /**
+   * The current page of the menu that lists the commands for the selected node, message or link. The value counts up
+   * from 0 without limit, and is taken modulo the number of pages.
+   */
   readonly menuPage: number
+  /** Decides what a key press does. For example, digits choose a finding while the menu of findings is open. */
   readonly mode: SandboxMode
-  /** Set while the stage shows the run without one of its commands: that command's index, and the original run. */
+  /**
+   * Set while the stage shows what would have happened without one command. `original` is the real run, and `index` is
+   * the position of the omitted command among the real run's commands.
+   */
   readonly counterfactual: { readonly index: number; readonly original: StageRun } | null
   /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
   readonly isStoryCausallyFiltered: boolean
   /** What the stage shows. The `tab` key changes it. */
   readonly stageMode: StageMode
-  /** The runs that a search for a finding has replaced with its result, oldest first. Undo restores them. */
+  /**
+   * The learner's earlier runs, oldest first, kept for undo. A run is saved here when a search for a finding succeeds,
+   * because the sandbox then switches to the run that was found.
+   */
   readonly replacedRuns: readonly StageRun[]
   /** Set if the sandbox opened with a ready-made run from the atlas or `netsplit gallery`. */
   readonly demo?: SandboxDemo

@@ -126,8 +126,8 @@ export const KeyHintRow = memo(({ hints, columns, dimmed = false }: KeyHintRowPr
   const lines = hints.map(hint => hintLine(hint, dimmed, theme.screenReader))
   const gap = gapOf(hints, columns)
   const row = lines.flatMap((line, index) => [{ text: ' '.repeat(index === 0 ? MARGIN_COLUMNS : gap) }, ...line])
-  // For a screen reader each hint is a separate line, so that only new ones are read out. `PaintedRows` then shows
-  // all the lines, whatever its `height`.
+  // Give a screen reader one line per hint, because `ScreenReaderStream` prints only the lines that are new. If the
+  // hints shared a line, a change to one hint would repeat every hint.
   return (
     <PaintedRows
       rows={paintLines(theme.screenReader ? lines : [clipLine(row, columns)], theme)}

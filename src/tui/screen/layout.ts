@@ -26,20 +26,20 @@ export const isBelowMinTerminalSize = (size: Size): boolean =>
 export interface Layout {
   /** The row on which the prose and the stage start, counting from 0. */
   readonly paneTopRow: number
-  /** The number of rows between the title and the footer. */
+  /** The height of the prose and the stage, in rows. Excludes the title and the footer. */
   readonly rows: number
   readonly proseColumns: number
   readonly stageColumns: number
   /** False if only one pane is shown at a time, as on a small screen or a workshop's projector. */
   readonly isSideBySide: boolean
   /**
-   * Whether `isSideBySide` holds and the terminal is at least 110x32. The stage then has room for more, such as a
-   * sequence diagram beside the story.
+   * True if the panes are side by side and the terminal is at least 110x32, so `isWide` implies `isTall`. The stage
+   * then has room for extras, such as a sequence diagram beside the story.
    */
   readonly isWide: boolean
   /**
-   * Whether `isSideBySide` holds and the terminal has at least 28 rows. The stage then fills its spare rows with
-   * pictures that the lesson page does not ask for.
+   * True if the panes are side by side and the terminal has at least 28 rows. The stage then uses its spare rows to add
+   * the story and the map, even if the lesson's page does not ask for them.
    */
   readonly isTall: boolean
 }
@@ -54,7 +54,7 @@ const MIN_SIDE_BY_SIDE_SIZE: Size = { columns: 80, rows: 23 }
 
 /** The smallest size at which the stage has room for extras, such as a sequence diagram beside the story. */
 const MIN_WIDE_SIZE: Size = { columns: 110, rows: 32 }
-/** The fewest rows at which the stage adds pictures that the lesson page does not ask for. */
+/** The smallest terminal height at which the stage has spare rows, in which to add the story and the map. */
 const MIN_TALL_ROWS = 28
 
 const MIN_PROSE_COLUMNS = 30

@@ -55,16 +55,16 @@ const NO_STAGE: readonly Line[] = []
 const TITLE_ROWS = 1
 
 /**
- * The rows set aside above the common key hints: one for the notice, and one for the page's key hints. The footer takes
- * more if either of them wraps.
+ * The usual combined height of two parts of the footer: one row for the notice, and one row for the page's key hints.
+ * Either part takes more rows if its text wraps.
  */
-const USUAL_FOOTER_ROWS = 2
+const NOTICE_AND_PAGE_KEY_ROWS = 2
 
 /**
- * Lays out the footer, and works out where the panes above it start (`paneTopRow`) and how many `rows` they get.
+ * Lays out the footer, and works out where the prose and the stage start (`paneTopRow`) and how many `rows` they get.
  *
- * A footer that is taller than usual takes rows from the panes. Unless their content still fits, they regain one by
- * moving up into the blank row under the title.
+ * A tall footer takes rows from the prose and the stage. If their content then no longer fits, we remove the blank row
+ * under the title to make room.
  */
 const layOutFooter = ({ context, keys, aside = null, notice = context.notice, contentFitsIn }: FooterProps) => {
   const { size, theme } = context
@@ -72,7 +72,7 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   const linesOf = (text: string | null): readonly Line[] => (text ? wrapText(text, size.columns - 2, size.columns) : [])
   const noticeLines = linesOf(notice)
   const usualBlankRows = layout.paneTopRow - TITLE_ROWS
-  const footerBudget = USUAL_FOOTER_ROWS + usualBlankRows
+  const footerBudget = NOTICE_AND_PAGE_KEY_ROWS + usualBlankRows
   const maxKeyRows = Math.min(2, footerBudget - noticeLines.length)
   const keyLines =
     keys === undefined ? [] : theme.screenReader ? [keys] : shortenAndWrapKeyHints(keys, size.columns, maxKeyRows)
@@ -80,7 +80,7 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   // If there is room, a row is kept for the notice even without one, so that the panes do not move when one appears.
   const minNoticeRows = keyLines.length < footerBudget ? 1 : 0
   const noticeRows = Math.max(minNoticeRows, asideLines.length + noticeLines.length)
-  const rowsIfUnmoved = layout.rows + USUAL_FOOTER_ROWS - noticeRows - keyLines.length
+  const rowsIfUnmoved = layout.rows + NOTICE_AND_PAGE_KEY_ROWS - noticeRows - keyLines.length
   const lostRows = Math.max(0, layout.rows - rowsIfUnmoved)
   const rowsMovedUp = lostRows === 0 || contentFitsIn?.(rowsIfUnmoved) ? 0 : Math.min(lostRows, usualBlankRows)
   const paneTopRow = layout.paneTopRow - rowsMovedUp
@@ -93,7 +93,8 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
  * removed to make room.
  */
 export const currentPaneTopRow = (context: ScreenContext): number =>
-  // Assume that the page's key hints fit in one row. An empty list of hints also takes one row.
+  // Pass an empty list, which takes one row, in place of the page's key hints. If the real hints wrap onto a second
+  // row, the result can therefore be off by one.
   layOutFooter({ context, keys: [] }).paneTopRow
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */

@@ -29,7 +29,10 @@ export const boxesOverlap = (a: CellBox, b: CellBox): boolean =>
 const offsetsWithin = (radius: number): readonly number[] =>
   Array.from({ length: 2 * radius + 1 }, (_, index) => index - radius)
 
-/** How far `takeNear` may shift a box. It is a rough choice, which looks about equally far in both directions. */
+/**
+ * How far `takeNear` may shift a box. The two limits are about the same distance on screen, because a terminal cell is
+ * about twice as tall as it is wide.
+ */
 const MAX_SHIFT = { columns: 9, rows: 4 }
 
 /** The shifts that `takeNear` tries, nearest first. A row is about as high as two columns are wide. */

@@ -116,25 +116,24 @@ const bundleFans = (links: readonly MapLink[], minLinks: number): readonly MapLi
 export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly MapLink[] => {
   const cuts = new Set(view.cuts.map(({ from, to }) => `${from} ${to}`))
   const cutsOfUsedLinks = view.cuts.filter(({ isLinkUnused }) => !isLinkUnused)
-  // Cuts of unused links are clutter. They are drawn only if they would be the sole sign of the fault.
+  // Hide the cuts between nodes that are not talking to each other anyway, because those cuts are clutter. Show them
+  // only if the map would otherwise have no sign of the fault.
   const shownCuts = cutsOfUsedLinks.length === 0 && wall === null ? view.cuts : cutsOfUsedLinks
-  const sideOf = (id: string): boolean | undefined => wall?.sideByNode.get(id)
+  const areOnOppositeSides = (a: string, b: string): boolean => {
+    const [sideOfA, sideOfB] = [wall?.sideByNode.get(a), wall?.sideByNode.get(b)]
+    return sideOfA !== undefined && sideOfB !== undefined && sideOfA !== sideOfB
+  }
   const found = new Map<string, MapLink>()
   for (const pair of [...view.uncutLinks, ...shownCuts, ...view.selectableLinks, ...view.messages]) {
     const linkId = undirectedLinkIdOf(pair)
     if (found.has(linkId) || pair.from === pair.to) continue
     const [isForwardCut, isBackwardCut] = [cuts.has(`${pair.from} ${pair.to}`), cuts.has(`${pair.to} ${pair.from}`)]
     const [from, to] = isBackwardCut && !isForwardCut ? [pair.to, pair.from] : [pair.from, pair.to]
-    const crossesPartition = sideOf(from) !== undefined && sideOf(to) === !sideOf(from)
-    const state =
-      isForwardCut !== isBackwardCut
-        ? 'cut-one-way'
-        : !isForwardCut
-          ? 'uncut'
-          : crossesPartition
-            ? 'partitioned'
-            : 'cut'
-    // Each link starts in a bundle of its own, so that its line merges with no other.
+    let state: MapLink['state'] = 'uncut'
+    if (isForwardCut && isBackwardCut) state = areOnOppositeSides(from, to) ? 'partitioned' : 'cut'
+    else if (isForwardCut || isBackwardCut) state = 'cut-one-way'
+    // Give each link a unique `bundle`, so that the link gets its own line. `bundleAndOrderLinks` later assigns a
+    // shared `bundle` to links whose lines should merge.
     found.set(linkId, { from, to, state, bundle: linkId })
   }
   return [...found.values()]
@@ -158,10 +157,11 @@ interface LinksByCategory {
 }
 
 /**
- * Decides which links merge into one line within each category, and lists all links in the order in which their lines
- * are laid out. Each of the `cliques` is a set of machines that all have links to each other.
+ * Flattens `categories` (cut links, clients' links and so on) into one list, in the order in which the lines are
+ * routed. Links that should merge into one line get the same `bundle` name. Each of the `cliques` is a set of machines
+ * that all have links to each other, whether cut or not.
  */
-const bundleCategories = (
+const flattenAndBundleLinks = (
   categories: LinksByCategory,
   links: readonly MapLink[],
   cliques: readonly (readonly string[])[],
@@ -171,8 +171,8 @@ const bundleCategories = (
     ({ from, to, state }) => state === 'cut' && cliques.some(clique => clique.includes(from) && clique.includes(to)),
   )
   const otherLinks = links.filter(link => !cutsInCliques.includes(link))
-  // If `cutsInCliques` are too many to draw, list them as text, and give every other link a separate line. If we still
-  // joined a clique's machines with one shared line, the machines would all seem to reach each other.
+  // If there are too many cuts to draw as lines, list the cuts as text, such as `n1 ╳ n4`. Leave the remaining links
+  // unmerged, because a line shared by several machines would suggest that they can all still reach each other.
   if (cutsInCliques.length > MAX_CUT_LINES)
     return [...otherLinks, ...cutsInCliques.map(link => ({ ...link, isCaptionOnly: true }))]
   return [
@@ -186,19 +186,18 @@ const bundleCategories = (
 }
 
 /**
- * Returns a function that gives the name of a machine's bus, or undefined for a machine outside all `cliques`. A bus is
- * a single line on the map that joins the machines of a clique (a fully connected set). If cuts split a clique into
- * groups that cannot reach each other, each group gets a separate bus.
+ * Returns a function that maps a machine to the id of its bus, or to undefined if the machine is in none of the
+ * `cliques`. A bus is a single line on the map that joins the machines of a clique (a fully connected set).
  */
 const createBusFinder = (
   ids: readonly string[],
   links: readonly MapLink[],
   cliques: readonly (readonly string[])[],
 ): ((id: string) => string | undefined) => {
-  // Count `partitioned` links as unbroken. The map shows their cuts as one barrier that runs across the bus, so the bus
-  // can stay in one piece.
-  const unbrokenLinkIds = new Set(links.filter(link => !hasCutMarker(link)).map(undirectedLinkIdOf))
-  const parts = connectedGroupsOf(ids, (from, to) => unbrokenLinkIds.has(undirectedLinkIdOf({ from, to })))
+  // Give separate buses to groups of machines that are separated by links marked as cut (╳). A partition that is drawn
+  // as a wall across the map leaves no such marks, so the bus stays whole and runs through the wall.
+  const unmarkedLinkIds = new Set(links.filter(link => !hasCutMarker(link)).map(undirectedLinkIdOf))
+  const parts = connectedGroupsOf(ids, (from, to) => unmarkedLinkIds.has(undirectedLinkIdOf({ from, to })))
   return id => {
     const [clique, part] = [cliques, parts].map(groups => groups.findIndex(group => group.includes(id)))
     return clique === -1 ? undefined : `bus ${clique} ${part}`
@@ -206,15 +205,15 @@ const createBusFinder = (
 }
 
 /**
- * Groups the map's links into bundles, and sorts the links into the order in which their lines are routed. Links with
- * the same `bundle` name merge into one line. There are three kinds of bundle:
+ * Decides which of the map's links merge into one line, and gives those links the same `bundle` name. Links merge in
+ * three cases:
  *
- * - A bus joins a clique, which is a set of machines that all have links to each other.
- * - A pair of tiers is several callers that all call the same several nodes, such as two gateways and two servers.
- * - A fan is several links that leave or enter one node.
+ * - A bus: machines that all have links to each other.
+ * - Two tiers: for example, two gateways that both call the same two servers.
+ * - A fan: several links that leave or enter one node.
  *
- * A line has to avoid the lines that were routed earlier. Permanent links therefore come before temporary links, such
- * as cuts, so that the permanent lines tend to stay in place.
+ * The result is in the order in which to route the lines. Cut links come late, because each line must avoid the earlier
+ * lines. Otherwise, cutting a link could push unrelated lines aside.
  */
 export const bundleAndOrderLinks = (links: readonly MapLink[], view: MapView): readonly MapLink[] => {
   const { cards, clients } = view
@@ -225,6 +224,8 @@ export const bundleAndOrderLinks = (links: readonly MapLink[], view: MapView): r
   const cliques = findCliques(ids, links)
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOfMachine = createBusFinder(ids, links, cliques)
+  // Put a client on the bus of the server that the client is attached to, so that the client's links to the bus's other
+  // machines can follow the bus's line.
   const busOf = (id: string): string | undefined => busOfMachine(homeServerByClient.get(id) ?? id)
   // Keep a machine attached to its clique's bus even if the machine is cut off from the whole clique. If n1 is cut off
   // from n2, n3 and n4, the map then shows one cross on the line from n1 to the bus, instead of three cut lines.
@@ -262,5 +263,5 @@ export const bundleAndOrderLinks = (links: readonly MapLink[], view: MapView): r
     else if (!ids.includes(from) || !ids.includes(to)) categories.clientsWithoutHomeServer.push(link)
     else categories.others.push(link)
   }
-  return bundleCategories(categories, links, cliques)
+  return flattenAndBundleLinks(categories, links, cliques)
 }

@@ -96,14 +96,15 @@ const routeInOrder = (
   }
   const roughLengthOf = ({ from, to }: MapLink): number => {
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
-    // Count a row as four columns. The estimate can be rough, because it is only used to sort the links.
+    // Estimate the length from the distance between the two ends. The weight of 4 for rows is a heuristic, which only
+    // affects the order in which the links are routed.
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // The links of a bundle are routed in ascending order of `rank`, which by default means shortest link first.
+  // Route links that merge into one line (a `bundle`) in ascending order of `rank`. By default the shortest goes first.
   const rank = (link: MapLink): number => {
     // Route the uncut links of a bus (the line that joins fully connected machines) longest first, so that the shorter
-    // links have a trunk to branch off. The negative rank also puts them before the bus's cut links, so that an uncut
-    // link never branches off a cut line.
+    // links can branch off the longest line. The negative rank also puts the uncut links before the cut links, so that
+    // an uncut link never branches off a cut line.
     if (link.isBus && link.state === 'uncut') return -roughLengthOf(link)
     return roughLengthOf(link)
   }
