@@ -14,37 +14,38 @@ const COUNT_WORDS = ['never', 'once', 'twice']
  * The text for a placeholder such as `{price}` while the machine has no such value. The default is "nothing". A lab
  * file can set the text for one placeholder with `words: {no price: free}`, or for all with `words: {nothing: empty}`.
  */
-const textForMissingValue = (name: string, labelOf: (text: string) => string): string => {
+const textForMissingValue = (name: string, reword: (text: string) => string): string => {
   const wordsKey = `no ${name}`
-  // `labelOf` returns its argument unchanged if the `words` table has no entry for the argument.
-  const hasEntry = labelOf(wordsKey) !== wordsKey
-  return labelOf(hasEntry ? wordsKey : 'nothing')
+  // `reword` returns its argument unchanged if the `words` table has no entry for the argument.
+  const hasEntry = reword(wordsKey) !== wordsKey
+  return reword(hasEntry ? wordsKey : 'nothing')
 }
 
 /**
  * Fills in the placeholders in one line of a machine's card on the map. For example, `costs {price}` becomes `costs 5`.
  *
  * - `{x}` is the value stored under the key `x`, or else the fact named `x`. `{role}` is the machine's role.
+ * - `{x}` shows an uncommitted write to `x` instead, if there is one, with a question mark: `costs 7?`.
  * - `{x|times}` spells out a count, such as `twice`.
  * - `{x|wrap}` breaks a long value into lines.
  *
- * `labelOf` replaces a value with the lab author's own wording, from the `words` table in the lab file.
+ * `reword` replaces a value with the lab author's own wording, from the `words` table in the lab file.
  */
-export const fillCardTemplate = (template: string, view: NodeView, labelOf: (text: string) => string): string =>
+export const fillCardTemplate = (template: string, view: NodeView, reword: (text: string) => string): string =>
   template.replace(/\{([^{}|]+)(?:\|(times|wrap))?\}/g, (_, name: string, form?: string) => {
     const stored = lookup(view.values, name)
     const fact = view.facts.find(({ label }) => label === name)
     // A protocol reports a write to `x` that is not yet committed as a fact named `x?`. Show this pending value,
     // followed by a question mark, instead of the stored value.
     const uncommitted = view.facts.find(({ label }) => label === `${name}?`)
-    if (uncommitted !== undefined) return `${labelOf(uncommitted.value)}?`
+    if (uncommitted !== undefined) return `${reword(uncommitted.value)}?`
     const value = stored
-      ? labelOf(formatValueOrSiblings(stored))
+      ? reword(formatValueOrSiblings(stored))
       : name === 'role'
-        ? labelOf(view.role)
+        ? reword(view.role)
         : fact
-          ? labelOf(fact.value)
-          : textForMissingValue(name, labelOf)
+          ? reword(fact.value)
+          : textForMissingValue(name, reword)
     if (form === 'wrap') return wrapForCard(value)
     return form === undefined ? value : (COUNT_WORDS[Number(value)] ?? `${value} times`)
   })
@@ -52,14 +53,14 @@ export const fillCardTemplate = (template: string, view: NodeView, labelOf: (tex
 /**
  * Whether to leave a line off a card because one of its placeholders has no value.
  *
- * The `words` table in a lab file, which `labelOf` looks up, gives the text for a missing `{price}` under the key
+ * The `words` table in a lab file, which `reword` looks up, gives the text for a missing `{price}` under the key
  * `no price`. An empty text hides the whole line: with `words: {no price: ""}`, the line `costs {price}` appears only
  * once the machine has a price.
  */
-const isHiddenLine = (template: string, view: NodeView, labelOf: (text: string) => string): boolean =>
+const isHiddenLine = (template: string, view: NodeView, reword: (text: string) => string): boolean =>
   [...template.matchAll(/\{([^{}|]+)/g)].some(
     ([, name = '']) =>
-      labelOf(`no ${name}`) === '' &&
+      reword(`no ${name}`) === '' &&
       lookup(view.values, name) === undefined &&
       !view.facts.some(({ label }) => label === name),
   )
@@ -68,12 +69,12 @@ const isHiddenLine = (template: string, view: NodeView, labelOf: (text: string) 
  * A card's lines if the lab has no template for it. They show the stored values, the election term if there is one, the
  * first two `facts`, and the role.
  */
-const defaultCardLines = (view: NodeView, labelOf: (text: string) => string): readonly string[] => [
+const defaultCardLines = (view: NodeView, reword: (text: string) => string): readonly string[] => [
   ...(Object.keys(view.values).length === 0 ? ['empty'] : []),
-  ...Object.entries(view.values).map(([key, stored]) => `${key} = ${labelOf(formatValueOrSiblings(stored))}`),
+  ...Object.entries(view.values).map(([key, stored]) => `${key} = ${reword(formatValueOrSiblings(stored))}`),
   ...(view.term === undefined ? [] : [`term ${view.term}`]),
   ...view.facts.slice(0, 2).map(({ label, value }) => `${label} ${value}`),
-  labelOf(view.role),
+  reword(view.role),
 ]
 
 /** Returns a function that gives the lab's own word for a role, a value or a message label, or else the text itself. */
@@ -104,10 +105,10 @@ export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRol
   const templates = templatesByRole[lab.nodes.find(node => node.id === id)?.role ?? '']
   const cached = cardLinesCache.get(view)
   if (cached !== undefined && cached.templates === templates) return cached.lines
-  const labelOf = createValueLabeller(lab)
-  const visibleTemplates = templates?.filter(template => !isHiddenLine(template, view, labelOf))
+  const reword = createValueLabeller(lab)
+  const visibleTemplates = templates?.filter(template => !isHiddenLine(template, view, reword))
   const lines = cleanCardLines(
-    visibleTemplates?.map(template => fillCardTemplate(template, view, labelOf)) ?? defaultCardLines(view, labelOf),
+    visibleTemplates?.map(template => fillCardTemplate(template, view, reword)) ?? defaultCardLines(view, reword),
   )
   cardLinesCache.set(view, { templates, lines })
   return lines

@@ -23,11 +23,14 @@ export interface MapDrawContext {
 
 const isWordCharacter = (character: string): boolean => /[\p{L}\p{N}]/u.test(character)
 
-/** Whole words that are listed in the lab file's `colours` get their colour in addition to `style`. */
+/**
+ * Draws text on the map in `style`. If the lab file gives a word its own colour (`view.colours`), each whole-word match
+ * is then drawn again in that colour.
+ */
 export const drawMapText = ({ canvas, view }: MapDrawContext, { x, y }: Point, text: string, style: Style): void => {
   canvas.text(x, y, text, style)
-  for (const [value, hue] of Object.entries(view.colours ?? {}))
-    for (let at = text.indexOf(value); at >= 0 && value !== ''; at = text.indexOf(value, at + 1))
-      if (!isWordCharacter(text.charAt(at - 1)) && !isWordCharacter(text.charAt(at + value.length)))
-        canvas.text(x + stringWidth(text.slice(0, at)), y, value, [style, hue].flat())
+  for (const [word, colour] of Object.entries(view.colours ?? {}))
+    for (let at = text.indexOf(word); at >= 0 && word !== ''; at = text.indexOf(word, at + 1))
+      if (!isWordCharacter(text.charAt(at - 1)) && !isWordCharacter(text.charAt(at + word.length)))
+        canvas.text(x + stringWidth(text.slice(0, at)), y, word, [style, colour].flat())
 }

@@ -46,8 +46,9 @@ export const drawMapLinks = ({ canvas, view, placedLinks }: MapDrawContext): voi
   )
   const selected = view.selectableLinks.filter(link => link.selected).map(undirectedLinkIdOf)
   for (const { x, y, linksThrough } of cellsOf(placedLinks).values()) {
-    // Where two lines cross, the vertical one hides the horizontal one, so that they do not seem to join. Links of the
-    // same bundle are meant to merge into one line, so they do not hide each other.
+    // Where two lines cross, draw only the vertical line, so that the lines do not seem to join. Make an exception for
+    // links that are meant to merge into one line, such as several links to the same server. Such links have the same
+    // `bundle`.
     const verticalBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.placedLink.bundle
     const visibleLinks =
       verticalBundle === undefined
@@ -96,9 +97,9 @@ export const isClearOfLinks = (
 }
 
 /**
- * Lists the boxes in which a label of `width` columns could go near the cell at (`x`, `y`). The boxes are in order of
- * preference: right, left, above and below. `distance` is the number of rows from the cell to the boxes above and
- * below.
+ * Lists candidate boxes for a label of `width` columns near the cell at (`x`, `y`), best first: one box to the right,
+ * one to the left, then every box above the cell, and every box below. Pass a larger `distance`, in rows, to get boxes
+ * further from the cell.
  */
 export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): readonly CellBox[] => {
   const half = Math.floor(width / 2)
@@ -157,7 +158,8 @@ const findCrossIndex = (context: MapDrawContext, { from, to, state, bundle, path
     index < path.length - 1 && context.space.isFree(oneRowBox(path[index]!)) && linksAt(index).every(canShareCross)
   // A one-way cut also needs the next cell, for its arrow.
   const isSuitable = (index: number): boolean => canHoldMarker(index) && (!isOneWay || canHoldMarker(index + 1))
-  // Prefer the cell with the most links, so that fewer crosses are needed. Break ties towards the middle of the line.
+  // Prefer the cell that the most cut links pass through, because a single `╳` there marks them all. Break ties towards
+  // the middle of the line.
   return interiorIndexesFromMiddle(path)
     .filter(isSuitable)
     .sort((a, b) => linksAt(b).length - linksAt(a).length)[0]
@@ -176,9 +178,9 @@ export const drawCutLinkMarkers = (context: MapDrawContext): void => {
     if (state === 'uncut' || state === 'partitioned' || marked.has(link)) continue
     const isOneWay = state === 'cut-one-way'
     const index = findCrossIndex(context, link)
-    const [point, next, after] = index === undefined ? [] : path.slice(index)
-    if (point === undefined) {
-      // Cut links that get no line at all (`isCaptionOnly`) share a caption if they start at one node: `n1 ╳ n3, n4`.
+    if (index === undefined) {
+      // Write a caption instead of the cross. Some cut links are not drawn as lines at all (`isCaptionOnly`). If
+      // several of these start at the same node, list them in one caption: `n1 ╳ n3, n4`.
       const captionedLinks = link.isCaptionOnly
         ? [...context.placedLinks.values()].filter(other => other.isCaptionOnly && other.from === from)
         : [link]
@@ -187,9 +189,14 @@ export const drawCutLinkMarkers = (context: MapDrawContext): void => {
       for (const captioned of captionedLinks) marked.add(captioned)
       continue
     }
-    drawMarker(context, point, cut, 'bad')
-    if (isOneWay) drawMarker(context, next!, [up, right, down, left][directionOf(next!, after!)]!, 'bad')
-    for (const { placedLink } of linksThroughCell(context, point)) marked.add(placedLink)
+    const crossCell = path[index]!
+    drawMarker(context, crossCell, cut, 'bad')
+    if (isOneWay) {
+      // Draw the arrow just after the cross, pointing along the path. `findCrossIndex` ensures that both cells exist.
+      const [arrowCell, cellAfterArrow] = [path[index + 1]!, path[index + 2]!]
+      drawMarker(context, arrowCell, [up, right, down, left][directionOf(arrowCell, cellAfterArrow)]!, 'bad')
+    }
+    for (const { placedLink } of linksThroughCell(context, crossCell)) marked.add(placedLink)
   }
 }
 

@@ -23,7 +23,10 @@ const MAX_LABELLED_MESSAGES = 24
  */
 const MAX_MESSAGES_BEFORE_CROWDED = 24
 
-/** How near a label must be to a message's arrowhead to serve as its label too. It is a rough choice. */
+/**
+ * The distance within which identical messages share one label. A message gets no label of its own if the same text is
+ * already drawn this close to the message's arrowhead.
+ */
 const SHARED_LABEL_REACH = { columns: 12, rows: 2 }
 
 const styleOf = ({ state, selected, letter }: MessageOnMap): Style =>

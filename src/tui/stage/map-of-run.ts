@@ -178,7 +178,8 @@ const mapClientOf = (
  */
 const representativeOf = ({ lab, clients }: LabSession, id: string): string => {
   const spot = lab.map[id]
-  // Compare by identity, because `resolveMapPositions` gives all members of a crowd the same position object.
+  // Find the first client that shares this position object. `resolveMapPositions` gives one object to all clients that
+  // are drawn as a single entry, such as c1 to c9. Clients that merely have equal coordinates stay separate.
   return clients.find(other => lab.map[other] === spot) ?? id
 }
 

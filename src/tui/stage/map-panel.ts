@@ -63,8 +63,10 @@ interface MapMinimum {
 }
 
 /**
- * The map as a panel. It grows until all text fits on the cards, or until it has used `rowBudget` rows. The budget is a
- * soft limit: the map may always grow enough to be legible, and the rows of a legend are extra.
+ * Creates the panel that shows the map of the cluster.
+ *
+ * `rowBudget` limits the map's height, not counting any legend. The map exceeds the budget only if it would otherwise
+ * be illegible, or could not show `minCardLines` lines on each card.
  */
 export const clusterMapPanel = (
   view: MapView,
@@ -77,12 +79,10 @@ export const clusterMapPanel = (
     const heightWithOneLineCards = minMapRows(view, width)
     const minLinesPerCard = Math.max(1, Math.min(textLinesPerCard, minCardLines))
     const legibleHeight = heightWithOneLineCards + cardRowCount * (minLinesPerCard - 1)
-    // The height that fits all text on every card. Message labels get two more rows for each gap between rows of cards,
-    // and at least two in total.
-    const fullHeight =
-      heightWithOneLineCards + cardRowCount * (textLinesPerCard - 1) + 2 * Math.max(1, cardRowCount - 1)
+    const rowsForMessageLabels = 2 * Math.max(1, cardRowCount - 1)
+    const heightWithAllText = heightWithOneLineCards + cardRowCount * (textLinesPerCard - 1) + rowsForMessageLabels
     const legendRows = legendOf(view, width).length
-    const max = Math.max(legibleHeight, Math.min(fullHeight, rowBudget)) + legendRows
+    const max = Math.max(legibleHeight, Math.min(heightWithAllText, rowBudget)) + legendRows
     return { min: Math.min(max, minPanelRows ?? legibleHeight + legendRows), max }
   },
   draw: (width, height, theme) => {

@@ -18,8 +18,8 @@ type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
  * Lists the paths along which a node's protocol options (`config`) tell the node to send messages. A path is a list of
  * node ids, without the sender.
  *
- * - An option declared with `links: 'path'` names a chain. `via: [nat, proxy]` gives the single path `[nat, proxy]`.
- * - An option declared with `links: 'each'` names separate targets. The value `[a, b]` gives the paths `[a]` and `[b]`.
+ * - An option declared with `mapLinks: 'path'` names a chain. `via: [nat, proxy]` gives the single path `[nat, proxy]`.
+ * - An option declared with `mapLinks: 'each'` names separate targets. `[a, b]` gives the paths `[a]` and `[b]`.
  */
 const pathsIn = ({ protocol }: NodeSpec, config: Json | undefined): readonly (readonly string[])[] => {
   const declared = protocolsByName.get(protocol.name)?.options.declared ?? {}
@@ -55,24 +55,27 @@ const latencyOf = ({ spec, world }: LabSession, from: NodeId, to: NodeId): Durat
   world.links[from]?.[to]?.overrides?.latencyMs ?? compileSpec(spec).link(from, to).spec.latencyMs
 
 /**
- * The label for a link's delay, given its latency in each direction. Undefined if the median is below `SLOW_LINK_MS` in
- * both directions.
+ * Formats the label for a slow link, given the link's latency distribution in each direction. Returns undefined if both
+ * medians are below `SLOW_LINK_MS`.
  *
- * A constant or uniform latency is shown with its full range: `75 ms` or `2–250 ms`. Any other distribution is shown as
- * `about 75 ms` if it varies little (p99 < 1.5 × p1), and otherwise as `delay varies`.
+ * A constant or uniform latency is shown as `75 ms` or `2–250 ms`. Any other distribution is shown as `about 75 ms` if
+ * it varies little, and otherwise as `delay varies`.
  */
 export const formatLinkDelay = (latencies: readonly DurationDistributionMs[]): string | undefined => {
-  const percentilesMs = (share: number): readonly number[] =>
-    latencies.map(latency => distributionQuantileMs(latency, share))
-  if (Math.max(...percentilesMs(0.5)) < SLOW_LINK_MS) return undefined
-  const [min, max] = [Math.max(0, Math.min(...percentilesMs(1e-6))), Math.max(...percentilesMs(1 - 1e-6))]
+  const quantileInEachDirectionMs = (quantile: number): readonly number[] =>
+    latencies.map(latency => distributionQuantileMs(latency, quantile))
+  const lowestMs = (quantile: number): number => Math.min(...quantileInEachDirectionMs(quantile))
+  const highestMs = (quantile: number): number => Math.max(...quantileInEachDirectionMs(quantile))
+  if (highestMs(0.5) < SLOW_LINK_MS) return undefined
   const isBounded = latencies.every(
     latency => typeof latency === 'number' || 'constant' in latency || 'uniform' in latency,
   )
-  if (!isBounded)
-    return Math.max(...percentilesMs(0.99)) < 1.5 * Math.min(...percentilesMs(0.01))
-      ? `about ${Math.round(Math.max(...percentilesMs(0.5)))} ms`
-      : 'delay varies'
+  if (!isBounded) {
+    const variesLittle = highestMs(0.99) < 1.5 * lowestMs(0.01)
+    return variesLittle ? `about ${Math.round(highestMs(0.5))} ms` : 'delay varies'
+  }
+  // Approximate the bounds with extreme quantiles, which work for both constant and uniform latencies.
+  const [min, max] = [Math.max(0, lowestMs(1e-6)), highestMs(1 - 1e-6)]
   const ends = [min, max].map(ms => (min < 1000 ? Math.round(ms) : Number((ms / 1000).toFixed(1))))
   return `${[...new Set(ends)].join('–')} ${min < 1000 ? 'ms' : 's'}`
 }
@@ -134,9 +137,11 @@ export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic
   const activePairs = pairsWithRecentTraffic(session, includesBackgroundTraffic)
   const hasSent = (from: NodeId, to: NodeId): boolean => (world.links[from]?.[to]?.sent ?? 0) > 0
   const staysVisibleWhenIdle = (a: NodeId, b: NodeId): boolean => {
-    if (declaredPairs.has(undirectedLinkIdOf({ from: a, to: b }))) return true
-    // Ignore past messages if a knob can configure this link, but currently does not. Otherwise, after a knob has
-    // switched a client from server A to server B, the old link to A would stay on the map.
+    const isConfiguredNow = declaredPairs.has(undirectedLinkIdOf({ from: a, to: b }))
+    if (isConfiguredNow) return true
+    // Hide the link if the nodes call each other only under some other knob setting, even if they have exchanged
+    // messages. Otherwise, after a knob switches a client from server A to server B, the link to A would stay on the
+    // map.
     if (canBeConfiguredToCall(a, b) || canBeConfiguredToCall(b, a)) return false
     return hasSent(a, b) || hasSent(b, a)
   }

@@ -52,7 +52,10 @@ const WIDE_CARD_CLIENT_GAP = 7
 const CARD_BORDER_ROWS = 2
 const ONE_LINE_CARD_ROWS = CARD_BORDER_ROWS + 1
 
-/** On a map with fewer columns than this, the frame around a zone has less padding. It is a rough choice. */
+/**
+ * On a map narrower than this, a zone's frame extends one column beyond its nodes on each side, instead of two. The
+ * exact threshold is not important.
+ */
 const NARROW_MAP_WIDTH = 58
 
 const areApart = (boxes: readonly CellBox[], columns: number, rows: number): boolean =>
@@ -162,8 +165,9 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
         [...placement.clients.values()].some(box => !areApart([box, ...cards], WIDE_CARD_CLIENT_GAP, 0))
       return areApart(cards, minGapBetweenCards(columns), 0) && !crowdsClients && keepsFrames(placement)
     }) ?? CARD_WIDTH.min
-  // With all cards in one row, a client's link to a distant card has to pass above or below the nearer ones. As a
-  // heuristic, two rows are kept free for such links only if there are several clients.
+  // Keep two rows free if all cards are in one row, so that clients' links can go round the nearer cards to reach the
+  // further cards. A map with a single client may have such links too, but as a heuristic it gives the rows to the
+  // cards.
   const reservesBypass = countRowsOfCards(view) === 1 && view.cards.length > 1 && view.clients.length > 1
   const rowsForCards = size.height - countMarginRows(view) - (reservesBypass ? 2 : 0)
   const tallest = Math.min(lines + CARD_BORDER_ROWS, Math.floor(rowsForCards / countRowsOfCards(view)))
@@ -187,8 +191,9 @@ const onGrid = (view: MapView, rows: number): MapView => {
 }
 
 /**
- * Returns the view as it is, unless even the smallest cards would overlap. Then it gives up the zones' frames and, if
- * that is not enough, the lab's positions. Cards still overlap if the map is too small to hold them in any order.
+ * Adjusts the view so that its cards do not overlap at their smallest size. Tries these in order: the view unchanged,
+ * the view without the zones' frames, and all nodes rearranged on an even grid. If the cards overlap every time,
+ * returns the view unchanged.
  */
 const withoutOverlappingCards = (view: MapView, size: BoxSize): MapView => {
   const place = (candidate: MapView): MapPlacement =>
@@ -253,27 +258,26 @@ const estimateMapRows = (view: MapView): number => {
   // thumb, links then have no room between the cards, and must go round them.
   const hasCrowdedRow = cards.some(card => cards.filter(({ spot }) => spot.y === card.spot.y).length > 3)
   const gapRows = (rowsOfCards - 1) * (hasCrowdedRow ? 2 : 1)
-  // Add height for each vertical position that has clients but no cards.
   const clientOnlyLevels = new Set(
     clients.map(({ spot }) => spot.y).filter(y => cards.every(({ spot }) => spot.y !== y)),
   )
-  // Assume that three or more rows of cards make the map tall enough to hold these clients without extra height.
+  // Add height for clients that have no card beside them. Skip this on a map with three or more rows of cards, as a
+  // rule of thumb: such a map is already at least 11 rows tall, and a client needs only 2.
   const clientRows = rowsOfCards > 2 ? 0 : CLIENT_BOX_SIZE.height * clientOnlyLevels.size
   return Math.max(MIN_MAP_ROWS, ONE_LINE_CARD_ROWS * rowsOfCards + gapRows + clientRows + countMarginRows(view))
 }
 
 /**
- * How many rows `minMapRows` may add to the map's estimated height to make room for zones' frames and clients' links.
- * If the map needs more rows than this, the estimated height is used unchanged. The number is a rough choice.
+ * Limits the search for a height at which the map fits: `minMapRows` tries each height from its estimate up to the
+ * estimate plus this many rows.
  */
 const MAX_EXTRA_ROWS = 4
 
 const minRowsCache = createKeyedCache<number>()
 
 /**
- * The fewest rows in which the map is legible, with one line on each card. It starts from an estimate, and adds a few
- * rows if that makes room for the clients' links and for the frames around groups of nodes. If a few rows do not help,
- * it keeps the estimate, because the map can still be drawn, for example without the frames.
+ * Returns the minimum height to request for the map, with one line of text on each card. This is the estimated height,
+ * plus up to `MAX_EXTRA_ROWS` if the zones' frames or the clients' links need more room.
  */
 export const minMapRows = (view: MapView, width: number): number =>
   minRowsCache(`${width} ${placementKey(view)}`, () => {
@@ -284,5 +288,6 @@ export const minMapRows = (view: MapView, width: number): number =>
     }
     const estimate = estimateMapRows(view)
     for (let height = estimate; height <= estimate + MAX_EXTRA_ROWS; height++) if (fits(height)) return height
+    // Add no rows, because the extra rows did not help. The map can still be drawn, without any obstructed frames.
     return estimate
   })

@@ -25,9 +25,9 @@ export type ActivePlayback<Run> = Run &
   PlaybackTimers & {
     readonly playing: true
     /**
-     * True for the first 1.5 s after a key that the lab defines, such as a key that crashes a node, has started
-     * playback automatically. Space does not pause during this time, because the learner is probably pressing space to
-     * start the run.
+     * True for `SPACE_KEEPS_PLAYING_MS` after a lab action, such as crashing a node, starts playback automatically. While
+     * this is true, the space bar does not pause. The learner may not have noticed that the run is playing, and may
+     * press the space bar to start it.
      */
     readonly wasJustStartedByLabKey: boolean
   }
@@ -60,8 +60,9 @@ export interface PlaybackTickOptions {
 /** What playback needs from a kind of run: a live simulation, or the replay of an exercise. */
 export interface PlaybackDriver<Run> {
   /**
-   * Returns a copy of `run` that has only the fields of `Run`. Callers often pass a `Playback<Run>`, which has extra
-   * fields such as `playing` and `autoPaused`. Removing the extra fields keeps stale values out of the next state.
+   * Copies `run`, leaving out any playback fields, such as `playing` and `autoPaused`. `startPlayback` and
+   * `pausePlayback` spread the copy into a new object. If they spread `run` itself, a resumed run would keep its old
+   * `autoPaused` field.
    */
   withoutPlaybackState(run: Run): Run
   /** How many lines the story has. Playback pauses for reading when this grows. */
@@ -86,7 +87,10 @@ export interface PlaybackDriver<Run> {
 
 const ZERO_TIMERS: PlaybackTimers = { quietMs: 0, watchedMs: 0, readingLeftMs: 0, sinceStoryLineMs: 0 }
 
-/** Starts or resumes playback of `run` at the initial speed. */
+/**
+ * Starts or resumes playback of `run`. Playback speeds up as its timers grow, so resetting the timers here returns it
+ * to normal speed.
+ */
 export const startPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): ActivePlayback<Run> => ({
   ...driver.withoutPlaybackState(run),
   ...ZERO_TIMERS,
@@ -94,6 +98,7 @@ export const startPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): Activ
   playing: true,
 })
 
+/** Pauses playback of `run`, and discards the timers that only a playing run has. */
 export const pausePlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): PausedPlayback<Run> => ({
   ...driver.withoutPlaybackState(run),
   playing: false,
@@ -183,8 +188,8 @@ const advanceAtPace = <Run>(
 /** How long playback waits, at its initial speed, for the learner to read a new story line. */
 const READING_MS = 900
 /**
- * How long space is prevented from pausing after one of the lab's keys has started playback automatically. A learner
- * who does not expect the automatic start presses space to play, and would otherwise pause the run by accident.
+ * The grace period after playback starts automatically, during which the space bar (play/pause) does not pause.
+ * Otherwise a learner who presses the space bar to start the run would pause it by accident.
  */
 const SPACE_KEEPS_PLAYING_MS = 1500
 /** After playing for this long without a key press, a run starts to double its speed every `SPEED_DOUBLING_MS`. */
@@ -212,17 +217,19 @@ export const tickPlaybackWithoutAutoPause = <Run>(
   elapsedMs: number,
 ): ActivePlayback<Run> => {
   const watchedMs = run.watchedMs + elapsedMs
+  // End the grace period in which the space bar cannot pause a run that started automatically.
   const wasJustStartedByLabKey = run.wasJustStartedByLabKey && watchedMs <= SPACE_KEEPS_PLAYING_MS
   const maxDoublings = driver.showsBackgroundTraffic(run)
     ? MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC
     : MAX_SPEED_DOUBLINGS
   const speedup = 2 ** Math.min(maxDoublings, Math.max(0, (watchedMs - SPEEDUP_AFTER_MS) / SPEED_DOUBLING_MS))
+  // Hold the run still while the learner reads the newest story line.
   if (run.readingLeftMs > 0)
     return { ...run, watchedMs, wasJustStartedByLabKey, readingLeftMs: run.readingLeftMs - elapsedMs * speedup }
   const next = { ...advanceAtPace(driver, run, elapsedMs, speedup), watchedMs, wasJustStartedByLabKey }
   const hasNewStoryLine = driver.storyLineCount(next) > driver.storyLineCount(run)
-  // Give the learner time to read a new story line, unless the pace is fixed. Labs with a fixed pace can add lines
-  // forever, so resetting `sinceStoryLineMs` for each line would keep playback from ever pausing by itself.
+  // Give the learner time to read each new story line. Skip the wait if the lab sets a constant playback speed, because
+  // such a lab can keep adding lines forever.
   const waitsForReading = hasNewStoryLine && driver.fixedPaceUsPerS(run) === 0
   return waitsForReading ? { ...next, readingLeftMs: READING_MS, sinceStoryLineMs: 0 } : { ...next, readingLeftMs: 0 }
 }

@@ -29,9 +29,12 @@ export interface RateChartView {
   readonly series: readonly Series[]
 }
 
+/** The measures that count failures. Their series are drawn in the theme's `bad` style. */
+const FAILURE_MEASURES: readonly string[] = ['fail', 'unserved', 'lost']
+
 /**
- * Builds the data of a rate chart. Each entry of `rates` becomes a series, with an event count for each of the latest
- * `MAX_CHART_INTERVALS` intervals.
+ * Builds the data of a rate chart. Each entry of `rates` becomes a series of event counts, one count per interval, for
+ * at most `MAX_CHART_INTERVALS` intervals.
  */
 export const rateChartViewOf = (session: LabSession, { rates, intervalUs }: LabRateChart): RateChartView => {
   const currentInterval = Math.floor(session.nowUs / intervalUs)
@@ -50,7 +53,7 @@ export const rateChartViewOf = (session: LabSession, { rates, intervalUs }: LabR
     for (const { interval, counts: countByNode } of session.rateChartCounts.get(rate) ?? [])
       if (interval >= first)
         counts[interval - first] = nodes.reduce((sum, node) => sum + (countByNode.get(node) ?? 0), 0)
-    const isBad = ['fail', 'unserved', 'lost'].includes(rate.measure.name)
+    const isBad = FAILURE_MEASURES.includes(rate.measure.name)
     return { label: rate.label, isBad, total: session.measure(rate.measure) ?? 0, counts }
   })
   return { intervalUs, endInterval, intervalsInFullRun: Math.ceil(session.lab.untilUs / intervalUs), series }
@@ -89,8 +92,8 @@ interface DrawnRateChart {
 }
 
 /**
- * Draws a chart with a plot of columns for each series, above a shared time axis. The plots scroll when the run
- * outgrows the width.
+ * Draws one bar chart per series, stacked above a shared time axis. Each vertical bar shows the count for one interval.
+ * The charts scroll once the run has more intervals than fit in `width`.
  */
 export const drawRateChart = (view: RateChartView, width: number, height: number, theme: Theme): DrawnRateChart => {
   const { series, endInterval, intervalsInFullRun, intervalUs } = withoutIdleTail(view, width)

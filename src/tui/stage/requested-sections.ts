@@ -34,21 +34,25 @@ export const requestedSections = (showList: readonly ShowEntry[]): readonly Stag
 ]
 
 /**
- * The sections that take priority when the stage is too small for everything in a page's `show:` list. The other
- * sections appear only if there is room. For example, `map bars story` gives priority to the map and the bars.
+ * Returns the sections of a page's `show:` list that the stage must make room for. The remaining sections are optional,
+ * and are drawn only if there is space left. For example, with `map bars story`, the map and the bars are mandatory and
+ * the story is optional.
  */
 export const mandatorySections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
   const requested = requestedSections(showList)
   if (requested.includes('panel')) return requested
-  // Pick at most two sections, so that lessons written for netsplit's first release keep their look. That release drew
-  // at most two sections, and had no `panel=NAME`.
-  const story = showList.includes('story') ? (['story'] as const) : []
-  if (showList.includes('lanes')) return ['lanes', ...story]
+  // Without `panel=NAME`, the page may date from netsplit's first release, which drew at most two sections. Keep such
+  // pages looking the same by making only the sections that the first release drew mandatory. The fixed rules below
+  // reproduce its choice.
+  const storyIfListed = showList.includes('story') ? (['story'] as const) : []
+  if (showList.includes('lanes')) return ['lanes', ...storyIfListed]
   const chart = (['tradeoff', 'bars'] as const).find(name => showList.includes(name))
+  // With no lanes and no chart, `requested` holds at most the map and the story.
   if (chart === undefined) return requested
   if (showList.includes('map')) return ['map', chart]
-  // Prefer the machines' log files (`logs`) to the chart. The log files are drawn in the `story` section.
-  return showList.includes('logs') ? ['story'] : [chart, ...story]
+  // The `logs` entry is drawn in the `story` section.
+  if (showList.includes('logs')) return ['story']
+  return [chart, ...storyIfListed]
 }
 
 /** Whether the lab's panel of this name is a still picture, which does not depend on the run. */

@@ -52,9 +52,11 @@ export interface SequenceDiagramView {
 }
 
 /**
- * Classifies cut links into partitions and individual cuts. A gap between two adjacent servers' lanes is a partition if
- * every server left of the gap is cut off from every server right of it, in both directions. It is returned as the
- * index of the lane on its left.
+ * Works out where the sequence diagram marks cut links.
+ *
+ * - `partitions` lists the dividers to draw between lanes. A divider is drawn where all servers on its left are cut
+ *   off, in both directions, from all servers on its right.
+ * - `links` lists the cuts to mark individually. Cuts that cross a divider are left out.
  *
  * `homeServerOf` maps a client to the server that it is attached to, and any other node to itself.
  */

@@ -47,23 +47,26 @@ export const gaugePartStartColumns = (gauge: Gauge, width: number): readonly (nu
     return limitColumn !== undefined && start >= limitColumn ? start + 1 : start
   })
 
-/** Draws a gauge's bar, `width` columns wide. The order of `names`, the legend's entries, decides the fill patterns. */
-export const drawGaugeBar = (gauge: Gauge, names: readonly string[], width: number, theme: Theme): Line => {
+/**
+ * Draws a gauge's stacked bar, `width` columns wide. Each named part gets its fill pattern from the position of its
+ * name in `legendNames`.
+ */
+export const drawGaugeBar = (gauge: Gauge, legendNames: readonly string[], width: number, theme: Theme): Line => {
   const { glyph, unicode } = theme
   const fillableCells = fillableWidth(gauge, width)
   const unroundedWidths = unroundedPartWidths(gauge, width)
-  const counts = cellCounts(unroundedWidths)
+  const cellsPerPart = cellCounts(unroundedWidths)
   const filled = gauge.parts.flatMap(({ name, tint = 'plain' }, index): TextSpan[] => {
-    const fill = gaugeFillOf(name === undefined ? 0 : names.indexOf(name), unicode)
-    // Draw a part that is narrower than one cell as a sliver, such as `▎`. Do this only for the last part, because the
-    // rest of the cell stays blank and would leave a hole in the middle of the bar.
-    const isLast = index === counts.findLastIndex(count => count > 0)
+    const fill = gaugeFillOf(name === undefined ? 0 : legendNames.indexOf(name), unicode)
+    // If the last part is narrower than one cell, draw it as a sliver, such as `▎`. Earlier parts always get at least a
+    // whole cell, because a sliver would leave a hole in the middle of the bar.
+    const isLast = index === cellsPerPart.findLastIndex(count => count > 0)
     const usesPartialBlock = unicode && isLast && fill === glyph.block && unroundedWidths[index]! < 1
-    const cells = usesPartialBlock ? barText(unroundedWidths[index]!, 1, 1, theme) : fill.repeat(counts[index]!)
+    const cells = usesPartialBlock ? barText(unroundedWidths[index]!, 1, 1, theme) : fill.repeat(cellsPerPart[index]!)
     return [...cells].map(text => ({ text, style: tint }))
   })
   // Named parts are filled with patterns. A shaded remainder would look like one more part, so it gets dots.
-  const unfilledGlyph = names.length > 0 ? glyph.dot : glyph.shade
+  const unfilledGlyph = legendNames.length > 0 ? glyph.dot : glyph.shade
   const limitColumn = gaugeLimitColumn(gauge, width) ?? fillableCells
   const bar = Array.from(
     { length: fillableCells },

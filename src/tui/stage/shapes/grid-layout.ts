@@ -187,7 +187,10 @@ interface GridWidths {
   readonly gap: number
 }
 
-/** Measures a grid for a panel that is `panelWidth` wide, of which the grid's text may use `room`. */
+/**
+ * Computes the widths of a grid's row headers, columns and gaps, to fit in `room`. `room` is `panelWidth` less any
+ * column reserved for a border on the right. `panelWidth` only decides whether wide gaps are allowed.
+ */
 const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWidths => {
   const count = shape.columns.length
   // Reserve one space before each column.

@@ -29,15 +29,14 @@ const footerHeight = ({ frame, divider }: GridShape, width: number): number =>
 const bodyHeight = ({ header, rows }: GridLayout): number =>
   rows.reduce((total, { height }) => total + height, header.height)
 
-/**
- * The number of blank screen lines to insert between the grid's rows if there is room. They keep apart rows that have
- * filled cells or wrapped text. If rows can have a box around them, the boxes' top and bottom edges are drawn in these
- * lines. A grid with arrows between its rows gets none, because an arrow must touch the rows at both its ends.
- */
+/** Returns the total number of blank lines that the grid needs to separate its rows. */
 const separatorLineCount = (layout: GridLayout): number => {
   const { rows } = layout
+  // Add no lines if arrows join the rows, because an arrow must touch the rows at both its ends.
   if (rows.some(({ hasArrowsToNextRow }) => hasArrowsToNextRow)) return 0
+  // Leave a line above and below every row, for the edges of a frame around the row.
   if (layout.reservesRowFrames) return rows.length + 1
+  // Leave a line between rows that have wrapped text or filled cells, so that the rows do not run together.
   return rows.some(({ height, texts }) => height > 1 || texts.some(({ filled }) => filled)) ? rows.length - 1 : 0
 }
 

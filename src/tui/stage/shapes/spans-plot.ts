@@ -98,8 +98,9 @@ const drawBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Th
 }
 
 /**
- * Draws a group of bars that stand side by side in a Gantt chart, together with their labels and the symbols in
- * `subrow.marks`. The drawing starts at screen row `top`, and is at most `height` screen rows tall.
+ * Draws one subrow of a Gantt chart: its bars, their labels and its `marks`. A chart row whose bars overlap in time is
+ * split into several subrows, one below another. The drawing starts at screen row `top`, and is at most `height` screen
+ * rows tall.
  */
 export const drawBarSubrow = (
   plot: PlotCanvas,
@@ -109,16 +110,18 @@ export const drawBarSubrow = (
   height: number,
   theme: Theme,
 ): void => {
-  const yBelowBars = top + Math.min(height - 1, subrow.placedBars[0]?.lines.length ?? 1)
+  // All bars in a chart have the same height, so measure only the first.
+  const barHeight = subrow.placedBars[0]?.lines.length ?? 1
+  const yBelowBars = top + Math.min(height - 1, barHeight)
   const annotate = (label: TintedText | undefined, left: number, right: number, y: number): boolean => {
     const text = sanitizeLine(label?.text ?? '')
     if (text === '') return false
     const columnLeftOfBar = left - stringWidth(text) - 1
-    const hasLineBelow = yBelowBars > y
+    const hasSpareRowBelow = yBelowBars > y
     const overrunsRightEdge = plot.clampColumn(left, text) < left
     // If the plot's right edge pushes a label to the left of its bar, add an arrow that points at the bar. Without it,
     // the label would seem to belong to a neighbour.
-    const needsArrow = hasLineBelow && overrunsRightEdge && columnLeftOfBar >= 0
+    const needsArrow = hasSpareRowBelow && overrunsRightEdge && columnLeftOfBar >= 0
     const candidatePlaces: readonly (readonly [number, number, string])[] = [
       [right + 1, y, text],
       needsArrow

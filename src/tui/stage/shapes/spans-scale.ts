@@ -12,8 +12,8 @@ export interface PlacedSpanBar {
 }
 
 /**
- * The horizontal layout of a Gantt chart (`SpansShape`): the screen columns of each visible bar, and of any moment in
- * time. `columnOf` returns undefined for a moment that is out of view.
+ * The horizontal layout of a Gantt chart, in which each span of time is drawn as a bar. It gives the screen columns of
+ * each visible bar, and maps times to columns. `columnOf` returns undefined for a time that is out of view.
  */
 export interface SpansScale {
   readonly placedBars: ReadonlyMap<SpanBar, PlacedSpanBar>
@@ -30,8 +30,8 @@ export interface SpansScale {
  */
 const SHARE_BEFORE_BREAK = 0.65
 /**
- * The smallest share of its width that a plot may keep when `columnsPerUs` shrinks the scale to give bars of equal
- * duration equal widths. If the plot would get narrower than this, the scale is left as it is.
+ * Limits how much `columnsPerUs` may shrink a plot when it rounds the scale down. If rounding would leave the plot with
+ * less than this share of its width, the exact scale is used instead.
  */
 const MIN_SHARE_AFTER_ROUNDING = 0.7
 
@@ -47,10 +47,10 @@ const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, colum
 }
 
 /**
- * Places the shape's bars on a scale that is linear in time, `width` columns wide.
+ * Lays out the bars of a Gantt chart on a linear time axis, `width` columns wide.
  *
- * An axis can skip a long period, which is called a break. It is then linear only up to `axis.toUs`, and jumps from
- * there to `endAfterBreakUs` at the right edge. All the skipped times share one column.
+ * If `axis.endAfterBreakUs` is set, the axis is linear only up to `axis.toUs`, and then jumps to `endAfterBreakUs` at
+ * the right edge. The times in between all map to the column of `axis.toUs`.
  */
 export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: number): SpansScale => {
   const { fromUs, endAfterBreakUs } = axis
@@ -88,10 +88,11 @@ const splitInTwoLines = (text: string): readonly string[] =>
     .reduce((best, lines) => (maxTextWidth(lines) < maxTextWidth(best) ? lines : best), [text, ''])
 
 /**
- * A bar's end time, shifted slightly so that the end never ties with a start when times are sorted. A finished bar
- * sorts before anything that starts at its end time. A bar that is still open, or has no duration, sorts after.
+ * Returns a bar's end time, shifted by a fraction of a microsecond to break ties with start times.
  *
- * The size of the shift is arbitrary, as long as it is less than half a microsecond.
+ * The end of a finished bar moves earlier, so that the bar does not overlap a bar that starts at the same instant. The
+ * end moves later if the bar is still running at that instant, or if the bar has no duration and would otherwise end
+ * before it starts.
  */
 export const endUsForSorting = ({ fromUs, toUs, isOpen }: SpanBar): number =>
   toUs + (toUs > fromUs && !isOpen ? -0.25 : 0.25)
@@ -132,15 +133,15 @@ const packLeft = (
 }
 
 /**
- * A rough guess at the width of the narrowest bar. It caps the number of bars that `layOutSpansByOrder` tries to fit,
- * so too high a guess would hide bars that have room.
+ * A rough guess at the width of the narrowest bar. `layOutSpansByOrder` divides the chart's width by this number to get
+ * the most bars that are worth trying to fit.
  */
 const ESTIMATED_MIN_BAR_COLUMNS = 5
 
 /**
- * Places the shape's bars in the order of their events, ignoring the time between them. Each bar is at least as wide as
- * its text, so some may not fit. The oldest bars are then left out, and pinned bars (`isPinned`) only as a last resort.
- * With `allowsTwoLines`, texts are split over two lines if more bars fit that way.
+ * Lays out the bars of a Gantt chart so that their positions show only the order of events, not the time between
+ * events. Each bar is at least as wide as its text. If the bars do not all fit, the oldest are left out, and pinned
+ * bars (`isPinned`) are left out last. With `allowsTwoLines`, texts are split over two lines if more bars fit that way.
  */
 export const layOutSpansByOrder = (shape: SpansShape, width: number, allowsTwoLines: boolean): SpansScale => {
   const bars = shape.rows
