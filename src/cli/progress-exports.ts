@@ -23,7 +23,7 @@ export const PROGRESS_EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
  * Expands a folder to its .jsonl and .json files, or a glob pattern to its matches. Returns null for any other `path`,
  * such as a plain file, because there is nothing to expand. Throws UsageError if a pattern matches nothing.
  */
-export const expandProgressFolderOrGlob = (path: string): readonly string[] | null =>
+export const listProgressExportsInFolderOrGlob = (path: string): readonly string[] | null =>
   expandFolderOrGlobArgument(path, PROGRESS_EXPORT_EXTENSIONS)
 
 /**
@@ -37,7 +37,7 @@ export const readProgressExports = async (
   paths: readonly string[],
   maxBytes: number,
   io: Io,
-  expand = expandProgressFolderOrGlob,
+  expand = listProgressExportsInFolderOrGlob,
 ): Promise<readonly ProgressExport[]> => {
   const files = [...new Set(paths.flatMap(path => importableFiles(path, expand(path) ?? [path])))]
   const found: ProgressExport[] = []

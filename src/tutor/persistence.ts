@@ -14,7 +14,7 @@ type Persistence = Pick<AppPorts, 'record' | 'saveSettings'>
  * If saving progress fails, the events stay in memory and the next save retries them. Consecutive disk failures with
  * the same error message are reported to the learner only once.
  */
-export const diskPersistence = (openStore: () => Promise<ProgressStore>, directory: string): Persistence => {
+export const createDiskPersistence = (openStore: () => Promise<ProgressStore>, directory: string): Persistence => {
   let lastFailure: string | null = null
   /** The message of a failed save. Null if the save worked, or failed in the same way as the one before. */
   const noticeOfNewFailure = (status: SaveStatus): string | null => {
@@ -46,7 +46,7 @@ export const diskPersistence = (openStore: () => Promise<ProgressStore>, directo
  * The persistence for `--fresh` and `--projector`. It keeps progress only until the program ends, and does not save the
  * user's settings.
  */
-export const inMemoryPersistence = (): Persistence => {
+export const createInMemoryPersistence = (): Persistence => {
   const events: JournalRecord[] = []
   return {
     record: async newEvents => {

@@ -29,7 +29,7 @@ import type { ExerciseEffectContext } from './exercise-effects.ts'
 import type { ExerciseLaunchOptions } from './exercise-launch-options.ts'
 import { loadQuestion, loadTrackRecap } from './load-question.ts'
 import { openQuizByTopicId } from './open-quiz-by-topic-id.ts'
-import { diskPersistence, inMemoryPersistence } from './persistence.ts'
+import { createDiskPersistence, createInMemoryPersistence } from './persistence.ts'
 
 /** The screen on which the app opens, with the flags that apply to every screen. */
 export type AppStartOptions = {
@@ -110,7 +110,7 @@ export const startApp = async (
     send,
   })
   const app = runApp(terminal, model, [...effects, ...effectsToScheduleReview(model)], {
-    ...(isFresh ? inMemoryPersistence() : diskPersistence(openStore, directory)),
+    ...(isFresh ? createInMemoryPersistence() : createDiskPersistence(openStore, directory)),
     copy,
     exportRun,
     perform,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { INCIDENT_CAUSES } from '../../src/course/incidents/causes.ts'
 import { describeLastingDamage } from '../../src/course/incidents/debrief.ts'
-import { EVIDENCE_KINDS } from '../../src/course/incidents/evidence.ts'
+import { EVIDENCE_SOURCES } from '../../src/course/incidents/evidence.ts'
 import { type Incident, incidentOf } from '../../src/course/incidents/incident.ts'
 import {
   applyOrUndoRemedy,
@@ -59,7 +59,7 @@ describe.each(INCIDENT_CAUSES.map((_, index) => incidentOf(String(index + 1))))(
     })
 
   it('has evidence that fits no other cause, names none, and has room on the stage', () => {
-    const rows = EVIDENCE_KINDS.map(({ build }) => build(outage, 0)).flatMap(one => [
+    const rows = EVIDENCE_SOURCES.map(({ build }) => build(outage, 0)).flatMap(one => [
       one.title,
       ...one.rows.map(row => row.text),
     ])

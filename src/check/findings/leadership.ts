@@ -32,10 +32,10 @@ export interface LeadershipState {
    */
   readonly leaders: ReadonlyMap<NodeId, Authority>
   /** One entry for each pair of `leaders` that currently claim the same key. */
-  readonly ongoingPeriods: readonly TwoLeaderPeriod[]
+  readonly twoLeaderPeriods: readonly TwoLeaderPeriod[]
 }
 
-export const NO_LEADERS: LeadershipState = { leaders: new Map(), ongoingPeriods: [] }
+export const NO_LEADERS: LeadershipState = { leaders: new Map(), twoLeaderPeriods: [] }
 
 const isSameAuthority = (a: Authority | undefined, b: Authority | undefined): boolean =>
   a?.over === b?.over && a?.term === b?.term
@@ -89,5 +89,5 @@ export const leadershipAfterEvent = memoizeFold<LeadershipState>((state, event, 
     leaders = changed
   }
   if (leaders === state.leaders) return state
-  return { leaders, ongoingPeriods: findTwoLeaderPeriods(leaders, state.ongoingPeriods, event.atUs) }
+  return { leaders, twoLeaderPeriods: findTwoLeaderPeriods(leaders, state.twoLeaderPeriods, event.atUs) }
 })

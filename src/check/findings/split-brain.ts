@@ -136,7 +136,7 @@ const leaderOperationsAppliedByStore = (
   context: DetectorContext,
 ): LeaderOperation[] => {
   const { leadership, endedPeriods } = state
-  const twoLeaderPeriods = leadership.ongoingPeriods
+  const twoLeaderPeriods = leadership.twoLeaderPeriods
   return (twoLeaderPeriods.length + endedPeriods.length === 0 ? [] : appliedWritesOf(event)).flatMap(
     ({ op: id, requestedBy }) => {
       const op = requestedBy === null ? undefined : context.history.findLast(candidate => candidate.id === id)
@@ -186,13 +186,13 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
   },
   observe(state, event, context) {
     const leadership = leadershipAfterEvent(state.leadership, event, context)
-    const twoLeaderPeriods = leadership.ongoingPeriods
+    const twoLeaderPeriods = leadership.twoLeaderPeriods
     const hasNothingToTrack =
       twoLeaderPeriods.length === 0 && state.endedPeriods.length === 0 && state.repliersByOp.size === 0
     if (hasNothingToTrack && leadership === state.leadership) return state
     // Note which leader replies to which operation, because it may step down before the client gets the reply.
     let repliersByOp = withRepliers(state.repliersByOp, event, twoLeaderPeriods)
-    const ended = state.leadership.ongoingPeriods.filter(period => !twoLeaderPeriods.includes(period))
+    const ended = state.leadership.twoLeaderPeriods.filter(period => !twoLeaderPeriods.includes(period))
     const endedPeriods =
       ended.length === 0 ? state.endedPeriods : [...state.endedPeriods, ...ended].slice(-MAX_ENDED_PERIODS)
     const leaderOperations = leaderOperationsAppliedByStore(event, { leadership, endedPeriods }, context)

@@ -21,8 +21,8 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
     const leadership = leadershipAfterEvent(state.leadership, event, context)
     if (leadership === state.leadership) return state
     let { findings } = state
-    for (const period of leadership.ongoingPeriods) {
-      if (state.leadership.ongoingPeriods.includes(period)) continue
+    for (const period of leadership.twoLeaderPeriods) {
+      if (state.leadership.twoLeaderPeriods.includes(period)) continue
       const { a, b, terms } = period
       const scopeText = period.scope === '*' ? '' : ` of ${period.scope}`
       findings = appendFinding(findings, {

@@ -55,7 +55,7 @@ const looksLikeTuple = ({ value }: JepsenEntry): boolean => {
  * `[key value]` tuples. Without the flag, all keys would wrongly be checked as a single register.
  * @throws HistoryFileError
  */
-export const rejectUntaggedKeyValueTuples = (operations: readonly JepsenEntryPair[], file: string): void => {
+export const rejectTuplesWithoutIndependentFlag = (operations: readonly JepsenEntryPair[], file: string): void => {
   const allLookLikeTuples = operations.every(({ invocation }) => looksLikeTuple(invocation))
   for (const { kind, invocation } of operations) {
     const items = itemsOfList(invocation.value)

@@ -8,7 +8,7 @@ import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { canonicalEdn, ednToJson, ednToPlainText, initialValueToEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
-import { rejectUntaggedKeyValueTuples, splitKeyValueTuples } from './independent.ts'
+import { rejectTuplesWithoutIndependentFlag, splitKeyValueTuples } from './independent.ts'
 import { InjectiveEdnConverter } from './injective-edn-converter.ts'
 import { type JepsenEntryPair, okCompletionOf, pairEntries } from './pair-entries.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
@@ -181,7 +181,7 @@ export const convertJepsenHistory = (
     throw new HistoryFileError(file, nonMutex.invocation.line, reason)
   }
   const appendedKeys = new Set(pairs.filter(({ kind }) => kind === 'append').map(canonicalKeyTextOf))
-  rejectUntaggedKeyValueTuples(pairs, file)
+  rejectTuplesWithoutIndependentFlag(pairs, file)
   rejectAmbiguousValues(pairs, appendedKeys, file)
   const converters = {
     clientConverter: new InjectiveEdnConverter(ednToPlainText),

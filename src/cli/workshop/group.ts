@@ -16,7 +16,7 @@ import { effectiveProgressEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'
 import {
-  expandProgressFolderOrGlob,
+  listProgressExportsInFolderOrGlob,
   PROGRESS_EXPORT_EXTENSIONS,
   type ProgressExport,
   readProgressExports,
@@ -61,7 +61,7 @@ const mayBeExport = (file: string): boolean =>
  * own. `commandLinePaths` is all the paths that the user gave, including `path`.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
-  const direct = expandProgressFolderOrGlob(path)
+  const direct = listProgressExportsInFolderOrGlob(path)
   if (direct === null || !isFolder(path)) return direct
   if (unreadableFolders(path, 0).length > 0)
     throw new UsageError(`the folder ${describeInputFile(path)} ${UNREADABLE_FOLDER_MESSAGE}`)

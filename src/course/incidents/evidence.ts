@@ -197,7 +197,7 @@ const changeEvidence = (simulation: IncidentSimulation): IncidentEvidence => ({
  * The kinds of evidence that the learner can open. `repeatCount` is 0 when the evidence is opened, and grows each time
  * the learner presses the same key again. Only the traces use the count, to show a different request each time.
  */
-export const EVIDENCE_KINDS: readonly {
+export const EVIDENCE_SOURCES: readonly {
   readonly label: string
   readonly build: (simulation: IncidentSimulation, repeatCount: number) => IncidentEvidence
 }[] = [

@@ -163,7 +163,7 @@ const undrainActions = ({ drainedDb }: IncidentSimulation): readonly OperatorAct
  * The action to take when the learner chooses this remedy. It is the remedy itself, or the remedy's `undo` if the
  * remedy is already in force.
  */
-export const remedyOrUndoAction = ({ activeRemedies }: IncidentSimulation, name: RemedyName): OperatorAction => {
+export const actionForChosenRemedy = ({ activeRemedies }: IncidentSimulation, name: RemedyName): OperatorAction => {
   const remedy: OperatorAction = REMEDIES[name]
   return (activeRemedies.includes(name) && remedy.undo) || remedy
 }
@@ -181,7 +181,7 @@ export const applyOrUndoRemedy = (
   targetDb: string,
 ): IncidentSimulation => {
   const remedyOrUndo = fillDbPlaceholdersInAction(
-    remedyOrUndoAction(simulation, name),
+    actionForChosenRemedy(simulation, name),
     targetDb,
     simulation.incident.dbs,
   )

@@ -1,6 +1,6 @@
 // A solved incident is stored only as the text that the learner can share, and `class report` reads its numbers from
 // that text. If the wording changes, the parser must still accept the wording of every release.
-import { EVIDENCE_KINDS } from './evidence.ts'
+import { EVIDENCE_SOURCES } from './evidence.ts'
 import { type Incident, incidentCommandLine } from './incident.ts'
 
 /** How a learner solved an incident. */
@@ -21,7 +21,7 @@ export const formatIncidentShareText = (
 ): string =>
   [
     incidentCommandLine(incident),
-    `evidence used ${'●'.repeat(evidenceCount).padEnd(EVIDENCE_KINDS.length, '○')}  tips ${tipCount}`,
+    `evidence used ${'●'.repeat(evidenceCount).padEnd(EVIDENCE_SOURCES.length, '○')}  tips ${tipCount}`,
     `cause ${isCauseRight ? '✓' : '✗'}  fixed on try ${tryCount}`,
   ].join('\n')
 

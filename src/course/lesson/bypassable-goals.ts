@@ -159,7 +159,7 @@ const tradeoffErrors = (target: GoalWithControls): readonly LabError[] => {
  * - For a goal marked `tradeoff`: setting every knob to its last value (usually the strongest), and pressing every
  *   offered key once.
  */
-export const bypassableGoalErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
+export const errorsForBypassableGoals = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
   pages.flatMap(({ task, offeredKeys }, index) => {
     if (task.kind !== 'goal') return []
     const initialInputs = initialInputsOfLastPage(pages.slice(0, index + 1), lab)

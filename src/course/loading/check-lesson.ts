@@ -5,7 +5,7 @@ import { puzzleErrors } from '../../lab/tasks/check-puzzle.ts'
 import type { ClaimResult } from '../../lab/tasks/claim.ts'
 import { goalErrors } from '../../lab/tasks/goal.ts'
 import { predictionDefinitionErrors } from '../../lab/tasks/prediction.ts'
-import { bypassableGoalErrors } from '../lesson/bypassable-goals.ts'
+import { errorsForBypassableGoals } from '../lesson/bypassable-goals.ts'
 import { CLAIM_FREQUENCY_PLACEHOLDER, LOOSE_CLAIM_PLACEHOLDER } from '../lesson/claim-placeholders.ts'
 import { corePagesOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
@@ -62,7 +62,7 @@ export const checkLesson = (
     ...duplicateOptionErrors(lab),
     ...unusedTaskErrors(lesson, lab),
     ...lab.goals.flatMap(goal => goalErrors(lab, goal)),
-    ...bypassableGoalErrors(lesson.pages, lab),
+    ...errorsForBypassableGoals(lesson.pages, lab),
     ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
     ...lab.claims.flatMap((claim, index) => claimErrors(labEvaluator.checkClaim(lab, claim), claim, index)),
   ]

@@ -83,7 +83,7 @@ export interface FindingGracePeriod {
    * Some cases of the finding are exempt from the grace period. For example, replicas with conflicting writes count as
    * diverged at once, whereas a lagging replica gets time to catch up.
    */
-  readonly canBeReportedImmediately?: true
+  readonly hasExemptCases?: true
 }
 
 const recoveryTimeUs = (lab: Lab): number => lab.settlingUs
@@ -103,10 +103,10 @@ export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: Finding
     durationUsOf: recoveryTimeUs,
     requiresNoFaults: true,
     requiresQuietNetwork: true,
-    canBeReportedImmediately: true,
+    hasExemptCases: true,
   },
   'unacked-but-kept': { durationUsOf: clientTimeoutUs, requiresNoFaults: true },
-  'refused-at-live-node': { durationUsOf: clientTimeoutUs, canBeReportedImmediately: true },
+  'refused-at-live-node': { durationUsOf: clientTimeoutUs, hasExemptCases: true },
 }
 
 /**

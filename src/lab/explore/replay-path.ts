@@ -167,8 +167,8 @@ class PathReplayer {
 
   /**
    * Advances the run through the event that `isTarget` picks: a delivery, a timer or a disk sync. Messages that would
-   * arrive earlier are held, until `deliver` or `releaseAll` lets them go. Gives up if a timer is due earlier, as no
-   * command can hold a timer.
+   * arrive earlier are held, until `deliver` or `releaseHeldMessages` lets them go. Gives up if a timer is due earlier,
+   * as no command can hold a timer.
    */
   #advanceTo(isTarget: (entry: QueueEntry) => boolean): 'reached' | 'not next' {
     for (;;) {

@@ -9,7 +9,7 @@ import { FINDING_MONITOR_SLOT } from './state-vectors.ts'
 const MAX_GRACE_PERIOD_TRANSITIONS = 5000
 
 /** Whether the detector reported the finding on the path to `state`, and no later event can retract the report. */
-export const isFindingAlreadyReported = ({ monitor }: StateSpace, state: Int32Array): boolean =>
+export const hasDetectorConfirmedFinding = ({ monitor }: StateSpace, state: Int32Array): boolean =>
   monitor.isFound(state[FINDING_MONITOR_SLOT] as number)
 
 /**
@@ -20,7 +20,7 @@ export const isFindingAlreadyReported = ({ monitor }: StateSpace, state: Int32Ar
  *   missing, and is still missing after the cluster has had time to recover.
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array): boolean => {
-  if (isFindingAlreadyReported(space, state)) return true
+  if (hasDetectorConfirmedFinding(space, state)) return true
   const { gracePeriod } = space.monitor
   if (gracePeriod === undefined) return false
   return isAnomalyPresent(space, state, gracePeriod) && outlastsGracePeriod(space, state, gracePeriod)

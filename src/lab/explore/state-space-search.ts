@@ -1,4 +1,4 @@
-import { isFindingAlreadyReported, stateShowsFinding } from './state-shows-finding.ts'
+import { hasDetectorConfirmedFinding, stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { decodeTransition, type SearchTransition, typeOfTransition } from './transitions.ts'
 import { VisitedStates } from './visited-states.ts'
@@ -116,7 +116,7 @@ export class StateSpaceSearch {
     // The delay-bounded search models a very late message by removing the message from the state. Do not use
     // `stateShowsFinding` then: it tests whether an anomaly lasts, and would miss that the late message repairs the
     // anomaly.
-    if (this.#isDelayBounded && space.mayWithholdMessages) return isFindingAlreadyReported(space, state)
+    if (this.#isDelayBounded && space.mayWithholdMessages) return hasDetectorConfirmedFinding(space, state)
     return stateShowsFinding(space, state)
   }
 

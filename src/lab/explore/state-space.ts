@@ -413,7 +413,7 @@ export class StateSpace {
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor
-    const alwaysWaitsForGracePeriod = gracePeriod !== undefined && !gracePeriod.canBeReportedImmediately
+    const alwaysWaitsForGracePeriod = gracePeriod !== undefined && !gracePeriod.hasExemptCases
     return !alwaysWaitsForGracePeriod
   }
 

@@ -219,7 +219,7 @@ export class StateVectorCodec {
     if (change.blockedLinksId !== undefined) next[BLOCKED_LINKS_SLOT] = change.blockedLinksId
     next[FAULT_COUNT_SLOT] = (state[FAULT_COUNT_SLOT] as number) + (change.injectedFaults ?? 0)
     if (change.requestingClient !== undefined)
-      // The slot holds `2 * requestsMade + (isWaiting ? 1 : 0)`. Add 2 for the new request, and 1 because the client
+      // The slot holds `2 * requestsSent + (isWaiting ? 1 : 0)`. Add 2 for the new request, and 1 because the client
       // now waits.
       next[FIRST_CLIENT_SLOT + change.requestingClient] =
         (state[FIRST_CLIENT_SLOT + change.requestingClient] as number) + 3

@@ -51,7 +51,7 @@ export const createRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions 
     waitingCommands: [],
     commandSteps: [],
     workloadStates: startWorkloads(lab.workloads, nodes, spec.seed),
-    latestInstant: { us: 0, eventCount: 0 },
+    simultaneousEvents: { us: 0, eventCount: 0 },
     generatedValueCount: 0,
     viewCache: new Map(),
     detectorStates: constants.detectors.map(detector => detector.initial),

@@ -143,7 +143,7 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
  * Whether a command can stop waiting for its target. For example, `crash(leader)` must wait until there is a leader. An
  * invalid command does not wait, and is skipped when its turn comes.
  *
- * A key press can start as soon as one of its undelayed commands can.
+ * A key press can start as soon as one of its immediate commands can.
  */
 const canStartNow = (command: Command, view: RunView): boolean => {
   const parts = expandKeyPress(view.lab, command).filter(isImmediate)

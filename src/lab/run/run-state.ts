@@ -167,7 +167,7 @@ export interface RunState {
    * run a command between simultaneous events, such as after the second event at 500 ms. Only simulator events and
    * workload requests are counted.
    */
-  latestInstant: { readonly us: number; readonly eventCount: number }
+  simultaneousEvents: { readonly us: number; readonly eventCount: number }
   /** How many values have been generated for writes that did not specify one. */
   generatedValueCount: number
   /** Caches each node's `NodeView` until that node's next event. */

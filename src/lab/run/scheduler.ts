@@ -50,7 +50,7 @@ const nextCommand = (run: RunState): DueItem | undefined => {
     if (position === null) continue
     const us = Math.max(position.atUs, nowUs)
     if (next !== undefined && next.us <= us) continue
-    const eventsSoFar = run.latestInstant.us === us ? run.latestInstant.eventCount : 0
+    const eventsSoFar = run.simultaneousEvents.us === us ? run.simultaneousEvents.eventCount : 0
     const isUrgent =
       position.atUs < nowUs || (position.eventsBefore !== undefined && position.eventsBefore <= eventsSoFar)
     next = { us, order: isUrgent ? TIE_ORDER.urgentCommand : TIE_ORDER.command, type: 'command', command }
@@ -90,7 +90,7 @@ export const isAnythingDue = (run: RunState, us: number): boolean =>
 export const currentRunPosition = (run: RunState): RunPosition => {
   const { nowUs } = run.world
   if (!isAnythingDue(run, nowUs)) return { atUs: nowUs }
-  return { atUs: nowUs, eventsBefore: run.latestInstant.us === nowUs ? run.latestInstant.eventCount : 0 }
+  return { atUs: nowUs, eventsBefore: run.simultaneousEvents.us === nowUs ? run.simultaneousEvents.eventCount : 0 }
 }
 
 /** Sends the next request of a client's workload. Returns null if it cannot be sent, as when the client is down. */
@@ -133,9 +133,9 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-w
   if (!event) return 'stepped-without-event'
   // Count the events in this microsecond, so that a command can be scheduled as "at 500 ms, after the second event".
   // The events of commands themselves are not counted (see `RunPosition.eventsBefore`).
-  run.latestInstant = {
+  run.simultaneousEvents = {
     us: next.us,
-    eventCount: run.latestInstant.us === next.us ? run.latestInstant.eventCount + 1 : 1,
+    eventCount: run.simultaneousEvents.us === next.us ? run.simultaneousEvents.eventCount + 1 : 1,
   }
   return updateRunAfterEvent(run, event)
 }

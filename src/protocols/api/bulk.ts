@@ -19,7 +19,7 @@ import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '..
 import { sum } from '../../kernel/sum.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
-import { messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo } from '../shared/call-message.ts'
 import { msToDelay, timerSubject, usToDelay } from '../shared/timer.ts'
 import { bytesFact, formatBytes } from './messages.ts'
 
@@ -210,8 +210,8 @@ const view = ({ memory }: BulkState): NodeView => {
 
 const describe = (m: BulkMessage): MessageInfo =>
   m.t === 'piece'
-    ? messageInfo(`piece ${m.n} ${formatBytes(m.bytes)}`, 'replicate', m.bytes, m.op)
-    : messageInfo(`ack ${m.n}`, 'acknowledge', 0, m.op)
+    ? createMessageInfo(`piece ${m.n} ${formatBytes(m.bytes)}`, 'replicate', m.bytes, m.op)
+    : createMessageInfo(`ack ${m.n}`, 'acknowledge', 0, m.op)
 
 /** Either end of a bulk transfer: the sender if the option `to` is set, otherwise the receiver. */
 export const bulkTransfer: Protocol<null, BulkMemory, BulkMessage, BulkTimer, BulkConfig> = {

@@ -4,7 +4,7 @@ import type { RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Fact } from '../../kernel/view.ts'
-import { messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo } from '../shared/call-message.ts'
 import type { PayloadFormat } from './payload.ts'
 
 /**
@@ -140,7 +140,7 @@ export const describeApiMessage = (m: ApiMessage): MessageInfo => {
     case 'hello':
     case 'welcome': {
       const { n: roundTrip } = m
-      return messageInfo(`${m.t === 'hello' ? 'open' : 'opened'} ${roundTrip}`, 'control', 0, m.op)
+      return createMessageInfo(`${m.t === 'hello' ? 'open' : 'opened'} ${roundTrip}`, 'control', 0, m.op)
     }
     case 'ask': {
       const label =
@@ -156,7 +156,7 @@ export const describeApiMessage = (m: ApiMessage): MessageInfo => {
     case 'chunk':
       return { label: `part ${formatBytes(m.bytes)}`, purpose: 'reply', bytes: m.bytes, costUs: 0, op: m.op }
     case 'more':
-      return messageInfo('ack', 'acknowledge', 0, m.op)
+      return createMessageInfo('ack', 'acknowledge', 0, m.op)
     default:
       return assertNever(m)
   }

@@ -27,7 +27,7 @@ import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply, simulatedJsonBytes } from '../shared/call-message.ts'
 import { msToDelay, usToDelay } from '../shared/timer.ts'
 import {
   attackerLead,
@@ -341,16 +341,16 @@ const describe = (m: BlockchainMessage): MessageInfo => {
       return describeCallOrReply(m)
     case 'payment': {
       const { key, value, op } = m.payment
-      return messageInfo(`pay ${key}=${JSON.stringify(value)}`, 'control', simulatedJsonBytes(value), op)
+      return createMessageInfo(`pay ${key}=${JSON.stringify(value)}`, 'control', simulatedJsonBytes(value), op)
     }
     case 'blocks': {
       const last = m.blocks.at(-1)
       const label = m.blocks.length === 1 ? `block ${last?.height}` : `${m.blocks.length} blocks to ${last?.height}`
       // A nominal 80 bytes for each block, the size of a Bitcoin block header.
-      return messageInfo(label, 'replicate', 80 * m.blocks.length)
+      return createMessageInfo(label, 'replicate', 80 * m.blocks.length)
     }
     case 'ask':
-      return messageInfo('ask for blocks', 'repair')
+      return createMessageInfo('ask for blocks', 'repair')
     default:
       return assertNever(m)
   }

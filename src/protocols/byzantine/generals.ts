@@ -30,7 +30,7 @@ import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
-import { messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import { msToDelay, usToDelay } from '../shared/timer.ts'
 
 export const byzantineGeneralsOptions = defineOptions({
@@ -379,12 +379,12 @@ const formatSignedOrder = ({ signer, payload }: Signed<OrderToSign>): string =>
 const describe = (m: GeneralsMessage): MessageInfo => {
   const bytes = simulatedJsonBytes(m as Json)
   if (m.t === 'written')
-    return messageInfo(formatSignedOrder(m.letter), 'of' in m.letter.payload ? 'replicate' : 'request', bytes)
+    return createMessageInfo(formatSignedOrder(m.letter), 'of' in m.letter.payload ? 'replicate' : 'request', bytes)
   const [first, ...more] = m.said
   const { path = [], order = 'retreat' } = first ?? {}
-  if (path.length === 1) return messageInfo(order, 'request', bytes, null, order)
-  if (more.length > 0) return messageInfo(`${m.said.length} reports`, 'replicate', bytes)
-  return messageInfo(`${path.at(-2)} said ${order}`, 'replicate', bytes, null, order)
+  if (path.length === 1) return createMessageInfo(order, 'request', bytes, null, order)
+  if (more.length > 0) return createMessageInfo(`${m.said.length} reports`, 'replicate', bytes)
+  return createMessageInfo(`${path.at(-2)} said ${order}`, 'replicate', bytes, null, order)
 }
 
 /** The protocol that each general runs: as the commander if it is the first by name, otherwise as a lieutenant. */

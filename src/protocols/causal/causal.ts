@@ -30,7 +30,7 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply, simulatedJsonBytes } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { msToDelay } from '../shared/timer.ts'
 
@@ -329,7 +329,7 @@ const describe = (m: CausalMessage): MessageInfo => {
       const { value, after, op } = m.write
       const causes = formatClock(after)
       const label = `${formatWrite(m.write)}${causes === '' ? '' : ` after ${causes}`}`
-      return messageInfo(
+      return createMessageInfo(
         label,
         'replicate',
         simulatedJsonBytes(value) + NOMINAL_CLOCK_ENTRY_BYTES * Object.keys(after).length,
@@ -337,11 +337,11 @@ const describe = (m: CausalMessage): MessageInfo => {
       )
     }
     case 'have':
-      return messageInfo(`have ${m.by}:${m.n}`, 'acknowledge', 0, m.op)
+      return createMessageInfo(`have ${m.by}:${m.n}`, 'acknowledge', 0, m.op)
     case 'anew':
-      return messageInfo('anew', 'repair')
+      return createMessageInfo('anew', 'repair')
     case 'all':
-      return messageInfo(`all ${m.writes.length}`, 'repair', NOMINAL_WRITE_BYTES * m.writes.length)
+      return createMessageInfo(`all ${m.writes.length}`, 'repair', NOMINAL_WRITE_BYTES * m.writes.length)
     default:
       return assertNever(m)
   }

@@ -12,7 +12,7 @@
 import type { MessageInfo, Protocol } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { defineOptions } from '../options.ts'
-import { messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo } from '../shared/call-message.ts'
 
 /**
  * `askedUs` is the send time on the requester's clock. `again` marks every request but the first, so that diagrams can
@@ -66,7 +66,7 @@ export const describeTimeMessage = (message: TimeMessage): MessageInfo => {
   const { again: isPeriodicQuery } = message
   const purpose = message.t === 'time?' ? 'request' : 'reply'
   // Classify the periodic queries that follow a node's first query as heartbeats, so that diagrams can hide them.
-  return { ...messageInfo(label, isPeriodicQuery ? 'heartbeat' : purpose, NTP_PACKET_BYTES), word: label }
+  return { ...createMessageInfo(label, isPeriodicQuery ? 'heartbeat' : purpose, NTP_PACKET_BYTES), word: label }
 }
 
 export const timeServerOptions = defineOptions({})

@@ -20,7 +20,12 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo, scalarTextOrEmpty, simulatedJsonBytes } from '../shared/call-message.ts'
+import {
+  createMessageInfo,
+  describeCallOrReply,
+  scalarTextOrEmpty,
+  simulatedJsonBytes,
+} from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { msToDelay, usToDelay } from '../shared/timer.ts'
 import {
@@ -248,7 +253,7 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config>
     if (message.t === 'call' || message.t === 'answer') return describeCallOrReply(message)
     if (message.t !== 'copy') return describeTimeMessage(message)
     const { key, value, op, stampUs } = message.write
-    return messageInfo(
+    return createMessageInfo(
       `copy ${key} at ${formatUsAsSeconds(stampUs)}`,
       'replicate',
       key.length + simulatedJsonBytes(value),

@@ -1,7 +1,7 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, formatCall, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply, formatCall, simulatedJsonBytes } from '../shared/call-message.ts'
 
 /**
  * The work of a transaction: one client operation, such as `write x=2`, which every participant executes if the
@@ -39,7 +39,7 @@ export type PreparedTransaction = { readonly work: TwoPhaseCommitOperation; read
 export const describeTwoPhaseCommitMessage = (m: TwoPhaseCommitMessage): MessageInfo => {
   switch (m.t) {
     case 'prepare':
-      return messageInfo(
+      return createMessageInfo(
         `prepare ${formatCall(m.work)}`,
         'replicate',
         simulatedJsonBytes(m.work.input),
@@ -47,13 +47,13 @@ export const describeTwoPhaseCommitMessage = (m: TwoPhaseCommitMessage): Message
         'ready?',
       )
     case 'vote':
-      return messageInfo(m.yes ? 'prepared' : 'cannot', 'acknowledge', 0, m.op, m.yes ? 'yes' : 'no')
+      return createMessageInfo(m.yes ? 'prepared' : 'cannot', 'acknowledge', 0, m.op, m.yes ? 'yes' : 'no')
     case 'outcome':
-      return messageInfo(m.commits ? 'commit' : 'abort', 'replicate', 0, m.op, m.commits ? 'commit' : 'abort')
+      return createMessageInfo(m.commits ? 'commit' : 'abort', 'replicate', 0, m.op, m.commits ? 'commit' : 'abort')
     case 'done':
-      return messageInfo('done', 'acknowledge', 0, m.op)
+      return createMessageInfo('done', 'acknowledge', 0, m.op)
     case 'ask':
-      return messageInfo('commit or abort?', 'control', 0, m.op, 'and now?')
+      return createMessageInfo('commit or abort?', 'control', 0, m.op, 'and now?')
     default:
       return describeCallOrReply(m)
   }

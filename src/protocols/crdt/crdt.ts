@@ -50,7 +50,7 @@ import {
   versionedItemBytes,
 } from '../shared/anti-entropy.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply } from '../shared/call-message.ts'
 import {
   type CausalContext,
   containsDot,
@@ -313,7 +313,7 @@ const describe = (m: CrdtMessage): MessageInfo => {
     case 'answer':
       return describeCallOrReply(m)
     case 'merge':
-      return messageInfo(
+      return createMessageInfo(
         `merge ${m.key}, ${formatCount(m.item.versions.length, 'change')}`,
         'replicate',
         versionedItemBytes(m.item),

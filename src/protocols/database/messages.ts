@@ -1,7 +1,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
-import { messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo } from '../shared/call-message.ts'
 
 /**
  * Identifies the replica that committed a transaction. It is the node's name, with a new suffix after each loss of the
@@ -110,11 +110,11 @@ const VALUE_REPLY_BYTES = 16
 export const describeDatabaseMessage = (m: DatabaseMessage): MessageInfo => {
   switch (m.t) {
     case 'read':
-      return messageInfo(`read ${m.key}`, 'request', m.key.length, m.op, 'read')
+      return createMessageInfo(`read ${m.key}`, 'request', m.key.length, m.op, 'read')
     case 'value':
-      return messageInfo(`${m.key}=${m.value}`, 'reply', VALUE_REPLY_BYTES, m.op, String(m.value))
+      return createMessageInfo(`${m.key}=${m.value}`, 'reply', VALUE_REPLY_BYTES, m.op, String(m.value))
     case 'commit':
-      return messageInfo(
+      return createMessageInfo(
         `commit ${formatValues(m.writes)}`,
         'request',
         formatValues(m.writes).length,
@@ -122,26 +122,26 @@ export const describeDatabaseMessage = (m: DatabaseMessage): MessageInfo => {
         formatValues(m.writes),
       )
     case 'committed':
-      return messageInfo('committed', 'reply', 0, m.op, 'OK')
+      return createMessageInfo('committed', 'reply', 0, m.op, 'OK')
     case 'conflict':
-      return messageInfo('conflict: begin again', 'reply', 0, m.op, 'again')
+      return createMessageInfo('conflict: begin again', 'reply', 0, m.op, 'again')
     case 'lock':
-      return messageInfo(`lock ${m.keys.join(' ')}`, 'request', m.keys.join(' ').length, m.op, 'lock?')
+      return createMessageInfo(`lock ${m.keys.join(' ')}`, 'request', m.keys.join(' ').length, m.op, 'lock?')
     case 'locked':
-      return messageInfo('locked', 'reply', 0, m.op, 'yours')
+      return createMessageInfo('locked', 'reply', 0, m.op, 'yours')
     case 'unlock':
-      return messageInfo('unlock', 'control', 0, m.op, 'unlock')
+      return createMessageInfo('unlock', 'control', 0, m.op, 'unlock')
     case 'sorry':
       // The database apologises for undoing the client's committed transaction. This happens when several replicas
       // subtract from the same value concurrently, such as an account balance, and the result is negative.
-      return messageInfo('taken back', 'reply', 0, m.op, 'sorry')
+      return createMessageInfo('taken back', 'reply', 0, m.op, 'sorry')
     case 'entries': {
       const text = m.entries.map(({ changes }) => formatDeltas(changes)).join(', ')
-      return messageInfo(`changes ${text}`, 'replicate', text.length, m.entries.at(-1)?.op, text)
+      return createMessageInfo(`changes ${text}`, 'replicate', text.length, m.entries.at(-1)?.op, text)
     }
     case 'known':
       // A replica reports how many transactions it has from each origin.
-      return messageInfo(`has ${formatValues(m.known)}`, 'acknowledge', formatValues(m.known).length)
+      return createMessageInfo(`has ${formatValues(m.known)}`, 'acknowledge', formatValues(m.known).length)
     default:
       return assertNever(m)
   }

@@ -20,7 +20,7 @@ import { formatUsAsSeconds, msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeListOption, nodeOption, numberOption } from '../options.ts'
-import { messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo } from '../shared/call-message.ts'
 import { createRttEstimator, type RttEstimator, recordRoundTrip } from '../shared/rtt-estimator.ts'
 import { msToDelay, usToDelay } from '../shared/timer.ts'
 import { fitInterArrivalDistribution, phi, silenceUsAtPhi } from './phi.ts'
@@ -206,7 +206,7 @@ export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Config> =
     memory.config.watches === ''
       ? { role: 'sender', values: {}, facts: [numberFact('sent', memory.heartbeatsSent)] }
       : { role: 'monitor', values: {}, facts: monitorFacts(memory) },
-  describe: beat => messageInfo(`heartbeat ${beat.number}`, 'heartbeat'),
+  describe: beat => createMessageInfo(`heartbeat ${beat.number}`, 'heartbeat'),
   noteSentences: {
     [NOTE_TEXTS.suspect]: '{node} {raises|raise} the alarm: silent for {silence}',
     [NOTE_TEXTS.trust]: '{node} {takes|take} the alarm back',

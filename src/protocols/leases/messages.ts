@@ -3,7 +3,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply, simulatedJsonBytes } from '../shared/call-message.ts'
 
 /** The number that a holder gives its request, and that the reply echoes. */
 type RequestNumber = number
@@ -107,18 +107,18 @@ export const describeLeaseMessage = (m: LeaseMessage): MessageInfo => {
     // Classify a holder's `get` and `put` as traffic between servers (`replicate`). If we used `request`, the story and
     // the measures would treat these messages as a client's own requests.
     case 'get':
-      return messageInfo(`get ${m.key}${m.token === null ? '' : `, token ${m.token}`}`, 'replicate', 0, m.op)
+      return createMessageInfo(`get ${m.key}${m.token === null ? '' : `, token ${m.token}`}`, 'replicate', 0, m.op)
     case 'put': {
       const label = `put ${m.key}=${JSON.stringify(m.value)}, token ${m.token}`
-      return messageInfo(label, 'replicate', simulatedJsonBytes(m.value), m.op)
+      return createMessageInfo(label, 'replicate', simulatedJsonBytes(m.value), m.op)
     }
     case 'value':
-      return messageInfo(`value ${JSON.stringify(m.value)}`, 'acknowledge', simulatedJsonBytes(m.value), m.op)
+      return createMessageInfo(`value ${JSON.stringify(m.value)}`, 'acknowledge', simulatedJsonBytes(m.value), m.op)
     case 'stored':
-      return messageInfo('stored', 'acknowledge', 0, m.op)
+      return createMessageInfo('stored', 'acknowledge', 0, m.op)
     case 'refused':
-      return messageInfo(`refused, seen token ${m.fence}`, 'acknowledge', 0, m.op)
+      return createMessageInfo(`refused, seen token ${m.fence}`, 'acknowledge', 0, m.op)
     default:
-      return messageInfo(lockLabel(m), 'control')
+      return createMessageInfo(lockLabel(m), 'control')
   }
 }

@@ -1,7 +1,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply } from '../shared/call-message.ts'
 import { formatSeqs, intactRecordBody, type LogRecord } from './records.ts'
 
 /**
@@ -27,16 +27,16 @@ export const describeLogShippingMessage = (m: LogShippingMessage): MessageInfo =
     case 'record': {
       const { seq, body, op } = m.record
       const damageMark = body === intactRecordBody(seq) ? '' : ' (damaged)'
-      return messageInfo(`record ${seq}${m.again ? ' again' : ''}${damageMark}`, 'replicate', body.length, op)
+      return createMessageInfo(`record ${seq}${m.again ? ' again' : ''}${damageMark}`, 'replicate', body.length, op)
     }
     case 'ack':
-      return messageInfo(`ack ${m.seq}`, 'acknowledge', 0, m.op)
+      return createMessageInfo(`ack ${m.seq}`, 'acknowledge', 0, m.op)
     case 'resend':
-      return messageInfo(`resend ${formatSeqs(m.seqs)}`, 'repair')
+      return createMessageInfo(`resend ${formatSeqs(m.seqs)}`, 'repair')
     case 'sent':
-      return messageInfo(`sent ${m.count}`, 'control')
+      return createMessageInfo(`sent ${m.count}`, 'control')
     case 'alive':
-      return messageInfo('alive', 'heartbeat')
+      return createMessageInfo('alive', 'heartbeat')
     case 'call':
     case 'answer':
       return describeCallOrReply(m)

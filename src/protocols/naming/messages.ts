@@ -4,7 +4,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
-import { formatCall, formatOk, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, formatCall, formatOk, simulatedJsonBytes } from '../shared/call-message.ts'
 import type { IdentityProofPayload } from '../shared/service-identity.ts'
 
 /**
@@ -94,24 +94,28 @@ const formatAddresses = (addresses: readonly Address[]): string => addresses.joi
 const describeRegistryMessage = (m: RegistryMessage): MessageInfo => {
   switch (m.t) {
     case 'query':
-      return messageInfo(`where is ${m.name}?`, 'request')
+      return createMessageInfo(`where is ${m.name}?`, 'request')
     case 'records': {
       const result =
         m.status === 'found' ? `${formatAddresses(m.addresses)}, ${Math.round(m.ttlMs / 1000)} s` : m.status
-      return messageInfo(`${m.name}: ${result}`, 'reply', 16 * m.addresses.length)
+      return createMessageInfo(`${m.name}: ${result}`, 'reply', 16 * m.addresses.length)
     }
     case 'watch':
-      return messageInfo(`tell me of ${m.name}`, 'control')
+      return createMessageInfo(`tell me of ${m.name}`, 'control')
     case 'update':
-      return messageInfo(`${m.name}: ${formatAddresses(m.addresses)}`, 'replicate')
+      return createMessageInfo(`${m.name}: ${formatAddresses(m.addresses)}`, 'replicate')
     case 'register':
-      return messageInfo(`${m.name} at ${m.address}`, 'heartbeat')
+      return createMessageInfo(`${m.name} at ${m.address}`, 'heartbeat')
     case 'gossip':
-      return messageInfo(formatAddresses(m.reports.map(({ address }) => address)), 'heartbeat', 24 * m.reports.length)
+      return createMessageInfo(
+        formatAddresses(m.reports.map(({ address }) => address)),
+        'heartbeat',
+        24 * m.reports.length,
+      )
     case 'probe':
-      return messageInfo('are you there?', 'heartbeat')
+      return createMessageInfo('are you there?', 'heartbeat')
     case 'alive':
-      return messageInfo('yes', 'acknowledge')
+      return createMessageInfo('yes', 'acknowledge')
     default:
       return assertNever(m)
   }
@@ -120,18 +124,18 @@ const describeRegistryMessage = (m: RegistryMessage): MessageInfo => {
 export const describeDiscoveryMessage = (m: DiscoveryMessage): MessageInfo => {
   switch (m.t) {
     case 'open':
-      return messageInfo(`open ${m.name}`, 'control', 0, m.op)
+      return createMessageInfo(`open ${m.name}`, 'control', 0, m.op)
     case 'opened':
-      return messageInfo(`here is ${m.proof.payload.name}`, 'control', 0, m.op)
+      return createMessageInfo(`here is ${m.proof.payload.name}`, 'control', 0, m.op)
     // `use` carries a call over an open connection, and `used` brings back its result.
     case 'use':
-      return messageInfo(formatCall(m.call), 'request', simulatedJsonBytes(m.call.input), m.call.id)
+      return createMessageInfo(formatCall(m.call), 'request', simulatedJsonBytes(m.call.input), m.call.id)
     case 'used': {
       const label = m.result.outcome === 'ok' ? formatOk(m.result.output) : m.result.reason
-      return messageInfo(label, 'reply', 0, m.op)
+      return createMessageInfo(label, 'reply', 0, m.op)
     }
     case 'reset':
-      return messageInfo('reset', 'reply', 0, m.op)
+      return createMessageInfo('reset', 'reply', 0, m.op)
     default:
       return describeRegistryMessage(m)
   }

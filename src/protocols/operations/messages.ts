@@ -3,7 +3,7 @@ import type { RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply } from '../shared/call-message.ts'
 import type { PresentedCertificate, RootCa, TlsAlert } from './certificate.ts'
 
 /**
@@ -62,9 +62,9 @@ export const describeAdministrativeDomainMessage = (m: AdministrativeDomainMessa
     case 'answer':
       return describeCallOrReply(m)
     case 'client-hello':
-      return messageInfo('ClientHello', 'control', 0, m.op)
+      return createMessageInfo('ClientHello', 'control', 0, m.op)
     case 'server-hello':
-      return messageInfo(`certificate (${m.certificate.payload.root})`, 'control', CERTIFICATE_BYTES, m.op)
+      return createMessageInfo(`certificate (${m.certificate.payload.root})`, 'control', CERTIFICATE_BYTES, m.op)
     // A `request` and a `response` wrap a call and its answer in TLS.
     case 'request': {
       const call = describeCallOrReply(m.call)
@@ -72,14 +72,14 @@ export const describeAdministrativeDomainMessage = (m: AdministrativeDomainMessa
       return { ...call, label, bytes: call.bytes + CERTIFICATE_BYTES }
     }
     case 'alert':
-      return messageInfo(`alert ${m.alert}`, 'control', 0, m.op)
+      return createMessageInfo(`alert ${m.alert}`, 'control', 0, m.op)
     case 'response':
       return describeCallOrReply(m.answer)
     // A customer's support ticket, which reports an outage.
     case 'ticket':
-      return messageInfo('ticket', 'control')
+      return createMessageInfo('ticket', 'control')
     case 'resolved':
-      return messageInfo('ticket resolved', 'control')
+      return createMessageInfo('ticket resolved', 'control')
     default:
       return assertNever(m)
   }

@@ -4,7 +4,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
-import { formatCall, formatOk, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, formatCall, formatOk, simulatedJsonBytes } from '../shared/call-message.ts'
 import { digestOf } from '../shared/digest.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
 
@@ -153,7 +153,7 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
   switch (m.t) {
     case 'request': {
       const { payload } = m.signed
-      return messageInfo(
+      return createMessageInfo(
         formatCall(payload),
         'request',
         SIGNATURE_BYTES + simulatedJsonBytes(payload.input),
@@ -164,7 +164,7 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
       const { view, n } = m.signed.payload
       const request = m.request?.payload
       const label = `pre-prepare v${view} #${n}: ${request === undefined ? 'null' : formatCall(request)}`
-      return messageInfo(
+      return createMessageInfo(
         label,
         'replicate',
         2 * SIGNATURE_BYTES + simulatedJsonBytes(request?.input ?? null),
@@ -174,15 +174,15 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
     case 'prepare':
     case 'commit': {
       const { view, n, value: digest } = m.signed.payload
-      return messageInfo(`${m.t} v${view} #${n} ${shortDigest(digest)}`, 'acknowledge', SIGNATURE_BYTES)
+      return createMessageInfo(`${m.t} v${view} #${n} ${shortDigest(digest)}`, 'acknowledge', SIGNATURE_BYTES)
     }
     case 'reply': {
       const { op, output } = m.signed.payload
-      return messageInfo(formatOk(output), 'reply', SIGNATURE_BYTES + simulatedJsonBytes(output), op)
+      return createMessageInfo(formatOk(output), 'reply', SIGNATURE_BYTES + simulatedJsonBytes(output), op)
     }
     case 'checkpoint': {
       const { n, value: digest } = m.signed.payload
-      return messageInfo(`checkpoint #${n} ${shortDigest(digest)}`, 'control', SIGNATURE_BYTES)
+      return createMessageInfo(`checkpoint #${n} ${shortDigest(digest)}`, 'control', SIGNATURE_BYTES)
     }
     case 'view-change': {
       const { view, prepared, proof } = m.signed.payload
@@ -190,17 +190,17 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
       // carries the signatures of its client, of the primary and of every backup that sent a prepare.
       const signatures =
         1 + proof.length + prepared.reduce((sum, certificate) => sum + 2 + certificate.prepares.length, 0)
-      return messageInfo(`view-change v${view}`, 'election', signatures * SIGNATURE_BYTES)
+      return createMessageInfo(`view-change v${view}`, 'election', signatures * SIGNATURE_BYTES)
     }
     case 'new-view': {
       const { view, changes, proposals } = m.signed.payload
       const signatures = 1 + changes.length * ESTIMATED_SIGNATURES_PER_VIEW_CHANGE + proposals.length
-      return messageInfo(`new-view v${view}`, 'election', signatures * SIGNATURE_BYTES)
+      return createMessageInfo(`new-view v${view}`, 'election', signatures * SIGNATURE_BYTES)
     }
     case 'status':
-      return messageInfo(`status v${m.view} #${m.executed}`, 'heartbeat')
+      return createMessageInfo(`status v${m.view} #${m.executed}`, 'heartbeat')
     case 'state':
-      return messageInfo(`state #${m.n}`, 'repair', SIGNATURE_BYTES + simulatedJsonBytes(m.machine as Json))
+      return createMessageInfo(`state #${m.n}`, 'repair', SIGNATURE_BYTES + simulatedJsonBytes(m.machine as Json))
     default:
       return assertNever(m)
   }

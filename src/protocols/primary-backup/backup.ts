@@ -52,7 +52,7 @@ export const receiveFencedNotice = (state: PrimaryBackupState, epoch: Epoch, out
  * as soon as they are appended, without waiting for the commit. If the entries do not continue the log, replies
  * `behind` instead. The caller must already have accepted the sender as primary.
  */
-export const receiveReplicate = (
+export const receiveReplicateRequest = (
   state: PrimaryBackupState,
   from: NodeId,
   m: ReplicateRequest,

@@ -2,7 +2,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply, simulatedJsonBytes } from '../shared/call-message.ts'
 import type { KvCommand, KvMachineState, ValueWithOrigin } from '../shared/kv-machine.ts'
 
 /**
@@ -115,10 +115,10 @@ const bytesOfEntries = (entries: readonly PrimaryBackupLogEntry[]): number =>
   )
 
 const describeReplicate = ({ epoch, entries, prevIndex }: ReplicateRequest): MessageInfo => {
-  if (entries.length === 0) return messageInfo(`heartbeat ${formatEpoch(epoch)}`, 'heartbeat')
+  if (entries.length === 0) return createMessageInfo(`heartbeat ${formatEpoch(epoch)}`, 'heartbeat')
   const range = entries.length > 1 ? `${prevIndex + 1}-${prevIndex + entries.length}` : `${prevIndex + 1}`
   const op = entries.length === 1 ? entries[0]?.command.op : null
-  return messageInfo(`replicate ${formatEpoch(epoch)} i${range}`, 'replicate', bytesOfEntries(entries), op)
+  return createMessageInfo(`replicate ${formatEpoch(epoch)} i${range}`, 'replicate', bytesOfEntries(entries), op)
 }
 
 export const describePrimaryBackupMessage = (m: PrimaryBackupMessage): MessageInfo => {
@@ -129,13 +129,13 @@ export const describePrimaryBackupMessage = (m: PrimaryBackupMessage): MessageIn
     case 'replicate':
       return describeReplicate(m)
     case 'replicated':
-      return messageInfo(`have i${m.index}`, 'acknowledge')
+      return createMessageInfo(`have i${m.index}`, 'acknowledge')
     case 'behind':
-      return messageInfo(`behind, at i${m.index}`, 'repair')
+      return createMessageInfo(`behind, at i${m.index}`, 'repair')
     case 'fenced':
-      return messageInfo(`fenced by ${formatEpoch(m.epoch)}`, 'control')
+      return createMessageInfo(`fenced by ${formatEpoch(m.epoch)}`, 'control')
     case 'snapshot':
-      return messageInfo(
+      return createMessageInfo(
         `snapshot ${formatEpoch(m.epoch)} i${m.index}`,
         'repair',
         simulatedJsonBytes(m.machine) + bytesOfEntries(m.tail),

@@ -44,7 +44,7 @@ import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { relayReply, takeCallsQueuedForLeader } from '../shared/forwarding.ts'
-import { receiveFencedNotice, receiveReplicate, receiveSnapshotFromPrimary, tryFollowPrimary } from './backup.ts'
+import { receiveFencedNotice, receiveReplicateRequest, receiveSnapshotFromPrimary, tryFollowPrimary } from './backup.ts'
 import { commitAndReplyToWrites, receivePrimaryBackupCall } from './clients.ts'
 import type { PrimaryBackupConfig } from './config.ts'
 import { applyManualFailover, armFailoverTimer, replaceSilentPrimary } from './failover.ts'
@@ -89,7 +89,7 @@ const receive = (state: PrimaryBackupState, from: NodeId, m: PrimaryBackupMessag
       relayReply(memory, from, m, out)
       break
     case 'replicate':
-      receiveReplicate(state, from, m, out)
+      receiveReplicateRequest(state, from, m, out)
       break
     case 'snapshot':
       receiveSnapshotFromPrimary(state, from, m, out)

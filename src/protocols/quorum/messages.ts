@@ -10,7 +10,7 @@ import {
   versionedItemBytes,
 } from '../shared/anti-entropy.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo, scalarTextOrEmpty } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply, scalarTextOrEmpty } from '../shared/call-message.ts'
 import { itemDigest, type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
 type ReplicaRequest = {
@@ -105,27 +105,32 @@ export const describeQuorumMessage = (m: QuorumMessage): MessageInfo => {
       const { slot: intendedReplica } = m
       const label = `store ${m.key}=${JSON.stringify(value)} for ${intendedReplica}`
       const servesClientOperation = m.op !== null
-      if (servesClientOperation) return messageInfo(label, 'replicate', versionedItemBytes(m.item), m.op)
-      if (!isHandoff(m)) return messageInfo(label, 'repair', versionedItemBytes(m.item))
+      if (servesClientOperation) return createMessageInfo(label, 'replicate', versionedItemBytes(m.item), m.op)
+      if (!isHandoff(m)) return createMessageInfo(label, 'repair', versionedItemBytes(m.item))
       const textOnMap = scalarTextOrEmpty(value)
-      return messageInfo(`handoff ${label}`, 'repair', versionedItemBytes(m.item), null, textOnMap)
+      return createMessageInfo(`handoff ${label}`, 'repair', versionedItemBytes(m.item), null, textOnMap)
     }
     case 'stored':
-      return messageInfo(`stored ${m.key}`, 'acknowledge', 0, m.op)
+      return createMessageInfo(`stored ${m.key}`, 'acknowledge', 0, m.op)
     case 'fetch':
-      return messageInfo(`fetch ${m.key}`, 'request', 0, m.op)
+      return createMessageInfo(`fetch ${m.key}`, 'request', 0, m.op)
     case 'fetched':
-      return messageInfo(`${m.key}=${JSON.stringify(visibleValue(m.item))}`, 'reply', versionedItemBytes(m.item), m.op)
+      return createMessageInfo(
+        `${m.key}=${JSON.stringify(visibleValue(m.item))}`,
+        'reply',
+        versionedItemBytes(m.item),
+        m.op,
+      )
     case 'digests':
     case 'exchange':
       return describeAntiEntropyMessage(m)
     case 'copied':
-      return messageInfo(`copied +${m.items.length}`, 'repair', totalVersionedItemBytes(m.items))
+      return createMessageInfo(`copied +${m.items.length}`, 'repair', totalVersionedItemBytes(m.items))
     case 'copy':
-      return messageInfo('copy', 'repair')
+      return createMessageInfo('copy', 'repair')
     case 'ping':
     case 'pong':
-      return messageInfo(m.t, 'heartbeat')
+      return createMessageInfo(m.t, 'heartbeat')
     default:
       return assertNever(m)
   }

@@ -120,7 +120,7 @@ const createRequestVote = ({ disk, memory }: RaftState, term: number, pre: boole
  * `hasRecentLeaderContact` would stay true until the clock had caught up. Call this function first, because
  * `hasRecentLeaderContact` only reads the state.
  */
-export const correctForBackwardClockJump = ({ memory }: RaftState, now: number): void => {
+export const clampLeaderHeardTime = ({ memory }: RaftState, now: number): void => {
   // A leader needs no correction, because `hasRecentLeaderContact` is always true for it.
   if (memory.role !== 'leader' && memory.leaderHeardUs !== null && memory.leaderHeardUs > now)
     memory.leaderHeardUs = now
@@ -157,7 +157,7 @@ const answerPreVote = (state: RaftState, from: NodeId, m: RequestVote, now: numb
     out.send(from, createVoteReply(state, m, false))
     return
   }
-  correctForBackwardClockJump(state, now)
+  clampLeaderHeardTime(state, now)
   out.send(from, createVoteReply(state, m, !hasRecentLeaderContact(state, now)))
 }
 

@@ -2,7 +2,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply, simulatedJsonBytes } from '../shared/call-message.ts'
 import type { KvCommand, KvMachineState } from '../shared/kv-machine.ts'
 
 /** A log entry. Its index is implied by its position. The command is null in the no-op that opens a term. */
@@ -123,13 +123,13 @@ const bytesOfEntries = (entries: readonly RaftEntry[]): number => {
 
 const describeAppend = ({ term, entries }: AppendEntries): MessageInfo => {
   const label = `AppendEntries t${term}`
-  if (entries.length === 0) return messageInfo(label, 'heartbeat')
+  if (entries.length === 0) return createMessageInfo(label, 'heartbeat')
   const op = entries.length === 1 ? entries[0]?.command?.op : null
-  return messageInfo(`${label} +${entries.length}`, 'replicate', bytesOfEntries(entries), op)
+  return createMessageInfo(`${label} +${entries.length}`, 'replicate', bytesOfEntries(entries), op)
 }
 
 const messageInfoWithoutPayload = (info: Pick<MessageInfo, 'label' | 'purpose' | 'word'>): MessageInfo =>
-  messageInfo(info.label, info.purpose, 0, null, info.word)
+  createMessageInfo(info.label, info.purpose, 0, null, info.word)
 
 /**
  * Gives a message its `label` on the screen, a shorter `word` for the map, its category of traffic and its size in
@@ -155,9 +155,13 @@ export const describeRaftMessage = (m: RaftMessage): MessageInfo => {
       return messageInfoWithoutPayload({ label, purpose: 'election', word: m.voteGranted ? 'yes' : 'no' })
     }
     case 'install-snapshot':
-      return messageInfo(`InstallSnapshot t${m.term} i${m.lastIncludedIndex}`, 'repair', simulatedJsonBytes(m.data))
+      return createMessageInfo(
+        `InstallSnapshot t${m.term} i${m.lastIncludedIndex}`,
+        'repair',
+        simulatedJsonBytes(m.data),
+      )
     case 'install-snapshot-reply':
-      return messageInfo(`installed i${m.lastIncludedIndex}`, 'acknowledge')
+      return createMessageInfo(`installed i${m.lastIncludedIndex}`, 'acknowledge')
     case 'call':
     case 'answer':
       return describeCallOrReply(m)

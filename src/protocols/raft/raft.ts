@@ -50,7 +50,7 @@ import { hasLeaderStickiness, type RaftConfig } from './config.ts'
 import {
   armElectionTimer,
   becomeFollower,
-  correctForBackwardClockJump,
+  clampLeaderHeardTime,
   handleElectionTimeout,
   hasRecentLeaderContact,
   receiveRequestVote,
@@ -80,7 +80,7 @@ const adoptHigherTerm = (state: RaftState, m: RaftMessage, now: number, out: Raf
   if (!('term' in m) || m.term <= state.disk.currentTerm) return
   if (m.t === 'request-vote' && m.pre) return
   if (m.t === 'request-vote' && hasLeaderStickiness(state.memory.config)) {
-    correctForBackwardClockJump(state, now)
+    clampLeaderHeardTime(state, now)
     if (hasRecentLeaderContact(state, now)) return
   }
   becomeFollower(state, m.term, out)

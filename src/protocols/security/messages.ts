@@ -3,7 +3,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Sealed, Signed } from '../../kernel/signature.ts'
-import { formatCall, formatOk, messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, formatCall, formatOk, simulatedJsonBytes } from '../shared/call-message.ts'
 import type { IdentityProofPayload } from '../shared/service-identity.ts'
 
 /**
@@ -123,20 +123,25 @@ export const withoutSignature = (request: PlainRequest | Signed<PlainRequest>): 
 const describeRequest = ({ conn, body }: RequestMessage): MessageInfo => {
   if (isEncrypted(body)) {
     const readers = `for ${body.readers.join(', ')}`
-    return messageInfo(`box ${readers}`, 'request', body.box.length / 2, conn, readers)
+    return createMessageInfo(`box ${readers}`, 'request', body.box.length / 2, conn, readers)
   }
   const request = withoutSignature(body.request)
   const [signedSuffix, signatureBytes] = isSigned(body.request) ? [', signed', 64] : ['', 0]
   const bytes = 40 + signatureBytes + simulatedJsonBytes(request.input)
   const word = request.input === null ? undefined : `${request.kind} ${String(request.input)}`
-  return messageInfo(`${request.as}: ${formatCall(request)}${signedSuffix}`, 'request', bytes, conn, word)
+  return createMessageInfo(`${request.as}: ${formatCall(request)}${signedSuffix}`, 'request', bytes, conn, word)
 }
 
 const describeReply = ({ conn, body }: ReplyMessage): MessageInfo => {
   if (isEncrypted(body))
-    return messageInfo(`answer in a box for ${body.readers.join(', ')}`, 'reply', body.box.length / 2, conn)
+    return createMessageInfo(`answer in a box for ${body.readers.join(', ')}`, 'reply', body.box.length / 2, conn)
   const { result } = body
-  return messageInfo(result.outcome === 'ok' ? formatOk(result.output) : `no: ${result.reason}`, 'reply', 16, conn)
+  return createMessageInfo(
+    result.outcome === 'ok' ? formatOk(result.output) : `no: ${result.reason}`,
+    'reply',
+    16,
+    conn,
+  )
 }
 
 // Rough sizes of the real messages.
@@ -149,11 +154,11 @@ export const describeSecurityMessage = (m: SecurityMessage): MessageInfo => {
   switch (m.t) {
     case 'hello': {
       const textOnMap = `${m.name}?`
-      return messageInfo(`hello, ${m.name}?`, 'control', HELLO_BYTES, m.conn, textOnMap)
+      return createMessageInfo(`hello, ${m.name}?`, 'control', HELLO_BYTES, m.conn, textOnMap)
     }
     case 'certificate': {
       const { signer, payload } = m.proof
-      return messageInfo(
+      return createMessageInfo(
         `certificate ${payload.name}, key of ${signer}`,
         'control',
         CERTIFICATE_BYTES,
@@ -166,6 +171,6 @@ export const describeSecurityMessage = (m: SecurityMessage): MessageInfo => {
     case 'reply':
       return describeReply(m)
     case 'token':
-      return messageInfo(`access token of ${m.token.payload.user}`, 'control', TOKEN_BYTES, m.conn, 'token')
+      return createMessageInfo(`access token of ${m.token.payload.user}`, 'control', TOKEN_BYTES, m.conn, 'token')
   }
 }

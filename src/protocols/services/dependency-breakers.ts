@@ -8,11 +8,11 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import type { Fact } from '../../kernel/view.ts'
 import {
-  abandonProbe,
   createRetryState,
   type RetryPolicy,
   type RetryState,
   recordFailureInBreaker,
+  reopenCircuitIfHalfOpen,
   tryAcquireBreakerPermit,
 } from '../shared/retry-policy.ts'
 
@@ -73,7 +73,7 @@ export const recordDependencyOutcome = (
   const caller = { config, retry: breaker }
   if (outcome === 'replied') breaker.circuit = { is: 'closed', failures: 0 }
   else if (outcome === 'timed-out') recordFailureInBreaker(caller, now)
-  else abandonProbe(caller, now)
+  else reopenCircuitIfHalfOpen(caller, now)
   // Record a change of state in the trace. The story's templates refer to the dependency as `{extra}`.
   if (breaker.circuit.is !== previousState) out.note(`circuit ${breaker.circuit.is}`, { extra: dependency })
 }

@@ -1,6 +1,6 @@
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo, describeCallOrReply } from '../shared/call-message.ts'
 
 /**
  * A balancer's periodic health check, and its reply. The server replies at once, bypassing its queue, as it would to a
@@ -25,5 +25,5 @@ const withSequenceNumber = (info: MessageInfo, message: Call | CallReply): Messa
 /** Describes a message for the simulated network and the screen: its label, category of traffic and size. */
 export const describeServiceMessage = (message: ServiceMessage): MessageInfo =>
   message.t === 'check' || message.t === 'healthy'
-    ? messageInfo(message.t, 'heartbeat')
+    ? createMessageInfo(message.t, 'heartbeat')
     : withSequenceNumber(describeCallOrReply(message), message)

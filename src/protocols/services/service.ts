@@ -34,13 +34,13 @@ import { emptyAdmissionRecord, wasAttemptAccepted } from '../shared/admission-re
 import { type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import {
-  abandonProbe,
   createRetryState,
   creditRetryBudget,
   type InFlightAttempt,
   type RetryTimer,
   recordAttemptReply,
   recordAttemptTimeout,
+  reopenCircuitIfHalfOpen,
   retryNoteSentences,
   scheduleRetry,
   serverAfterTimeout,
@@ -204,7 +204,7 @@ const giveUpOnDependencies = (
     finishIfComplete(memory, worker, progress, now, out)
   } else {
     out.note('incomplete', { op, missing })
-    if (progress.inFlight !== null && progress.downstreamResult === null) abandonProbe(memory, now)
+    if (progress.inFlight !== null && progress.downstreamResult === null) reopenCircuitIfHalfOpen(memory, now)
     finishJob(memory, worker, progress, { outcome: 'fail', reason: SILENT_NODES_REASON_PREFIX + missing }, now, out)
   }
 }

@@ -1,6 +1,6 @@
 import { lookup } from '../../kernel/lookup.ts'
 import type { MessageInfo, Outbox, TimerRange } from '../../kernel/protocol.ts'
-import { messageInfo, simulatedJsonBytes } from './call-message.ts'
+import { createMessageInfo, simulatedJsonBytes } from './call-message.ts'
 import { itemDigest, type VersionedItem } from './versioned-item.ts'
 
 // This file implements anti-entropy: two nodes compare their data and exchange their versions of the keys that differ.
@@ -75,9 +75,10 @@ export const totalVersionedItemBytes = (items: KeyedVersionedItems): number =>
 
 /** Gives a message its label on the screen, its category of traffic and its size. A digest counts as 16 bytes. */
 export const describeAntiEntropyMessage = (m: DigestsMessage | AntiEntropyExchange): MessageInfo => {
-  if (m.t === 'exchange') return messageInfo(`exchange +${m.items.length}`, 'repair', totalVersionedItemBytes(m.items))
+  if (m.t === 'exchange')
+    return createMessageInfo(`exchange +${m.items.length}`, 'repair', totalVersionedItemBytes(m.items))
   const count = Object.keys(m.digests).length
-  return messageInfo(`digests of ${count}`, 'repair', 16 * count)
+  return createMessageInfo(`digests of ${count}`, 'repair', 16 * count)
 }
 
 /** Sets the `gossip` timer for the next round of anti-entropy, or cancels it if `antiEntropyMs` is 0. */

@@ -6,8 +6,8 @@ import { REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from './call.ts'
 
 /**
- * The overhead that `messageInfo` adds to the simulated size of a message. It is one rough figure for everything but
- * the payload, such as the IP and TCP headers.
+ * The overhead that `createMessageInfo` adds to the simulated size of a message. It is one rough figure for everything
+ * but the payload, such as the IP and TCP headers.
  */
 export const MESSAGE_HEADER_BYTES = 60
 
@@ -30,7 +30,7 @@ export const scalarTextOrEmpty = (value: Json): string => (typeof value === 'obj
 
 const describeCall = ({ op, kind, key, input, attempt }: Call): MessageInfo => {
   const label = `${formatCall({ kind, key, input })}${attempt > 1 ? ` (attempt ${attempt})` : ''}`
-  return messageInfo(
+  return createMessageInfo(
     label,
     'request',
     key.length + simulatedJsonBytes(input),
@@ -43,7 +43,7 @@ const describeReply = ({ op, result }: CallReply): MessageInfo => {
   switch (result.outcome) {
     case 'ok': {
       const { output } = result
-      return messageInfo(
+      return createMessageInfo(
         formatOk(output),
         'reply',
         simulatedJsonBytes(output),
@@ -52,9 +52,9 @@ const describeReply = ({ op, result }: CallReply): MessageInfo => {
       )
     }
     case 'fail':
-      return messageInfo(REPLY_PREFIXES.fail + result.reason, 'reply', result.reason.length, op, 'no')
+      return createMessageInfo(REPLY_PREFIXES.fail + result.reason, 'reply', result.reason.length, op, 'no')
     case 'redirect':
-      return messageInfo(`ask ${result.to ?? 'another'}`, 'reply', 0, op)
+      return createMessageInfo(`ask ${result.to ?? 'another'}`, 'reply', 0, op)
     default:
       return assertNever(result)
   }
@@ -73,7 +73,7 @@ export const describeCallOrReply = (message: Call | CallReply): MessageInfo =>
  * - `op`: the id of the client operation that the message serves, if any.
  * - `textOnMap`: the word or two that the map shows, such as `vote?`.
  */
-export const messageInfo = (
+export const createMessageInfo = (
   label: string,
   purpose: MessageInfo['purpose'],
   payloadBytes = 0,

@@ -170,7 +170,7 @@ export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAtte
  * before its reply or timeout. If that attempt was the breaker's trial call, the breaker would otherwise wait for the
  * outcome for ever, and block all calls.
  */
-export const abandonProbe = (caller: Caller, now: number): void => {
+export const reopenCircuitIfHalfOpen = (caller: Caller, now: number): void => {
   if (caller.retry.circuit.is === 'half-open') recordFailureInBreaker(caller, now)
 }
 
@@ -190,7 +190,7 @@ export const recordAttemptReply = (
   if (isLateReply) {
     // Reopen a half-open circuit, because the caller may accept this late reply and stop waiting for the breaker's
     // trial call. Otherwise the circuit could stay half-open for ever.
-    abandonProbe(caller, now)
+    reopenCircuitIfHalfOpen(caller, now)
     return
   }
   retry.circuit = { is: 'closed', failures: 0 }

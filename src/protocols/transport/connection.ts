@@ -22,7 +22,7 @@ import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '..
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
-import { messageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
+import { createMessageInfo, simulatedJsonBytes } from '../shared/call-message.ts'
 import { msToDelay } from '../shared/timer.ts'
 
 export const tcpLikeConnectionOptions = defineOptions({
@@ -287,13 +287,13 @@ const describe = (m: ConnectionMessage): MessageInfo => {
     case 'open':
     case 'opened':
     case 'reset':
-      return messageInfo(`${m.t} connection ${m.c}`, 'control')
+      return createMessageInfo(`${m.t} connection ${m.c}`, 'control')
     case 'ack':
-      return messageInfo(`ack ${m.next - 1} (connection ${m.c})`, 'acknowledge')
+      return createMessageInfo(`ack ${m.next - 1} (connection ${m.c})`, 'acknowledge')
     case 'segment': {
       const { op, body } = m.item
       const label = `${m.seq}: ${JSON.stringify(body)}${m.again ? ' again' : ''} (connection ${m.c})`
-      return messageInfo(label, 'request', simulatedJsonBytes(body), op)
+      return createMessageInfo(label, 'request', simulatedJsonBytes(body), op)
     }
     default:
       return assertNever(m)

@@ -20,7 +20,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Fact } from '../../kernel/view.ts'
-import { messageInfo } from '../shared/call-message.ts'
+import { createMessageInfo } from '../shared/call-message.ts'
 import { msToDelay } from '../shared/timer.ts'
 
 /**
@@ -148,7 +148,7 @@ const detourFacts = (routing: RoutingState): readonly Fact[] => {
 const describeHello = ({ hearings: announcements }: LinkStateHello): MessageInfo => {
   const rows = Object.values(announcements)
   const bytes = rows.reduce((sum, row) => sum + 8 + 4 * row.hears.length, 0)
-  return messageInfo(`hello of ${rows.length}`, 'heartbeat', bytes)
+  return createMessageInfo(`hello of ${rows.length}`, 'heartbeat', bytes)
 }
 
 /** The outbox for the wrapped protocol. It sends through a third node when the direct link to a peer is down. */

@@ -70,7 +70,7 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
  * - `found`: puts the run that was found on the stage.
  * - `not-found`: ends the search, and tells the learner why.
  */
-export const onFindingSearchProgress = (
+export const onSandboxSearchReport = (
   model: AppModel,
   { soFar: report }: AppMessageOf<'finding-search-progress'>,
 ): AppModel => {
@@ -140,7 +140,7 @@ const onJudgingProgress = (
 }
 
 /** Updates the model when an exercise opens or the judge reports a result. */
-export const dispatchExerciseMessage = (
+export const onExerciseMessage = (
   model: AppModel,
   message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'judging-progress' | 'exercise-replayed'>,
 ): AppUpdateResult => {

@@ -17,11 +17,11 @@ import { onWorkshopKey, pasteUnlockCode } from '../workshop/workshop-keys.ts'
 import type { AppMessage, AppMessageOf, AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
 import {
-  dispatchExerciseMessage,
   onCourseChanged,
-  onFindingSearchProgress,
+  onExerciseMessage,
   onProgressSaved,
   onQuizQuestionLoaded,
+  onSandboxSearchReport,
   onSweepProgress,
 } from './background-messages.ts'
 import { goBack } from './go-back.ts'
@@ -112,7 +112,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
     case 'question-loaded':
       return [onQuizQuestionLoaded(model, message), []]
     case 'finding-search-progress':
-      return [onFindingSearchProgress(model, message), []]
+      return [onSandboxSearchReport(model, message), []]
     case 'sweep-progress':
       return [onSweepProgress(model, message), []]
     case 'course-changed':
@@ -121,7 +121,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
     case 'exercise-opened':
     case 'judging-progress':
     case 'exercise-replayed':
-      return dispatchExerciseMessage(model, message)
+      return onExerciseMessage(model, message)
     case 'notice':
       return [{ ...model, notice: message.sentence }, []]
   }

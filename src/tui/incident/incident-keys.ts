@@ -1,12 +1,12 @@
 import type { IncidentCause } from '../../course/incidents/causes.ts'
 import { incidentTips } from '../../course/incidents/incident.ts'
 import {
+  actionForChosenRemedy,
   applyMitigation,
   applyOrUndoRemedy,
   areRecentRequestsHealthy,
   availableMitigations,
   type IncidentSimulation,
-  remedyOrUndoAction,
 } from '../../course/incidents/incident-simulation.ts'
 import { isRemedyForOneDb, REMEDY_NAMES, type RemedyName } from '../../course/incidents/shop.ts'
 import type { Progress } from '../../course/learner/progress.ts'
@@ -16,7 +16,7 @@ import type { ScreenTransition } from '../screen/transition.ts'
 import {
   currentIncidentShareText,
   EVIDENCE_MENU_CHOICES,
-  type EvidenceKind,
+  type EvidenceSource,
   hasShopFullyRecovered,
   INCIDENTS_PSEUDO_LESSON_ID,
   type IncidentPhase,
@@ -61,7 +61,7 @@ const toPhase = (state: IncidentState, phase: IncidentPhase): IncidentTransition
   focus: 'prose',
 })
 
-const showEvidence = (state: IncidentState, evidence: EvidenceKind | 'dashboard'): IncidentTransition => {
+const showEvidence = (state: IncidentState, evidence: EvidenceSource | 'dashboard'): IncidentTransition => {
   const isNew = evidence !== 'dashboard' && !state.seenEvidence.includes(evidence)
   return {
     state: {
@@ -136,7 +136,7 @@ const showNextTip = (state: IncidentState): IncidentTransition => {
   const wrongRemedies = simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)
   // Build the advice on undoing the learner's wrong remedies. Only the last tip includes this advice, because the
   // advice reveals which remedies are wrong.
-  const undoAdvice = wrongRemedies.map(name => ` ${remedyOrUndoAction(simulation, name).description}.`).join('')
+  const undoAdvice = wrongRemedies.map(name => ` ${actionForChosenRemedy(simulation, name).description}.`).join('')
   const tip = `Tip ${tipsShown} of ${tips.length}: ${tips[tipsShown - 1]}`
   const notice = tipsShown < tips.length ? tip : tip + undoAdvice
   return { state: { ...state, tipsShown }, notice }

@@ -5,12 +5,12 @@ import { describeLastingDamage, explainWrongCause, failedButCharged } from '../.
 import { describeAlert } from '../../course/incidents/evidence.ts'
 import { isIncidentDate } from '../../course/incidents/incident.ts'
 import {
+  actionForChosenRemedy,
   areRecentRequestsHealthy,
   availableMitigations,
   filterToMetricsWindow,
   INCIDENT_ROUND_MS,
   type IncidentSimulation,
-  remedyOrUndoAction,
 } from '../../course/incidents/incident-simulation.ts'
 import { fillDbPlaceholders, REMEDIES, REMEDY_NAMES } from '../../course/incidents/shop.ts'
 import { line } from '../line.ts'
@@ -126,7 +126,7 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
       return { heading: 'What is the cause?', paragraphs: [], options: candidateCauses.map(({ label }) => label), keys }
     case 'remedy': {
       const options = REMEDY_NAMES.map(name =>
-        fillDbPlaceholders(remedyOrUndoAction(simulation, name).description, 'a db'),
+        fillDbPlaceholders(actionForChosenRemedy(simulation, name).description, 'a db'),
       )
       return { heading: 'What do you do?', paragraphs: [`You say: ${phase.guess.label}.`], options, keys }
     }

@@ -1,5 +1,5 @@
 import type { IncidentCause } from '../../course/incidents/causes.ts'
-import { EVIDENCE_KINDS } from '../../course/incidents/evidence.ts'
+import { EVIDENCE_SOURCES } from '../../course/incidents/evidence.ts'
 import { incidentOf } from '../../course/incidents/incident.ts'
 import {
   areRecentRequestsHealthy,
@@ -28,13 +28,13 @@ export type IncidentPhase =
  * A source of evidence that the learner can inspect, such as the logs: a menu label, and a function that builds the
  * evidence.
  */
-export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
+export type EvidenceSource = (typeof EVIDENCE_SOURCES)[number]
 
 /**
  * The entries of the menu for investigating an incident, in display order. Each entry shows some evidence, such as the
  * logs, except for `mitigation`, which opens the submenu of mitigations.
  */
-export const EVIDENCE_MENU_CHOICES = ['dashboard', ...EVIDENCE_KINDS, 'mitigation'] as const
+export const EVIDENCE_MENU_CHOICES = ['dashboard', ...EVIDENCE_SOURCES, 'mitigation'] as const
 
 /**
  * The state of the screen on which the learner diagnoses an outage of a simulated online shop. The learner can try
@@ -55,14 +55,14 @@ export interface IncidentState {
   readonly shownMs: number
   readonly phase: IncidentPhase
   /** What is on the stage now. */
-  readonly shownEvidence: EvidenceKind | 'dashboard'
+  readonly shownEvidence: EvidenceSource | 'dashboard'
   /**
    * How many times in a row the learner has chosen `shownEvidence` again. The evidence "traces" uses this count to show
    * a different request each time.
    */
   readonly timesEvidenceReopened: number
   /** Every kind of evidence that the learner has opened so far. The text to share says how many there were. */
-  readonly seenEvidence: readonly EvidenceKind[]
+  readonly seenEvidence: readonly EvidenceSource[]
   readonly tipsShown: number
   /** The causes that the learner has named, in order. The learner must name one before each remedy that they try. */
   readonly guessedCauses: readonly IncidentCause[]

@@ -6,7 +6,7 @@ import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForShowList } from '../stage/logs.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
-import { entriesShownInStageMode } from '../stage/tab-cycle.ts'
+import { showListForStageMode } from '../stage/tab-cycle.ts'
 import type { Theme } from '../theme.ts'
 import { type LessonState, predictionCommandsAfterSetup } from './lesson-state.ts'
 
@@ -25,7 +25,7 @@ export const drawRunStage = (
 ): readonly Line[] => {
   const { task, run, lab } = state
   if (page.showList.length === 0) return []
-  const showList = entriesShownInStageMode(state.stageMode, page.showList)
+  const showList = showListForStageMode(state.stageMode, page.showList)
   const highlighted = proseLinkTargetsOf(page.blocks, 'highlight')
   // List the upcoming commands while the page waits for a prediction. Pages that show `logs` are the exception: they
   // open with the run already finished, and ask the learner to work out the answer from the logs.
@@ -47,7 +47,7 @@ export const drawRunStage = (
   }
   return drawStage(run, layout, theme, {
     story,
-    showList: showsMapAndStory ? entriesShownInStageMode('map', showList) : showList,
+    showList: showsMapAndStory ? showListForStageMode('map', showList) : showList,
     highlightedNames: highlighted,
   })
 }

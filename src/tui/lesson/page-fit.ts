@@ -3,7 +3,7 @@ import { maxProseRows } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import type { Layout } from '../screen/layout.ts'
 import { layOutStage } from '../stage/stage.ts'
-import { entriesShownInStageMode } from '../stage/tab-cycle.ts'
+import { showListForStageMode } from '../stage/tab-cycle.ts'
 import { wrapText } from '../wrap-text.ts'
 import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 
@@ -42,7 +42,7 @@ export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): 
   // Assume that the prose fits in a tall terminal (28 rows or more), because every page is written to fit a terminal of
   // 24 rows.
   if (!layout.isTall && maxProsePaneRows(state, layout.proseColumns) > rows) return false
-  const options = { showList: entriesShownInStageMode(state.stageMode, currentPageOf(state).showList) }
+  const options = { showList: showListForStageMode(state.stageMode, currentPageOf(state).showList) }
   const panels = layOutStage(state.run, { ...layout, rows }, options)
   const isAnyPanelDropped = panels.length !== layOutStage(state.run, layout, options).length
   return !isAnyPanelDropped && panels.every(({ top, height }) => top + height <= rows)

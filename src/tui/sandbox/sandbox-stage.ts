@@ -6,7 +6,7 @@ import { type Layout, layoutOf } from '../screen/layout.ts'
 import { isStillPicturePanel } from '../stage/requested-sections.ts'
 import { heightOfMapPanel, type StageOptions } from '../stage/stage.ts'
 import type { DrawableRun } from '../stage/stage-run.ts'
-import { entriesShownInStageMode, type TabDestination, tabKeyDestination } from '../stage/tab-cycle.ts'
+import { showListForStageMode, type TabDestination, tabKeyDestination } from '../stage/tab-cycle.ts'
 import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
 
 /**
@@ -36,7 +36,7 @@ export const sandboxStageOptions = (
 ): StageOptions => {
   const { stageMode, selection } = state
   const usualOptions = {
-    showList: entriesShownInStageMode(stageMode, showListOf(run.session.lab, layout)),
+    showList: showListForStageMode(stageMode, showListOf(run.session.lab, layout)),
     fillsSpareRows: true,
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }

@@ -8,7 +8,7 @@ import { alignLeftAndRight, blankLine, type Line, line } from '../line.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { Panel } from './panel.ts'
-import { describeRates, drawRateChart, type RateChartView, rateChartViewOf } from './rates.ts'
+import { describeRates, drawRateChart, MAX_PLOT_ROWS, type RateChartView, rateChartViewOf } from './rates.ts'
 import { drawPanelHeading } from './story-rows.ts'
 
 /** One bar of a chart. `value` is null if there is nothing to measure yet. */
@@ -152,8 +152,6 @@ interface ChartItemRows {
 const LABEL_ROWS = 1
 const BAR_ROWS = 1
 const MIN_PLOT_ROWS = 1
-/** Must equal `MAX_SERIES_ROWS` in `rates.ts`, which limits the height of a plot when the plot is drawn. */
-const MAX_PLOT_ROWS = 5
 
 /** The heights when space is short. A bar chart then shows only the labels and values, without the bars. */
 const MIN_ITEM_ROWS: ChartItemRows = { bar: LABEL_ROWS, rate: LABEL_ROWS + MIN_PLOT_ROWS }

@@ -6,13 +6,13 @@ import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
 import type { KeyAction } from '../keymap.ts'
 import { applyPlaybackAction } from './playback.ts'
 import {
+  hasUpcomingActivity,
   labPlaybackDriver,
   pauseStageRun,
   playStageRun,
   restartStageRun,
   type StageRun,
   stageRunWithSession,
-  willActWithoutInput,
 } from './stage-run.ts'
 
 /** The result of handling a key that acts on a run. */
@@ -24,7 +24,7 @@ export interface RunAfterKeyPress {
 
 const withRestartNotice = (run: StageRun, message: string): RunAfterKeyPress => ({
   run,
-  notice: willActWithoutInput(run) ? `${message} Press space to run it.` : message,
+  notice: hasUpcomingActivity(run) ? `${message} Press space to run it.` : message,
 })
 
 /**

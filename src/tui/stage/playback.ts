@@ -25,9 +25,9 @@ export type ActivePlayback<Run> = Run &
   PlaybackTimers & {
     readonly playing: true
     /**
-     * True for `SPACE_KEEPS_PLAYING_MS` after a lab action, such as crashing a node, starts playback automatically. While
-     * this is true, the space bar does not pause. The learner may not have noticed that the run is playing, and may
-     * press the space bar to start it.
+     * True for `SPACE_KEEPS_PLAYING_MS` after a lab action, such as crashing a node, starts playback automatically.
+     * While this is true, the space bar does not pause. The learner may not have noticed that the run is playing, and
+     * may press the space bar to start it.
      */
     readonly wasJustStartedByLabKey: boolean
   }

@@ -68,7 +68,8 @@ export const describeRates = ({ series, intervalUs }: RateChartView): readonly s
       `${label}: ${total} in all; every ${intervalUs / 1e6} s: ${counts.slice(-DESCRIBED_INTERVALS).join(', ')}`,
   )
 
-const MAX_SERIES_ROWS = 5
+/** The maximum height of the plot of one series in a rate chart, without its label. */
+export const MAX_PLOT_ROWS = 5
 
 /**
  * Trims a long idle period from the end of the series, so that scrolling stops when the last non-zero count is in the
@@ -100,7 +101,7 @@ export const drawRateChart = (view: RateChartView, width: number, height: number
   const intervalsOnAxis = Math.min(width, MAX_CHART_INTERVALS, Math.max(intervalsInFullRun, endInterval))
   const first = Math.max(0, endInterval - intervalsOnAxis)
   const peak = Math.max(0, ...series.flatMap(({ counts }) => counts.slice(-intervalsOnAxis)))
-  const rows = Math.max(1, Math.min(MAX_SERIES_ROWS, Math.floor((height - 1) / series.length) - 1))
+  const rows = Math.max(1, Math.min(MAX_PLOT_ROWS, Math.floor((height - 1) / series.length) - 1))
   const blocks = verticalBarGlyphs(theme.unicode)
   const edge = (index: number): number => Math.round((index * width) / intervalsOnAxis)
   const rowOf = ({ counts, isBad }: Series, level: number): Line => {

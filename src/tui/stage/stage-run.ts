@@ -200,7 +200,7 @@ const isWaitingForLearner = ({ session, quietMs }: ActivePlayback<StageRunData>)
  * Whether the run has client activity or commands still to come, even if the learner does nothing. Used to decide
  * whether to suggest playing the run after a restart.
  */
-export const willActWithoutInput = ({ session }: StageRun): boolean =>
+export const hasUpcomingActivity = ({ session }: StageRun): boolean =>
   hasWorkload(session) ||
   session.history.some(isAwaitingReply) ||
   session.commandLog.some(({ state }) => state === 'waiting')

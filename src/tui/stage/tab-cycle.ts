@@ -77,7 +77,7 @@ export const tabHints = (
  * The list of `show:` entries to draw in `stageMode`. The `default` mode uses the page's own `showList`, and the other
  * modes replace the list.
  */
-export const entriesShownInStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
+export const showListForStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
   if (stageMode === 'default') return showList
   // The stage draws a lone `story` entry as the full timeline: the story with a sequence diagram beside it.
   if (stageMode === 'timeline') return ['story']

@@ -1,5 +1,5 @@
 import { StringDecoder } from 'node:string_decoder'
-import { characterKey, type TerminalInput } from './key.ts'
+import { keyOfCodePoint, type TerminalInput } from './key.ts'
 import { keyOfControlSequence, keyOfSs3Sequence } from './key-sequences.ts'
 
 const ESC = '\x1b'
@@ -94,7 +94,7 @@ export class KeyParser {
   }
 
   #emitCharacter(character: string, alt: boolean): void {
-    const key = characterKey(character.codePointAt(0) ?? 0, alt ? 2 : 0)
+    const key = keyOfCodePoint(character.codePointAt(0) ?? 0, alt ? 2 : 0)
     if (key) this.#inputs.push({ kind: 'key', key })
   }
 

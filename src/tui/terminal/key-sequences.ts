@@ -1,4 +1,4 @@
-import { characterKey, namedKey, type TerminalKey } from './key.ts'
+import { keyOfCodePoint, namedKey, type TerminalKey } from './key.ts'
 
 /** Key names by the final character of `CSI 1 ; modifiers X` and `SS3 X` (xterm, ctlseqs: "PC-Style Function Keys"). */
 const KEYS_BY_FINAL: Readonly<Record<string, string>> = {
@@ -66,11 +66,11 @@ export const keyOfControlSequence = (body: string, final: string): TerminalKey |
   // `ESC [ Z` is shift+tab, and 1 is the modifier bit for shift.
   if (final === 'Z') return namedKey('tab', 1)
   // kitty sends `ESC [ code ; modifiers u`.
-  if (final === 'u') return isValidCodePoint(first) ? characterKey(first, modifiers) : undefined
+  if (final === 'u') return isValidCodePoint(first) ? keyOfCodePoint(first, modifiers) : undefined
   // xterm's modifyOtherKeys mode sends `ESC [ 27 ; modifiers ; code ~`.
   if (final === '~' && first === 27 && parameters.length === 3) {
     const code = numberAt(parameters, 2, 0)
-    return isValidCodePoint(code) ? characterKey(code, modifiers) : undefined
+    return isValidCodePoint(code) ? keyOfCodePoint(code, modifiers) : undefined
   }
   const name = final === '~' ? KEYS_BY_NUMBER[first] : first === 1 ? KEYS_BY_FINAL[final] : undefined
   return name === undefined ? undefined : namedKey(name, modifiers)

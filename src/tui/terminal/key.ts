@@ -46,7 +46,7 @@ export const namedKey = (name: string, modifiers: number): TerminalKey => {
  * The key that sends this Unicode code point: 97 is `a`, 13 is `enter` and 1 is `ctrl+a`. `modifiers` is a bit mask
  * (shift 1, alt 2, ctrl 4, super 8). Undefined for a C1 control, a private-use character or U+FFFD.
  */
-export const characterKey = (code: number, modifiers: number): TerminalKey | undefined => {
+export const keyOfCodePoint = (code: number, modifiers: number): TerminalKey | undefined => {
   const name = NAMED_BY_CODE.get(code)
   if (name !== undefined) return namedKey(name, modifiers)
   // ctrl+a is 1, and so on to ctrl+_ at 31; ctrl+space is 0.

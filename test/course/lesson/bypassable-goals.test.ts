@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { bypassableGoalErrors } from '../../../src/course/lesson/bypassable-goals.ts'
+import { errorsForBypassableGoals } from '../../../src/course/lesson/bypassable-goals.ts'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseTiny, tinyLesson } from '../tiny-lesson.ts'
 
@@ -11,7 +11,7 @@ const errorsOf = (goal: string, page: string, commands: string): string => {
     lesson: `${tinyLesson.lesson.split('## ')[0]}## Goal\ngoal: g\n${page}\n`,
     lab: `${cluster}goals: [{ id: g, say: OK, ${goal}, solution: { do: ${commands}, knobs: { retries: two, timeout: medium } } }]`,
   })
-  return bypassableGoalErrors(pages, resolveLabWithBuiltIns(lab)).join()
+  return errorsForBypassableGoals(pages, resolveLabWithBuiltIns(lab)).join()
 }
 
 const NEEDS = 'when: alice ok, needs: [retries]'
@@ -53,5 +53,5 @@ it('finds a way that only needs more patience than the solution has', () => {
       .replace('when: alice.write ok', when)
       .replace('untilMs:', 'network: { latencyMs: 50 }\nuntilMs:'),
   })
-  expect(bypassableGoalErrors(pages, resolveLabWithBuiltIns(lab)).join()).toContain('without turning the switch i')
+  expect(errorsForBypassableGoals(pages, resolveLabWithBuiltIns(lab)).join()).toContain('without turning the switch i')
 })
