@@ -3,6 +3,7 @@
 import type { NodeId } from '../kernel/ids.ts'
 import { joinWithOr } from '../kernel/join-words.ts'
 import type { Json } from '../kernel/json.ts'
+import { lookup } from '../kernel/lookup.ts'
 import type { AnyProtocol, Protocol } from '../kernel/protocol.ts'
 
 /**
@@ -79,7 +80,7 @@ export const defineOptions = <const Table extends OptionTable>(
       ) as Config,
     validate: config => {
       for (const [name, value] of Object.entries(config)) {
-        const option = Object.hasOwn(declared, name) ? declared[name] : undefined
+        const option = lookup(declared, name)
         if (option === undefined)
           return {
             path: [name],

@@ -128,7 +128,8 @@ export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 /**
  * Finds the lessons that the learner seems to know without having started them, and returns their scores. A lesson
  * qualifies if the quiz that has just ended asked about the lesson, and the learner has never missed or guessed any of
- * its questions. A single right answer is enough to qualify.
+ * its questions. The result screen advises skipping a lesson only if its score also reaches
+ * `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON`.
  */
 export const perfectScoresOfUnstartedLessons = (
   course: CourseIndex,

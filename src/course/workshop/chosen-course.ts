@@ -280,7 +280,9 @@ const namedCourse = (name: string, course: Course): ChosenCourse => {
   )
 }
 
-/** The heading for the material that the user chose: its own title, or else the titles of its tracks. */
+/**
+ * The heading for a `ChosenCourse`: its own title if it has one, as a workshop file does, or else its tracks' titles.
+ */
 export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 

@@ -54,7 +54,7 @@ export const minutesOnPages = (events: readonly ProgressEvent[], lesson: string)
   return new Map([...spent].filter(([page]) => readPages.has(page)))
 }
 
-/** Null for an empty list. */
+/** The middle value, or the mean of the two middle values. Null for an empty list. */
 export const median = (numbers: readonly number[]): number | null => {
   const sorted = numbers.toSorted((a, b) => a - b)
   const [low, high] = [sorted[Math.ceil(sorted.length / 2) - 1], sorted[Math.floor(sorted.length / 2)]]

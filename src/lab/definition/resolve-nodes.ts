@@ -1,4 +1,5 @@
 import { type NodeId, nodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { NodeNames } from '../language/lab-names.ts'
 import { scanAndResolveStaticNodeSet, scanNodeSet } from '../language/node-set.ts'
@@ -79,7 +80,7 @@ export const resolveNodes = (
   const seen = new Set<string>()
   const entries = Object.entries(definition.nodes).flatMap(([pattern, nodeDefinition]) => {
     const path = ['nodes', pattern]
-    const role = Object.hasOwn(roles, nodeDefinition.role) ? roles[nodeDefinition.role] : undefined
+    const role = lookup(roles, nodeDefinition.role)
     if (role === undefined)
       throw new LabError(
         [...path, 'role'],

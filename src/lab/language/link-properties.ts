@@ -1,4 +1,5 @@
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import {
   booleanOption,
   defineOptions,
@@ -32,7 +33,7 @@ const isDistribution = (value: Json | undefined): value is DurationDistributionM
       parameters.length > 0 &&
       parameters.every(part => isNonNegative(part?.weight) && isDistribution(part.of))
     )
-  const names = Object.hasOwn(DISTRIBUTION_PARAMETERS, shape) ? DISTRIBUTION_PARAMETERS[shape] : undefined
+  const names = lookup(DISTRIBUTION_PARAMETERS, shape)
   const entries = Object.entries(parameters ?? {})
   return (
     entries.length === names?.length &&

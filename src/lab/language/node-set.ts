@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
 import { type NodeView, SELECTABLE_ROLES_AND_STATES } from '../../kernel/view.ts'
@@ -106,7 +107,7 @@ const resolveStaticEntry = (
 ): readonly NodeId[] | null => {
   const isNode = (node: NodeId): boolean => names.servers.includes(node) || names.clients.includes(node)
   if (isNode(entry as NodeId)) return [entry as NodeId]
-  const group = Object.hasOwn(names.groups, entry) ? names.groups[entry] : undefined
+  const group = lookup(names.groups, entry)
   if (group !== undefined) return group.filter(isNode)
   if (entry === 'servers') return names.servers
   if (entry === 'clients') return names.clients

@@ -19,6 +19,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { FACT_LABELS, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
@@ -115,7 +116,7 @@ const INITIAL_WINDOW_BYTES = 14_600
 const DELTA_BYTES_PER_VERSION = 300
 
 const resourceOf = ({ resources }: ApiDisk, key: string): Resource =>
-  (Object.hasOwn(resources, key) ? resources[key] : undefined) ?? { value: null, version: 0, op: null }
+  lookup(resources, key) ?? { value: null, version: 0, op: null }
 
 const bodyCostOf = (
   { config, encoded }: ApiMemory,
@@ -131,7 +132,7 @@ const bodyCostOf = (
     request.format,
     request.gzip,
   ])
-  const cached = config.keepEncoded && Object.hasOwn(encoded, cacheKey) ? encoded[cacheKey] : undefined
+  const cached = config.keepEncoded ? lookup(encoded, cacheKey) : undefined
   if (cached !== undefined) return { body: cached, isCached: true }
   const parts = config.fields.flatMap((field): readonly PayloadPart[] => {
     const [name = '', content, bytes] = field.split(' ')

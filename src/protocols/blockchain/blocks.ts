@@ -1,6 +1,7 @@
 import type { BlockDetails } from '../../kernel/details.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { digestOf } from '../shared/digest.ts'
 
 /**
@@ -116,7 +117,7 @@ export const moveTip = (chain: Blockchain, tip: string): TipChange => {
 
 /** The confirmations of the payment that spends `coin`: 1 if it is in the newest block, 0 if the coin is unspent. */
 export const confirmationsOf = ({ spent, height }: Blockchain, coin: string): number => {
-  const spend = Object.hasOwn(spent, coin) ? spent[coin] : undefined
+  const spend = lookup(spent, coin)
   return spend === undefined ? 0 : height - spend.height + 1
 }
 

@@ -17,6 +17,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { type ClientRequest, isRead, type OperationCompletion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
@@ -140,7 +141,7 @@ const sendAttempt = (memory: ClientMemory, operation: OpenOperation, to: NodeId,
   if (operation.retries > 0 && operation.redirects === 0) out.note(NOTE_TEXTS.asksAgain, { op })
   operation.attempts += 1
   operation.unresolvedAttempts = [...operation.unresolvedAttempts, operation.attempts]
-  const context = Object.hasOwn(memory.contexts, key) ? memory.contexts[key] : undefined
+  const context = lookup(memory.contexts, key)
   // 0 leaves the quorum size to the store.
   const quorumSize = isRead(operation.request) ? memory.config.r : memory.config.w
   out.send(to, {

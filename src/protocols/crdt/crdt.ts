@@ -127,8 +127,7 @@ export type CrdtMemory = {
 type CrdtState = ProtocolState<CrdtDisk, CrdtMemory>
 type Out = Outbox<CrdtMessage, 'gossip'>
 
-const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null =>
-  Object.hasOwn(items, key) ? (items[key] ?? null) : null
+const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null => lookup(items, key) ?? null
 
 /**
  * Merges two replicas' copies of one key, and returns the union of their changes. Each change is stored as a version

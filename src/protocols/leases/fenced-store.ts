@@ -77,7 +77,7 @@ const get = (state: FencedStoreState, from: NodeId, m: Get, out: Out): void => {
     refuse(state, from, m, out)
     return
   }
-  const stored = Object.hasOwn(state.disk.values, key) ? state.disk.values[key] : undefined
+  const stored = lookup(state.disk.values, key)
   out.send(from, { t: 'value', op, n, value: stored?.value ?? null, from: stored?.op ?? null })
 }
 
@@ -89,7 +89,7 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
       refuse(state, from, m, out)
       return
     }
-    const before = Object.hasOwn(disk.values, key) ? disk.values[key] : undefined
+    const before = lookup(disk.values, key)
     const version = (before?.version ?? 0) + 1
     disk.values[key] = { value, op, version }
     disk.recentWrites = [...disk.recentWrites, op].slice(-DEDUP_WINDOW_WRITES)

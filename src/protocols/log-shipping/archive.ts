@@ -4,6 +4,7 @@
 
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import type { Call } from '../shared/call.ts'
@@ -97,7 +98,7 @@ export const receiveRecord = (
     return
   }
   const received = receivedFrom(disk, from)
-  const log = Object.hasOwn(disk.logs, key) ? (disk.logs[key] ?? []) : []
+  const log = lookup(disk.logs, key) ?? []
   if (deduplicate && hasReceived(received, seq)) {
     disk.duplicateCount += 1
     out.note(NOTE_TEXTS.duplicateRecognised, { op })

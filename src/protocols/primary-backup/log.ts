@@ -1,4 +1,5 @@
 import { copyJson, type Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { executeAtMostOnce, type KvCommand, type ValueWithOrigin } from '../shared/kv-machine.ts'
 import { compareEpochs, type Epoch, type EpochStart, type PrimaryBackupLogEntry } from './messages.ts'
@@ -46,7 +47,7 @@ const writtenKeys = ({ kind, key, input }: KvCommand): readonly string[] =>
   kind === 'txn' ? (input as { f: string; key: string }[]).flatMap(step => (step.f === 'r' ? [] : [step.key])) : [key]
 
 const storedValueOf = (disk: PrimaryBackupDisk, key: string): ValueWithOrigin | null =>
-  Object.hasOwn(disk.machine.values, key) ? (disk.machine.values[key] ?? null) : null
+  lookup(disk.machine.values, key) ?? null
 
 /**
  * Appends a command to the log as an entry of `epoch`, applies it without waiting for it to be committed, and returns

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import { type AdmissionRecord, emptyAdmissionRecord } from '../shared/admission-record.ts'
 import type { Call } from '../shared/call.ts'
@@ -167,11 +168,10 @@ export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => 
  * writer (`disk.actor`) and the next value of the key's write counter.
  */
 export const allocateDot = (disk: QuorumDisk, key: string): Dot => {
-  const n = (Object.hasOwn(disk.writeCounters, key) ? (disk.writeCounters[key] ?? 0) : 0) + 1
+  const n = (lookup(disk.writeCounters, key) ?? 0) + 1
   disk.writeCounters[key] = n
   return { node: disk.actor, n }
 }
 
 /** This node's own copy of a key, or null if it has none. Hints held for other nodes do not count. */
-export const storedItem = (disk: QuorumDisk, key: string): VersionedItem | null =>
-  Object.hasOwn(disk.items, key) ? (disk.items[key] ?? null) : null
+export const storedItem = (disk: QuorumDisk, key: string): VersionedItem | null => lookup(disk.items, key) ?? null

@@ -33,7 +33,7 @@ export const digestsOf = (items: ItemsByKey): DigestsByKey =>
 /** Looks up each of `keys` in `items`, and returns the `{ key, item }` pairs. Keys without an item are skipped. */
 export const itemsForKeys = (items: ItemsByKey, keys: readonly string[]): KeyedVersionedItems =>
   keys.flatMap(key => {
-    const item = Object.hasOwn(items, key) ? items[key] : undefined
+    const item = lookup(items, key)
     return item === undefined ? [] : [{ key, item }]
   })
 

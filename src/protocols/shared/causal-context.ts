@@ -1,3 +1,5 @@
+import { lookup } from '../../kernel/lookup.ts'
+
 /**
  * The id of a write, unique among the writes to one key: the `n`-th write to that key made by `node` (Preguiça,
  * Baquero, Almeida, Fonte and Gonçalves, "Dotted Version Vectors: Logical Clocks for Optimistic Replication", 2010).
@@ -25,8 +27,7 @@ export const formatDot = ({ node, n }: Dot): string => `${node}.${n}`
 
 export const isSameDot = (a: Dot, b: Dot): boolean => a.node === b.node && a.n === b.n
 
-const vectorEntry = (context: CausalContext, node: string): number =>
-  Object.hasOwn(context.vector, node) ? (context.vector[node] ?? 0) : 0
+const vectorEntry = (context: CausalContext, node: string): number => lookup(context.vector, node) ?? 0
 
 /** Whether the context has seen the write with this dot. */
 export const containsDot = (context: CausalContext, dot: Dot): boolean =>

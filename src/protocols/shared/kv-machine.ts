@@ -1,5 +1,6 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson, copyJson, isSameJson, type Json, toAppendableString } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { Call, IdempotencyKey } from './call.ts'
 
 /**
@@ -75,10 +76,10 @@ export type AtMostOnceResult =
 
 // Keys and client names are arbitrary strings, such as `constructor`, so only own properties count.
 const storedAt = (machine: Pick<KvMachineState, 'values'>, key: string): ValueWithOrigin | undefined =>
-  Object.hasOwn(machine.values, key) ? machine.values[key] : undefined
+  lookup(machine.values, key)
 
 const responseCacheOf = (machine: KvMachineState, client: NodeId): ResponseCache | undefined =>
-  Object.hasOwn(machine.sessions, client) ? machine.sessions[client] : undefined
+  lookup(machine.sessions, client)
 
 const getOrCreateResponseCache = (machine: KvMachineState, client: NodeId): ResponseCache => {
   if (responseCacheOf(machine, client) === undefined) machine.sessions[client] = { through: 0, responses: [] }

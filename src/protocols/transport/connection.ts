@@ -17,6 +17,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
@@ -175,7 +176,7 @@ const handleAck = ({ disk, memory }: ConnectionState, next: number, from: NodeId
 
 /** Delivers a message to the application, unless `deduplicate` recognises its id as delivered already. */
 const deliver = ({ disk, memory }: ConnectionState, { op, key, body }: AppMessage, out: Out): void => {
-  const earlier = Object.hasOwn(disk.delivered, key) ? (disk.delivered[key] ?? []) : []
+  const earlier = lookup(disk.delivered, key) ?? []
   if (memory.config.deduplicate && earlier.some(message => message.op === op)) {
     out.note(NOTE_TEXTS.duplicateRecognised, { op })
     return

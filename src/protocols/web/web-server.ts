@@ -14,6 +14,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
@@ -143,7 +144,7 @@ const get = ({ disk, memory }: WebServerState, { op, key, accepts }: HttpRequest
   const { config } = memory
   const { reads: supportedEncodings } = config
   if (key === LARGE_DOCUMENT_KEY) return { ...okResponse(op), size: config.largeBytes }
-  const stored = Object.hasOwn(disk.texts, key) ? disk.texts[key] : undefined
+  const stored = lookup(disk.texts, key)
   if (stored === undefined) return okResponse(op)
   const acceptsServerCharset = accepts === null || accepts.includes(config.charset)
   const encoding: TextEncoding | undefined = acceptsServerCharset

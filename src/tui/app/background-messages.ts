@@ -65,26 +65,26 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
   )
 
 /**
- * Handles a report from the sandbox's background search for a run with a chosen finding:
+ * Handles the progress of the sandbox's background search for a run with a chosen finding:
  * - `searching`: updates the status text.
  * - `found`: puts the run that was found on the stage.
  * - `not-found`: ends the search, and tells the learner why.
  */
 export const onSandboxSearchReport = (
   model: AppModel,
-  { soFar: report }: AppMessageOf<'finding-search-progress'>,
+  { soFar: progress }: AppMessageOf<'finding-search-progress'>,
 ): AppModel => {
   const notice =
-    report.kind === 'found'
+    progress.kind === 'found'
       ? 'Found. Press space to watch it, or u to go back to your run.'
-      : report.kind === 'not-found'
-        ? report.reason
+      : progress.kind === 'not-found'
+        ? progress.reason
         : model.notice
   return updateScreen({ ...model, notice }, 'sandbox', state => {
     if (state.mode.kind !== 'searching') return state
-    if (report.kind === 'found') return replaceRunWithSearchResult(state, report.run)
+    if (progress.kind === 'found') return replaceRunWithSearchResult(state, progress.run)
     return editState(state, draft => {
-      if (report.kind === 'searching' && draft.mode.kind === 'searching') draft.mode.status = report.status
+      if (progress.kind === 'searching' && draft.mode.kind === 'searching') draft.mode.status = progress.status
       else draft.mode = NORMAL_SANDBOX_MODE
     })
   })

@@ -1,7 +1,10 @@
+// The functions in this file are copied as source text into the realm, the `node:vm` context of an exercise's code.
+// They change that realm's globals, not the process's, and cannot use imports or module constants.
+
 /**
- * Calls `onHandled` for every rejection that reaches a handler passed to `then`. A ReferenceError or TypeError that the
- * solution swallows with `.catch()` can then be reported, as it is for a `catch` block. Patching `then` is enough,
- * because `catch`, `allSettled`, `any` and `race` all call it.
+ * Patches the realm's promises to call `onHandled` for every rejection that reaches a handler passed to `then`. A
+ * ReferenceError or TypeError that the solution swallows with `.catch()` can then be reported, as it is for a `catch`
+ * block. Patching `then` is enough, because `catch`, `allSettled`, `any` and `race` all call it.
  */
 export const watchHandledRejections = (onHandled: (error: unknown) => void): void => {
   const { then } = Promise.prototype

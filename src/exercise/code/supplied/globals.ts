@@ -1,3 +1,6 @@
+// The functions in this file are copied as source text into the realm, the `node:vm` context of an exercise's code.
+// They change that realm's globals, not the process's, and cannot use imports or module constants.
+
 import type { RealmHost } from './realm-host.ts'
 
 /**
