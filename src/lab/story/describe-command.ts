@@ -65,7 +65,7 @@ export const describeCommand = (command: Command): string => {
       return describeClockChange(`the clock of ${formatNodes(command.nodes)}`, command)
     case 'corrupt':
     case 'flip':
-      return `corrupt the memory of ${formatNodes(command.nodes)}`
+      return `corrupt the ${command.path[0] === 'disk' ? 'disk' : 'memory'} of ${formatNodes(command.nodes)}`
     case 'lie':
       return `make ${formatNodes(command.nodes)} lie`
     case 'honest':
