@@ -83,7 +83,8 @@ const messageSyntax = (
 export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
   read: requestSyntax('read', { 'read(alice x)': 'Alice asks for x' }),
   write: requestSyntax('write', {
-    'write(alice x)': 'Alice writes a new value to x: 1, then 2, then 3',
+    'write(alice x)':
+      'Alice writes 1 to x, then 2, then 3; the count ignores writes that name a value, so a value can repeat',
     'write(alice x 7)': 'Alice writes 7 to x',
   }),
   cas: requestSyntax('cas', { 'cas(alice x {"from":1,"to":2})': 'Alice writes 2 to x if x is still 1' }),
