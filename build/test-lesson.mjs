@@ -15,6 +15,7 @@ const CHECKS = [
   { file: 'test/course/workshop-plan.test.ts', title: 'every lesson has a core' },
   { file: 'test/course/quiz/guessing.test.ts', title: 'beats chance' },
   { file: 'test/course/quiz/guessing.test.ts', title: 'no number of right options' },
+  { file: 'test/course/quiz/round.test.ts', title: 'is named by every question' },
   { file: 'test/course/takeaways/coverage.test.ts', title: 'page with code has a test' },
   { file: 'test/tui/lesson/pages.test.ts', title: lessonId },
   { file: 'test/tui/lesson/tips.test.ts', title: lessonId },
