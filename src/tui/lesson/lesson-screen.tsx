@@ -25,7 +25,7 @@ import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf, type Size } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
-import { storyViewOf } from '../stage/stage.ts'
+import { redrawDependenciesOf, storyViewOf } from '../stage/stage.ts'
 import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
 import type { NextActivity } from '../workshop/plan-order.ts'
@@ -101,10 +101,12 @@ export const drawLessonStage = (
  * Lists the values that the stage's drawing depends on. Only parts of `state` are listed, because `state` as a whole
  * changes far more often than the drawing does.
  */
-const stageDependencies = (...[state, ...otherArgs]: Parameters<typeof drawLessonStage>): readonly unknown[] => {
-  const { session, story, playing, showsBackgroundTraffic, setupEndUs } = state.run
-  return [session, story, playing, showsBackgroundTraffic, setupEndUs, state.task, state.stageMode, ...otherArgs]
-}
+const stageDependencies = (...[state, ...otherArgs]: Parameters<typeof drawLessonStage>): readonly unknown[] => [
+  ...redrawDependenciesOf(state.run),
+  state.task,
+  state.stageMode,
+  ...otherArgs,
+]
 
 /**
  * Draws the stage, or reuses the previous drawing. The stage is the most expensive part of a frame, and many keys and

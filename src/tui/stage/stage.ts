@@ -12,21 +12,25 @@ import { createStagePanels, type PanelWithSection, type StageContext } from './s
 import { currentStoryLineIndex, type DrawableRun, type StageRun } from './stage-run.ts'
 import type { StoryView } from './story-rows.ts'
 
-/**
- * Picks the fields of a run that are needed to draw it. This hook returns the same object until one of them
- * changes, so that a tick that only advances the playback timers redraws nothing.
- */
-export const useDrawableRun = ({
+const drawableRunOf = ({ session, story, playing, showsBackgroundTraffic, setupEndUs }: StageRun): DrawableRun => ({
   session,
   story,
   playing,
   showsBackgroundTraffic,
   setupEndUs,
-}: StageRun): DrawableRun =>
-  useMemo(
-    (): DrawableRun => ({ session, story, playing, showsBackgroundTraffic, setupEndUs }),
-    [session, story, playing, showsBackgroundTraffic, setupEndUs],
-  )
+})
+
+/** Lists the values that a run's drawing depends on. The stage must be redrawn when any of these values changes. */
+export const redrawDependenciesOf = (run: StageRun): readonly DrawableRun[keyof DrawableRun][] =>
+  Object.values(drawableRunOf(run))
+
+/**
+ * Picks the fields of a run that are needed to draw it. This hook returns the same object until one of them
+ * changes, so that a tick that only advances the playback timers redraws nothing.
+ */
+export const useDrawableRun = (run: StageRun): DrawableRun =>
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the list has every field that `drawableRunOf` reads
+  useMemo(() => drawableRunOf(run), redrawDependenciesOf(run))
 
 /** The run's story, as the story panel shows it. */
 export const storyViewOf = (run: DrawableRun, title = 'what happened'): StoryView => ({
