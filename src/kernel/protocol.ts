@@ -92,15 +92,18 @@ export interface Outbox<Message, Timer extends string> {
  *
  * The token of a token ring counts as an `election`, because it decides whose turn it is.
  */
-export type MessagePurpose =
-  | 'request'
-  | 'reply'
-  | 'replicate'
-  | 'acknowledge'
-  | 'heartbeat'
-  | 'election'
-  | 'repair'
-  | 'control'
+export type MessagePurpose = (typeof MESSAGE_PURPOSES)[number]
+
+export const MESSAGE_PURPOSES = [
+  'request',
+  'reply',
+  'replicate',
+  'acknowledge',
+  'heartbeat',
+  'election',
+  'repair',
+  'control',
+] as const
 
 /** A message's metadata, for the simulated network and the panels. Only protocols look at the message itself. */
 export interface MessageInfo {
@@ -164,8 +167,9 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
    */
   readonly alwaysAwaitsSync?: true
   /**
-   * Maps the text of a note in the trace (`out.note`) to the sentence that the story tells for it, as in `{ 'becomes
-   * leader': '{node} leads' }`. A lab may override these sentences. A note without a sentence is left out of the story.
+   * Maps the text of a note in the trace (`out.note`) to the sentence that the story tells for it, as in
+   * `{ 'becomes leader': '{node} {leads|lead}' }`. The form after the bar is used when the sentence names several
+   * nodes. A lab may override these sentences. A note without a sentence is left out of the story.
    */
   readonly noteSentences?: { readonly [note: string]: string }
 }

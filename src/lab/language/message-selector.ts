@@ -1,5 +1,5 @@
 import type { MessageId } from '../../kernel/ids.ts'
-import type { MessagePurpose } from '../../kernel/protocol.ts'
+import { MESSAGE_PURPOSES, type MessagePurpose } from '../../kernel/protocol.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 import {
   formatNodeSet,
@@ -32,18 +32,6 @@ export type MessageSelector =
       readonly from?: NodeSetExpression
       readonly to?: NodeSetExpression
     }
-
-/** What a message can be for, in any protocol. A selector can filter by purpose, as in `reply to alice`. */
-export const MESSAGE_PURPOSES: readonly MessagePurpose[] = [
-  'request',
-  'reply',
-  'replicate',
-  'acknowledge',
-  'heartbeat',
-  'election',
-  'repair',
-  'control',
-]
 
 const scanId = (scanner: Scanner): MessageId | null => {
   const [id, from, to] =
