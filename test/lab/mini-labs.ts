@@ -1,13 +1,13 @@
 import type { Lab, ProtocolRegistry } from '../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../src/lab/definition/resolve-lab.ts'
-import { defineOptions, numberOption, type ProtocolWithOptions } from '../../src/protocols/options.ts'
+import { defineOptions, type ProtocolWithOptions } from '../../src/protocols/options.ts'
 import { protocolsByName } from '../../src/protocols/registry.ts'
 import { register } from './register.ts'
 
 const own: ProtocolWithOptions = {
   protocol: register,
-  options: defineOptions({ costMs: numberOption({ default: 0, doc: 'What an event costs.' }) }),
+  options: defineOptions({}),
 }
 
 /** Every protocol that labs may name, and a register on one node. */

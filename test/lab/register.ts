@@ -13,9 +13,8 @@ import { replyToCall } from '../../src/protocols/shared/reply-to-call.ts'
 import { executeOnUnreplicatedStore, type UnreplicatedStore } from '../../src/protocols/shared/unreplicated-store.ts'
 
 type Memory = { readonly self: NodeId; asked: number }
-type Config = { readonly costMs?: number }
 
-export const register: Protocol<UnreplicatedStore, Memory, Call | CallReply, never, Config> = {
+export const register: Protocol<UnreplicatedStore, Memory, Call | CallReply, never, unknown> = {
   name: 'register',
   revision: 1,
   boot: (self, _peers, disk) => ({ disk: disk ?? { applied: 0, values: {} }, memory: { self, asked: 0 } }),
