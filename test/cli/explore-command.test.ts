@@ -66,7 +66,37 @@ test.each([
 
 test('explore prints its bounds', async () => {
   const { out } = await explore(...NONE, '--faults', 'cut,crash')
-  expect(out).toContain('Bounds: messages arrive in any order, however late; up to 2 faults (cut, crash).')
+  expect(out).toContain(
+    'Bounds: 1 request, write(alice x); messages arrive in any order, however late; up to 2 faults (cut, crash).',
+  )
+})
+
+test.each([
+  ['network: { latencyMs: 10 }', [], 'in any order, however late'],
+  ['network: { latencyMs: 10, fifo: true }', [], 'in order on each link (fifo), however late'],
+  ['network: { latencyMs: 10, fifo: true }', ['--prompt'], 'in order on each link (fifo), before any timer fires'],
+  [
+    'network: { latencyMs: 10, links: { n1|bob: { fifo: true } } }',
+    [],
+    'in order on links with fifo and in any order on the others, however late',
+  ],
+])('the bounds name the requests of the keys, and the order of messages with %s %s', async (network, flags, order) => {
+  const file = join(temporary(), 'lab.yaml')
+  writeFileSync(
+    file,
+    `title: One server
+nodes: { n1: { role: store }, alice: { role: client, at: n1 }, bob: { role: client } }
+roles: { store: { protocol: server }, client: { protocol: client } }
+untilMs: 3000
+keys: { w: write(alice x), r: "read(alice,bob x)" }
+${network}
+`,
+  )
+  expect(await explore(file, '--find', 'two-leaders', '--depth', '2', ...flags)).toMatchObject({
+    out: expect.stringContaining(
+      `Bounds: 3 requests, write(alice x) read(alice x) read(bob x); messages arrive ${order}; no faults.`,
+    ),
+  })
 })
 
 test('explore says so if the one run that it is given does not show the finding', async () => {

@@ -15,7 +15,12 @@ import {
 } from '../options.ts'
 import { runWithTimeLimit } from '../run-with-time-limit.ts'
 import { quoted, quotedPath, UsageError } from '../usage-error.ts'
-import type { ExploreCommandOptions, ExploreReport, InterleavingSearchReport } from './explore/explore-lab.ts'
+import type {
+  ExploreCommandOptions,
+  ExploreReport,
+  FifoLinks,
+  InterleavingSearchReport,
+} from './explore/explore-lab.ts'
 import { formatRunStory } from './run/format-run.ts'
 
 export const exploreCommand = defineCommand({
@@ -102,7 +107,11 @@ const formatInterleavingCounts = (
 
 /**
  * Returns the search statistics for the JSON output: the number of `states` explored, the `depth` in steps, and whether
- * the command ran to its end (`complete`).
+ * the result is proved (`complete`).
+ *
+ * After a search, `complete` means that no run within the bounds shows the finding, or that no shorter run does. A
+ * search that stops at a run that may not be the shortest therefore reports `found: true, complete: false`. For a
+ * single given run, `complete` means that shrinking has finished.
  */
 const searchFiguresOf = (report: ExploreReport) => {
   switch (report.kind) {
@@ -136,9 +145,19 @@ const formatExploreJson = (report: ExploreReport, { countsInterleavings }: Explo
   })}\n`
 }
 
-const describeBounds = ({ faults, maxFaults, deliversBeforeTimers }: ExploreCommandOptions): string =>
+const MESSAGE_ORDER_TEXTS: Readonly<Record<FifoLinks, string>> = {
+  none: 'in any order',
+  some: 'in order on links with fifo and in any order on the others',
+  all: 'in order on each link (fifo)',
+}
+
+const describeBounds = (
+  { requests, fifoLinks }: InterleavingSearchReport,
+  { faults, maxFaults, deliversBeforeTimers }: ExploreCommandOptions,
+): string =>
   [
-    deliversBeforeTimers ? 'messages arrive before any timer fires' : 'messages arrive in any order, however late',
+    requests.length === 0 ? 'no requests' : `${formatCount(requests.length, 'request')}, ${requests.join(' ')}`,
+    `messages arrive ${MESSAGE_ORDER_TEXTS[fifoLinks]}, ${deliversBeforeTimers ? 'before any timer fires' : 'however late'}`,
     faults.length === 0 ? 'no faults' : `up to ${formatCount(maxFaults, 'fault')} (${faults.join(', ')})`,
   ].join('; ')
 
@@ -153,7 +172,7 @@ const formatNotFound = (report: InterleavingSearchReport, options: ExploreComman
       ? `No ${runs} shows ${finding}.`
       : `Undecided: ${finding} was not found, but ${sanitizeLine(incompleteReason ?? 'the search did not finish')}.`,
     `${explored}, to a depth of ${formatCount(depth, 'step')}.`,
-    `Bounds: ${describeBounds(options)}.`,
+    `Bounds: ${sanitizeLine(describeBounds(report, options))}.`,
     ...(isExhaustive ? [] : ['A smaller search is more likely to finish: see --prompt, --most-faults and --depth.']),
     '',
   ].join('\n')

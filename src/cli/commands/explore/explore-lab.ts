@@ -4,6 +4,7 @@ import type { InterruptibleComputation } from '../../../check/interruptible-comp
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
+import { linkSpecOf } from '../../../lab/definition/lab-spec.ts'
 import type { InterleavingCounts } from '../../../lab/explore/count-interleavings.ts'
 import {
   countLabInterleavings,
@@ -14,6 +15,7 @@ import {
 import { explorationStartUs, requestsToInterleave } from '../../../lab/explore/requests.ts'
 import { explainTooFewRequests } from '../../../lab/explore/too-few-requests.ts'
 import { MODEL_CHECKER_FAULT_KINDS, type ModelCheckerFaultKind } from '../../../lab/explore/transitions.ts'
+import { formatCommand } from '../../../lab/language/command-text.ts'
 import { formatScript } from '../../../lab/language/script-text.ts'
 import { createRun } from '../../../lab/run/create-run.ts'
 import { runLab } from '../../../lab/run/run-lab.ts'
@@ -59,10 +61,16 @@ export type ExploreReport = InterleavingSearchReport | ShrinkReport | TooFewRequ
 /** How many interleavings there are and how many of them show the finding, or 'too-many' if counting gave up. */
 type InterleavingCountResult = InterleavingCounts | 'too-many'
 
+/** How many of a lab's links have `fifo: true`. The search never reorders the messages on those links. */
+export type FifoLinks = 'none' | 'some' | 'all'
+
 /** The result of searching the interleavings of the clients' requests for a finding. */
 export interface InterleavingSearchReport {
   readonly kind: 'searched'
   readonly found: Counterexample | null
+  /** The requests that the search interleaved, in script syntax, such as `write(alice x)`. */
+  readonly requests: readonly string[]
+  readonly fifoLinks: FifoLinks
   readonly exploredStates: number
   /**
    * The number of steps in `found` or, without a counterexample, in the longest run explored.
@@ -147,6 +155,16 @@ const shrinkRun = (
   }))
 }
 
+const fifoLinksOf = ({ lab, inputs }: ExploreOptions): FifoLinks => {
+  const { spec } = createRun(lab, inputs).constants
+  const links = spec.nodes.flatMap(from => spec.nodes.map(to => linkSpecOf(spec, from.id, to.id)))
+  if (links.every(({ fifo }) => fifo)) return 'all'
+  return links.some(({ fifo }) => fifo) ? 'some' : 'none'
+}
+
+const formatRequestsPerClient = ({ requests }: ExploreOptions): readonly string[] =>
+  requests.flatMap(request => request.clients.map(client => formatCommand({ ...request, clients: [client] })))
+
 const searchInterleavings = (
   search: ExploreOptions,
   countsInterleavings: boolean,
@@ -160,6 +178,8 @@ const searchInterleavings = (
     ({ counterexample, states, depth, complete, incompleteReason }) => ({
       kind: 'searched',
       found: counterexample && replayCounterexample(lab, counterexample, finding),
+      requests: formatRequestsPerClient(search),
+      fifoLinks: fifoLinksOf(search),
       exploredStates: states,
       depth: counterexample !== null && depth === 0 ? null : depth,
       isExhaustive: complete,
