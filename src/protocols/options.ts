@@ -18,9 +18,7 @@ export interface OptionDeclaration<Value extends Json> {
   readonly expects: string
   accepts(value: Json): boolean
   /**
-   * Returns the name of the node that `text` refers to, or '' if there is none. `text` is the option's value, or one
-   * element if the value is a list. For example, a `key=node` option returns `n1` for `pay=n1`. Used to check a lab for
-   * unknown nodes.
+   * Returns the node name in one of the option's values, or '' if there is none. Used to check a lab for unknown nodes.
    */
   extractNodeName?(text: string): string
   /**

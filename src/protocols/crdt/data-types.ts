@@ -43,7 +43,7 @@ export const crdtChangesOf = (item: VersionedItem | null, dataType: CrdtTypeName
     const { name, type } = change
     // Skip changes for another data type, which exist if the `type` option was switched during the run.
     if (type !== dataType) continue
-    // Keep only the first change with each name. A name appears twice if two replicas accepted the same request.
+    // Skip a duplicate, which exists if two replicas accepted the same client request.
     if (!changesByName.has(name)) changesByName.set(name, change)
   }
   return [...changesByName.values()]
@@ -75,10 +75,7 @@ interface DataType {
 /** Whether the request gives the full new value, unlike `add` and `append`. */
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
-/**
- * A last-writer-wins register (Shapiro et al., section 3.2.1). `effectOf` returns the value to write, which is stored
- * in the change as `does` (what the change does). The changes are sorted by timestamp, so the last change wins.
- */
+/** A last-writer-wins register (Shapiro et al., section 3.2.1): the write with the latest timestamp sets the value. */
 const register: DataType = {
   valueOf: changes => changes.at(-1)?.does ?? null,
   effectOf: request => (isWholeValueWrite(request) ? request.input : undefined),

@@ -29,10 +29,8 @@ import { msToDelay, timerSubject } from '../shared/timer.ts'
 import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs } from './messages.ts'
 
 /**
- * The options of a database client. By default, every request goes to the main database, the first of `servers`.
- *
- * A client can also be located `at` a replica, and send some requests to this replica `beside` it. For example, with
- * `at: n2` and `beside: reads`, read-only transactions go to n2.
+ * The options of a database client. By default, every request goes to the main database, the first of `servers`. With
+ * `at: n2` and `beside: reads`, read-only transactions go to the replica n2 instead.
  */
 export const databaseClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The databases. The first one is the main one.' }),

@@ -84,9 +84,8 @@ type Disk = {
   /** All known transactions, grouped by the replica that committed them, in commit order. */
   transactionsByOrigin: { [origin: OriginReplicaId]: readonly ReplicatedTransaction[] }
   /**
-   * The ids of the operations whose `unlock` message has arrived. A `lock` message that arrives after its `unlock` is
-   * ignored, because nobody would release that lock. No reply depends on this record, so it does not force a sync. The
-   * price is that a crash can lose an entry. A late `lock` then blocks its keys, as a lost `unlock` does.
+   * The ids of the operations whose `unlock` message has arrived. Used to ignore a `lock` message that arrives after
+   * its `unlock`, because nobody would release that lock.
    */
   unlocked: { [op: string]: true }
 }
@@ -135,9 +134,8 @@ const applyTransaction = (
 ): void => {
   const { disk } = state
   disk.lastCommitNumber += 1
-  // Tell the detectors that a peer's transaction `keeps` the effect of the previous write, because its delta is added
-  // on top. Otherwise they could report the previous write as lost. A local transaction does overwrite: its delta was
-  // computed here, so that `before.value + delta` equals the value that the client wrote.
+  // Mark a peer's write with `keeps: true` in the trace, because the write adds to the current value instead of
+  // replacing it. Otherwise the anomaly detectors could report the previous write as lost.
   const keepsField = wasCommittedHere ? {} : { keeps: true }
   for (const [key, delta] of Object.entries(changes)) {
     const before = latestVersion(state, key)
@@ -197,8 +195,7 @@ const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'re
 const hasConflict = (state: Node, { at: snapshotCommit, reads, writes }: MessageOf<'commit'>): boolean => {
   const { isolation } = state.memory.config
   if (isolation === 'read-committed') return false
-  // Accept a transaction that only writes. The first read takes the snapshot, so this transaction has no snapshot, and
-  // counts as starting now. No earlier commit is therefore concurrent with the transaction.
+  // Accept a transaction that has read nothing. It counts as starting now, so no other commit can have overlapped it.
   if (snapshotCommit === null) return false
   const validatedKeys = isolation === 'snapshot' ? Object.keys(writes) : reads
   return validatedKeys.some(key => latestVersion(state, key).at > snapshotCommit)
@@ -318,9 +315,8 @@ const receiveKnown = (state: Node, from: NodeId, { known }: MessageOf<'known'>, 
 const onStart = (state: Node, restarted: boolean, now: number, out: Out): void => {
   const { disk, memory } = state
   if (restarted && !disk.isInitialised) {
-    // The disk was lost. Clients may still hold old commit numbers that identify their snapshots, so no number may be
-    // reused. Continue from the clock's reading in microseconds. That exceeds all earlier numbers, assuming that the
-    // clock has not been set back and that there was less than one commit per microsecond.
+    // The disk was lost, so take a new id and continue the commit numbers from the clock, which should exceed them all.
+    // Otherwise we would reuse numbers that peers and open transactions still remember.
     disk.originId = `${memory.self}~${now}`
     disk.lastCommitNumber = now
   }

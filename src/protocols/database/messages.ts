@@ -10,8 +10,8 @@ import { createMessageInfo } from '../shared/call-message.ts'
 export type OriginReplicaId = string
 
 /**
- * The position of a committed transaction in one replica's history: 1 for the first transaction that the replica
- * applied, 2 for the second, and 0 for the initial data. Transactions received from peers are numbered too.
+ * An increasing number that a replica gives to each transaction that it applies, including those from peers. The
+ * initial data has the number 0.
  */
 export type CommitNumber = number
 

@@ -120,13 +120,13 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
   // restart, because a sender that has lost its disk counts from 1 again.
   const isSameIncarnation = latest?.starts === beat.starts
   const isStale = isSameIncarnation && beat.number <= latest.number
-  // Ignore a duplicate or overtaken heartbeat, unless we suspect the sender. A sender that loses its disk resets both
-  // `starts` and `number`, so its new heartbeats can look stale. Ignoring them would keep a live sender suspected.
+  // Ignore a duplicate or overtaken heartbeat, unless we suspect the sender. A sender that has lost its disk can repeat
+  // old numbers, and would otherwise stay suspected although it is alive.
   if (isStale && !memory.suspects) return
   if (isSameIncarnation) {
     const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)
     memory.interArrivalTimesUs = [...memory.interArrivalTimesUs, interArrivalUs].slice(-INTER_ARRIVAL_WINDOW_SIZE)
-    // The estimator was made for round-trip times, but smooths any series of durations.
+    // Smooth the time between heartbeats in the same way as TCP smooths round-trip times.
     recordRoundTrip(memory.smoothed, interArrivalUs)
   }
   if (memory.suspects) {

@@ -270,9 +270,8 @@ const onWorkDone = (state: LeaseHolderState, activeJob: ActiveJob, now: number, 
 }
 
 /**
- * Handles a job whose lease expired before it sent its write, or whose token the store has refused. With the `repeat`
- * option the job starts again under a new lease, and otherwise the client's call fails. Both are safe, because the job
- * has written nothing.
+ * Handles a client's update that has lost its lease. With the `repeat` option, the update starts again under a new
+ * lease. Otherwise the client's call fails.
  */
 const retryOrFail = (state: LeaseHolderState, activeJob: ActiveJob, reason: string, now: number, out: Out): void => {
   if (state.memory.config.repeat) acquire(state, activeJob.job, now, out)

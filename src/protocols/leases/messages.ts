@@ -39,8 +39,8 @@ export type LockServiceMessage =
   | { readonly t: 'release' | 'released'; readonly key: string; readonly token: FencingToken }
 
 /**
- * Messages between a lease holder and the store. `op` is the client's operation, for which the holder may send several
- * requests. `n` numbers each request, and the reply repeats it. `token` is null for a read outside any lease.
+ * Messages between a lease holder and the store. A reply repeats the number `n` of the message that it answers. `token`
+ * is the lease's fencing token, or null for a plain read, which needs no lease.
  */
 export type FencedStoreMessage =
   | {

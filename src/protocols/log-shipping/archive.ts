@@ -191,9 +191,6 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
 /**
  * Returns the data for an archive node's card. The archive has one log per key, and shows the number of records in that
  * log as the key's value.
- *
- * The fact `kept` counts all stored records. The fact `ends` shows how the archive ends: the last few sequence numbers,
- * with the logs joined key by key.
  */
 export const archiveView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const values: { [key: string]: ReplicaValue } = {}

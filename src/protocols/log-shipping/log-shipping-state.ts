@@ -84,10 +84,7 @@ export type LogShippingTimer = `again:${string}` | `ask:${string}` | `silent:${s
 export type LogShippingState = ProtocolState<LogShippingDisk, LogShippingMemory>
 export type LogShippingOutbox = Outbox<LogShippingMessage, LogShippingTimer>
 
-/**
- * A node's role, which follows from where it sends its messages. A sender ships log records to an archive. An archive
- * stores them, and only reports to the monitor. The monitor watches both, and sends nothing.
- */
+/** Returns a node's role. A sender ships log records, an archive stores them, and the monitor watches both. */
 export const logShippingRoleOf = (config: LogShippingConfig): 'sender' | 'archive' | 'monitor' => {
   const { to: archive, reportTo: monitor } = config
   if (archive !== '') return 'sender'

@@ -9,7 +9,7 @@ export type LogRecord = {
   readonly seq: number
   /** The client operation that wrote the line. */
   readonly op: RequestId
-  /** The name of the log. */
+  /** The key that the client wrote to. The archive keeps a separate log for each key. */
   readonly key: string
   readonly body: string
   /** The checksum that the sender computed. */

@@ -30,7 +30,8 @@ export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClien
   memory.lastQueryId += 1
   // A lab may leave the client without a registry. The lookup then times out, as if the registry were down.
   if (registry !== '') out.send(registry, { t: 'query', id: memory.lastQueryId, name })
-  // Give up before the call's attempt times out, so that the next attempt can start a new lookup.
+  // Abandon an unanswered lookup before the client retries its request. Otherwise `isQueryPending` would stop the retry
+  // from asking the registry again.
   out.setTimer('lookup', msToDelay(timeoutMs / 2))
 }
 

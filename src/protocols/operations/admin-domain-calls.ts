@@ -82,7 +82,7 @@ const isBlockedByBreakingChange = (
 
 /**
  * Refuses a write because of a simulated breaking change: the service's owner has changed a default setting, and the
- * new default forbids all writes. The refusal is intentional, so it does not count towards the service's error rate.
+ * new default forbids all writes.
  */
 const refuseWrite = (
   state: AdministrativeDomainState,

@@ -49,7 +49,7 @@ export type AdministrativeDomainMemory = {
     [node: string]: {
       /** The caller's highest handshake number so far, for recognising a duplicate or late `client-hello`. */
       last: number
-      /** The numbers of the handshakes that are still waiting for the caller's certificate. */
+      /** The ids, chosen by the caller, of the handshakes that are still waiting for the caller's certificate. */
       waiting: number[]
     }
   }

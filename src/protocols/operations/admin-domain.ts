@@ -69,9 +69,8 @@ const enterRotationPhase = (
 }
 
 /**
- * Simulates the past hour of work at this node's support desk, where customers complain that the service refuses their
- * writes. Once a ticket has had `replyH` working hours, the desk resolves the ticket and the service accepts writes
- * again.
+ * Simulates the past hour at this node's support desk, where customers complain about a breaking change. Once a ticket
+ * has had `replyH` working hours, the desk reverts the change.
  */
 const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: AdministrativeDomainOutbox): void => {
   const { zoneH, replyH } = memory.config

@@ -72,9 +72,8 @@ export const isInMaintenanceWindow = (
 ): boolean => isLocalHourBetween(zoneH, nowUs, windowFromH, windowToH)
 
 /**
- * Returns the phase that a service should be in if the root CA is replaced in a single step (`plan: moment`). The
- * service jumps to the final phase, `new`, at the agreed hour `momentH`. With `onlyInWindow`, the service also waits
- * for its maintenance window.
+ * Returns `new` once a service should switch to the new root CA in a single step, and its current `phase` until then.
+ * The switch is due at hour `momentH`, in the service's time zone if `localTime` is set, and otherwise in UTC.
  */
 const phaseInOneStepRotation = (
   config: AdministrativeDomainConfig,

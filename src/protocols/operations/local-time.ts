@@ -35,11 +35,10 @@ export const isLocalHourBetween = (utcOffsetH: number, nowUs: number, fromH: num
 const DAYS = ['Sat', 'Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri']
 
 /**
- * Formats a node's clock reading as a weekday and an hour in a time zone. A run starts on Saturday at 00:00 UTC, and
- * each second of the run stands for an hour. For example, 3 s into a run is `Sat 4am` at UTC+1.
+ * Formats a time as a weekday and an hour in a time zone. A run starts on Saturday at 00:00 UTC, and each second of the
+ * run stands for an hour. For example, 3 s into a run is `Sat 4am` at UTC+1.
  */
 export const formatLocalDayAndHour = (utcOffsetH: number, nowUs: number): string => {
-  // Round down to the hour. An idle node updates its clock reading only once an hour, so minutes would be out of date.
   const hours = Math.floor(localTimeInCompressedHours(utcOffsetH, nowUs))
   const day = DAYS[modulo(Math.floor(hours / 24), DAYS.length)]
   const hour = modulo(hours, 24)

@@ -32,7 +32,7 @@ type TlsMessage =
   | { readonly t: 'alert'; readonly n: number; readonly op: RequestId; readonly alert: TlsAlert }
   | CallReplyOverTls
 
-/** An on-call team reports an outage to the company at fault with `ticket`, and the company replies `resolved`. */
+/** A customer sends `ticket` to complain to a service, which replies `resolved` once it has fixed the problem. */
 type SupportMessage = { readonly t: 'ticket' } | { readonly t: 'resolved' }
 
 type CallOverTls = {

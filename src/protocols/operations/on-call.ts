@@ -74,8 +74,8 @@ type Timer = 'probe' | 'timeout' | 'found'
 type Out = Outbox<AdministrativeDomainMessage, Timer>
 
 /**
- * Services change their certificates and settings on the full hour, and a probe sent at that instant would race with
- * the change. So the hourly probes start part-way through an hour. The fraction is a rough choice.
+ * Makes the hourly probes run part-way through each simulated hour. Otherwise they would race with the changes that
+ * services make on the full hour.
  */
 const FIRST_PROBE_DELAY_MS = 0.6 * MS_PER_COMPRESSED_HOUR
 const PROBE_TIMEOUT_MS = 500

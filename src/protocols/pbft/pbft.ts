@@ -96,9 +96,8 @@ const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: Pbft
   if (disk.changing || memory.isViewChangeTimerRunning) return
   // A backup relays the request to the primary, because the client may not have sent it there.
   if (!isPrimary(state)) out.send(primaryOf(memory, disk.view), { t: 'request', signed })
-  // The paper starts this timer only at backups, but the primary needs it too. If the prepares or commits do not reach
-  // the primary, the backups still execute the request and stop their timers. Nobody else then notices that the primary
-  // is stuck.
+  // Start the timer at the primary too, although the paper does so only at backups. Otherwise a primary that missed the
+  // prepares or commits would never notice that it is stuck.
   armViewChangeTimer(state, out)
 }
 
@@ -356,9 +355,8 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, PbftConfi
 }
 
 /**
- * Names the client whose request this replica has at sequence number 1, as a fact for the replica's card. A lab
- * compares this fact across replicas, to show that a Byzantine primary gave its first number to different requests. The
- * list is empty if the log has no such request.
+ * Returns a fact that names the client of the request at sequence number 1, or no facts if there is no such request.
+ * Replicas that show different clients reveal a Byzantine primary.
  */
 const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
   const client = slots[1]?.request?.payload.client

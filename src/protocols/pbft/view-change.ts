@@ -36,7 +36,7 @@ export const startViewChange = (state: PbftState, view: number, out: PbftOutbox)
   const { disk, memory } = state
   disk.view = view
   disk.changing = true
-  // The log's votes count only in the old view. The requests that have prepared are kept in `disk.prepared`.
+  // Discard the old view's prepare and commit messages. Requests that have prepared survive in `disk.prepared`.
   disk.slots = {}
   disk.viewChangesWithoutProgress += 1
   memory.isViewChangeTimerRunning = false

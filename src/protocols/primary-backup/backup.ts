@@ -117,7 +117,7 @@ const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: SnapshotFromPrimary, o
   const isShared = (index: number): boolean =>
     index <= m.index && compareEpochs(epochAt(m.epochs, index), epochAt(disk.epochStarts, index)) === 0
   const firstLogIndex = disk.log[0]?.index ?? disk.lastLogIndex + 1
-  // A write that has been trimmed from the log is known only if it is still its key's current value.
+  // Check the current values as well as the log, because old writes have been trimmed from the log.
   for (const [key, { op, index }] of Object.entries(disk.machine.values))
     if (index < firstLogIndex && !isShared(index)) out.note(NOTE_TEXTS.rolledBack, { key, op })
   for (const { index, command, before } of disk.log)

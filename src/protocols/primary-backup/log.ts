@@ -71,8 +71,7 @@ export const appendAndApply = (
     out.note(NOTE_TEXTS.applied, { key, op, over: overwrittenOp, index: lastLogIndex }),
   )
   memory.diskSync.dirty = true
-  // `expired` means a retry so late that its cached response is gone. The primary keeps those out of the log, so this
-  // check only narrows the type.
+  // `expired` cannot occur here, because the primary never logs a retry whose cached response has expired.
   return result.is === 'expired' ? null : copyJson(result.output)
 }
 

@@ -76,9 +76,11 @@ export type SnapshotFromPrimary = {
   readonly epochs: readonly EpochStart[]
   /** The primary's commit index. */
   readonly committed: number
-  /** The state machine with all entries applied, even uncommitted ones. */
+  /**
+   * The primary's data. It includes uncommitted writes, because a primary applies each entry as soon as it is logged.
+   */
   readonly machine: KvMachineState
-  /** The uncommitted entries, which a backup needs because its log must hold every entry until it is committed. */
+  /** The log entries that are not yet committed. */
   readonly tail: readonly PrimaryBackupLogEntry[]
 }
 

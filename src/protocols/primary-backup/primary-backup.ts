@@ -129,8 +129,8 @@ const handleStart = (state: PrimaryBackupState, restarted: boolean, now: number,
   const { disk, memory } = state
   memory.heardUs = now
   if (restarted && !disk.hasStarted) {
-    // The disk was lost. `emptyDisk` has filled in epoch 1 and the configured primary. Both may be out of date by now,
-    // so forget them.
+    // The disk was lost, so act as a backup that knows no epoch (number 0). Otherwise the node would assume that the
+    // cluster's first primary still leads, although another node may have taken over.
     disk.epoch = { n: 0, of: memory.self }
     disk.isPrimary = false
     disk.maxEpochNumber = 0

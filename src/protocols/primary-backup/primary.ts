@@ -36,8 +36,7 @@ export const startLeading = (state: PrimaryBackupState, now: number, out: Primar
   memory.isIsolated = false
   memory.hasFallenBackToAsync = false
   memory.primary = memory.self
-  // Make the whole existing log visible to reads (see `readLocalValue`), because the previous primary may have
-  // acknowledged any of these writes. `commitIndex` itself only advances as the replication mode allows.
+  // Let reads see the whole existing log, because the previous primary may have acknowledged any of these writes.
   memory.inheritedIndex = disk.lastLogIndex
   // Assume that each backup already has every durable entry, so that only later entries are sent. A backup that lacks
   // entries will reply `behind` to the first heartbeat.
@@ -198,10 +197,7 @@ export const cancelAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: Pr
   out.cancelTimer('fallback')
 }
 
-/**
- * Falls back to asynchronous replication if writes are still waiting for a backup. The caller must then commit those
- * writes and reply to their clients.
- */
+/** Falls back to asynchronous replication if writes are still waiting for a backup. */
 export const onAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   memory.isAsyncFallbackTimerSet = false
   if (!hasWaitingSemiSyncWrites(memory)) return

@@ -23,8 +23,8 @@ export type PrimaryBackupDisk = {
    */
   epoch: Epoch
   /**
-   * Whether this node is the primary. `epoch` alone cannot tell, because a primary that is demoted by hand keeps its
-   * own epoch until it hears from the new primary.
+   * Whether this node is the primary. After a demotion by hand, this is false even while `epoch` still names this node
+   * as its primary.
    */
   isPrimary: boolean
   /** The highest epoch number that this node has seen, so that it never reuses one. */

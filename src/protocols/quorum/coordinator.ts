@@ -88,8 +88,8 @@ const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
 }
 
 /**
- * Persists which writes this node has accepted and refused, so that it never refuses one copy of a duplicated call and
- * accepts the other.
+ * Records on disk which writes this node has accepted, and which it has refused for lack of a quorum. A refusal
+ * promises that the write never takes effect, so a duplicate must get the same decision, even after a crash.
  */
 const saveAdmissions = ({ disk, memory }: QuorumState, admissions: AdmissionRecord, out: QuorumOutbox): void => {
   const neverRefusesWrites = memory.config.minorityAnswer === 'silent'
@@ -290,7 +290,7 @@ const resolveRead = (state: QuorumState, pending: CoordinatedRequest, out: Quoru
   }
 }
 
-/** The causal context that a writer sent, plus its own write, which is the only version in the request's `item`. */
+/** Returns the writes that a client has seen once its write succeeds: those it had seen before, plus the new write. */
 const contextAfterWrite = ({ call, item }: CoordinatedRequest): CausalContext | undefined => {
   const dot = item?.versions[0]?.dot
   return dot && withDot(clientContextOf(call), dot)
@@ -374,11 +374,7 @@ const standInForReplica = (
   } else if (needsHint) storeHint(state, progress.intendedReplica, call.key, item, out)
 }
 
-/**
- * Stops waiting for replicas once a read or write has been pending for `requestTimeoutMs`. If the client already has
- * its answer and only slow replicas are outstanding, this merely frees the request. Otherwise the request has failed to
- * reach a quorum, and the client gets either an error or no reply.
- */
+/** Stops waiting for replicas and forgets a read or write, once it has been pending for `requestTimeoutMs`. */
 export const handleRequestTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state
   const pending = memory.pending[id]

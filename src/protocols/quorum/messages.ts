@@ -22,10 +22,7 @@ type ReplicaRequest = {
   readonly key: string
 }
 
-/**
- * Asks a node to store versions of a key. If `slot` names another replica, the node keeps the versions as a hint for
- * that replica.
- */
+/** Asks a node to store versions of a key, either for itself or on behalf of an unreachable replica. */
 export type ReplicaWriteRequest = ReplicaRequest & {
   readonly t: 'store'
   /**

@@ -128,8 +128,8 @@ const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: Q
 }
 
 /**
- * Makes the ids of this node's future writes differ from all earlier ids, even if the node's write counters have gone
- * back. A write's id consists of `disk.actor` and a counter.
+ * Changes `disk.actor`, the name in the ids of this node's writes, so that new ids differ from those issued before a
+ * crash.
  */
 const startNewIncarnation = ({ disk, memory }: QuorumState, now: number): void => {
   disk.actor = `${memory.self}~${now}`

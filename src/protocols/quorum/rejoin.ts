@@ -16,10 +16,6 @@ import type { QuorumOutbox, QuorumState } from './state.ts'
 //   once, they wait for each other for ever.
 // - A write in progress is missed if no other node has stored it yet. Its coordinator still counts the acknowledgement
 //   from the lost disk, so the write can succeed with fewer than W copies.
-//
-// The recovery can miss a write in progress whose coordinator is not a replica of the key, because a coordinator's
-// pending writes are not copied. The coordinator still counts the acknowledgement from the lost disk, so the write can
-// succeed with fewer than W copies.
 
 const STATE_TRANSFER_RETRY_MS = 200
 
@@ -50,7 +46,7 @@ export const continueDiskLossRecovery = (state: QuorumState, out: QuorumOutbox):
   const isRecovering = recoveredFromNodes !== undefined
   if (!isRecovering) return
   // Copy from every node rather than from a quorum, because a write that this node acknowledged before losing its disk
-  // may so far exist on only one other node. If we skipped that node, the write could succeed with fewer than W copies.
+  // may now exist on only one other node.
   const remaining = memory.nodes.filter(node => node !== memory.self && !recoveredFromNodes.includes(node))
   if (remaining.length === 0) {
     delete disk.recoveredFromNodes
@@ -87,8 +83,7 @@ export const receiveStateTransferReply = (
   disk.recoveredFromNodes.push(from)
   out.sync()
   if (disk.recoveredFromNodes.length < memory.nodes.length - 1) return
-  // End the recovery. No sync is needed: if a crash brings the complete list back, `continueDiskLossRecovery` deletes
-  // the list again at the restart.
+  // End the recovery. No sync is needed: if a crash undoes this deletion, the node repeats it when it restarts.
   delete disk.recoveredFromNodes
   out.cancelTimer('rejoin')
   out.note('has copied what the others hold')

@@ -22,7 +22,9 @@ import { isSuspectedDown, type QuorumOutbox, type QuorumState, replicasOfKey, st
 
 const HINTED_HANDOFF_RETRY_MS = 200
 
-/** The dot alone is not enough: with `conflict: lww`, a node that lost its write counter in a crash reuses dots. */
+/**
+ * Whether two versions come from the same write. Compares `op` too, because a write id (`dot`) can recur after a crash.
+ */
 const isSameWrite = (a: ItemVersion, b: ItemVersion): boolean => a.op === b.op && isSameDot(a.dot, b.dot)
 
 /**

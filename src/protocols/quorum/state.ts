@@ -87,16 +87,10 @@ export type QuorumMemory = {
   isHandoffTimerSet: boolean
 }
 
-/**
- * The timer that makes a node ping its peers, to find out which of them are up. The value stays `probe`, because users'
- * scripts see timer names in traces.
- */
+/** The timer that makes a node ping its peers, to find out which of them are up. */
 export const PING_TIMER = 'probe'
 
-/**
- * The timers of a quorum node. Do not rename them, because users' scripts see the names in traces, and saved runs may
- * depend on the names to replay identically.
- */
+/** The timers of a quorum node. Do not rename them, because the names are visible to users in traces. */
 export type QuorumTimer =
   /** Suspects the replicas that have not answered the request with this id within `replicaTimeoutMs`. */
   | `late:${string}`
@@ -163,10 +157,7 @@ export const replicasOfKey = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, ke
 
 export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
 
-/**
- * Returns a dot: an id for a new write, unique among the writes to `key`. The dot consists of this node's name as a
- * writer (`disk.actor`) and the next value of the key's write counter.
- */
+/** Returns a dot: an id for a new write, unique among the writes to `key`. */
 export const allocateDot = (disk: QuorumDisk, key: string): Dot => {
   const n = (lookup(disk.writeCounters, key) ?? 0) + 1
   disk.writeCounters[key] = n

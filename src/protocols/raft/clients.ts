@@ -61,8 +61,8 @@ const stateForLocalRead = (state: RaftState): KvMachineState | null => {
 }
 
 /**
- * A copy of the state machine with the whole log applied, including uncommitted entries. Raft proper never exposes this
- * state. It serves the modes of `reads` and `writes` that imitate weaker stores, such as MongoDB.
+ * Returns a copy of the state machine with the whole log applied, including uncommitted entries. Used to imitate stores
+ * that are weaker than Raft, such as MongoDB.
  */
 const speculativeState = ({ disk, memory }: RaftState): KvMachineState => {
   const machine = copyJson(memory.machine)

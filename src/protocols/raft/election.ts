@@ -116,12 +116,10 @@ const createRequestVote = ({ disk, memory }: RaftState, term: number, pre: boole
 })
 
 /**
- * Sets `leaderHeardUs` to `now` if it lies in the future, which happens when the clock jumps backwards. Otherwise
- * `hasRecentLeaderContact` would stay true until the clock had caught up. Call this function first, because
- * `hasRecentLeaderContact` only reads the state.
+ * Corrects `leaderHeardUs` after the clock has jumped backwards. Call this before `hasRecentLeaderContact`, which would
+ * otherwise stay true until the clock had caught up.
  */
 export const clampLeaderHeardTime = ({ memory }: RaftState, now: number): void => {
-  // A leader needs no correction, because `hasRecentLeaderContact` is always true for it.
   if (memory.role !== 'leader' && memory.leaderHeardUs !== null && memory.leaderHeardUs > now)
     memory.leaderHeardUs = now
 }

@@ -42,9 +42,8 @@ const followLeader = (state: RaftState, leaderId: NodeId, now: number, out: Raft
 }
 
 /**
- * Marks a reply as acknowledging nothing. An ordinary reply copies the `round` and `sentUs` of the leader's message,
- * and the leader takes that as proof that it still led when it sent the message. The rejection of a message from an
- * earlier term must not give that proof, so it carries these values instead.
+ * Placeholder values for a reply that rejects a message from an earlier term. Other replies copy these two fields from
+ * the leader's message, to confirm that the follower still accepts that leader.
  */
 const noAcknowledgement = { round: STALE_TERM_REJECTION_ROUND, sentUs: 0 } as const
 
@@ -160,9 +159,8 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
   // entries following it and reply.
   if (termAt(disk, lastIncludedIndex) === lastIncludedTerm) discardThrough(disk, lastIncludedIndex)
   else {
-    // This server's uncommitted entries may differ from the leader's. Delete them with `truncateFrom` first, for its
-    // bookkeeping: it stops counting their indices as synced to disk, and drops any replies that this server still owes
-    // for them from its own time as leader.
+    // Call `truncateFrom` although the whole log is discarded below, because it also resets how much of the log counts
+    // as synced, and forgets the clients that wait for the uncommitted entries.
     truncateFrom(state, memory.commitIndex + 1)
     // Figure 13, step 7: discard the entire log.
     disk.log = []

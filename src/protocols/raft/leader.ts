@@ -257,9 +257,7 @@ export const receiveFollowerReply = (
   out: RaftOutbox,
 ): void => {
   const progress = state.memory.progress[from]
-  // Ignore a reply to a message that this server sent as the leader of an earlier term. The reply's `term` does not
-  // reveal this case, because a follower always replies with its own, newer term. Instead, the follower sets `round` to
-  // the sentinel `STALE_TERM_REJECTION_ROUND`.
+  // Ignore a reply to a message that this server sent in an earlier term, before it was re-elected.
   const answersEarlierTerm = reply.round === STALE_TERM_REJECTION_ROUND
   if (progress === undefined || answersEarlierTerm) return
   recordFollowerContact(progress, reply, now)

@@ -19,10 +19,10 @@ export type RaftEntry = { readonly term: number; readonly command: KvCommand | n
 type EchoedHeartbeatFields = { readonly round: number; readonly sentUs: number }
 
 /**
- * The value of `round` in a reply that rejects a message for its stale term. Real heartbeat rounds start at 1.
+ * Marks a reply that rejects a message for its stale term, in place of a real heartbeat round (1 or more).
  *
- * The reply's `term` is not enough, because the sender may since have been re-elected in that very term. The sender
- * would then mistake the rejection for an answer to one of its current messages.
+ * Suppose that a leader's message from term 2 arrives after its re-election in term 3. The rejection carries term 3, so
+ * without this mark the leader would take it for an answer to a current message.
  */
 export const STALE_TERM_REJECTION_ROUND = 0
 

@@ -227,8 +227,8 @@ const MODEL_CHECKER_LOG_LENGTH_BOUND = 1000
  * checker can then merge states that differ only in their times.
  */
 const ignoresClock = ({ preVote, checkQuorum, reads, compactAfter }: RaftConfig): boolean => {
-  // Snapshots make a leader depend on its clock, which it reads to decide when to resend a snapshot. We can rule
-  // snapshots out if the log never grows to `compactAfter` entries.
+  // A leader reads its clock to decide when to resend a snapshot. Assume that the model checker's runs are too short to
+  // reach a snapshot if `compactAfter` is large.
   const mayTakeSnapshot = (compactAfter ?? Number.POSITIVE_INFINITY) < MODEL_CHECKER_LOG_LENGTH_BOUND
   return !preVote && !checkQuorum && reads !== 'lease' && !mayTakeSnapshot
 }

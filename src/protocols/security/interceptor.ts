@@ -9,13 +9,7 @@
  * replies to a hello in the service's name but with its own key, and opens its own connection to the service. A client
  * that does not verify the certificate then encrypts for the attacker.
  *
- * The learner controls the attacker with the same operations as any client, such as `add`, which have a data key and an
- * input. The attacker ignores the operation's kind, reads its key as the name of an attack, and its input as a number
- * N:
- * - `change` sets the input of the next request, such as a sum of money, to N. If the attacker cannot decrypt that
- *   request, it corrupts the request instead.
- * - `replay` resends the latest request N times.
- * - `forge` forges a request, in the name of `victim`, that adds N to `account`.
+ * The learner starts an attack with an ordinary client command, such as `add replay`. See `startAttack`.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -205,8 +199,8 @@ const replay = (memory: Memory, op: RequestId, times: number, out: Out): void =>
   const { message, contents } = lastRequest
   for (let k = 0; k < times; k += 1) {
     counts['sent again'] += 1
-    // On a connection, the service refuses an exact copy, because it has seen the copy's sequence number. But an
-    // attacker that has read the request, by impersonating the service, can send it again on a new connection.
+    // Resend the request over a new encrypted connection if we could read it, because the service refuses a repeated
+    // message within a connection. Otherwise resend the recorded message.
     if (contents !== null && config.encryption === 'connection') sendAsClient(memory, op, contents.request, out)
     else sendToService(memory, { ...message, conn: op }, out)
   }
@@ -229,7 +223,6 @@ const forge = (memory: Memory, op: RequestId, amount: number, now: number, out: 
  * - `replay` resends the last intercepted request N times.
  */
 const startAttack = (memory: Memory, { id, key: attack, input }: ClientRequest, now: number, out: Out): void => {
-  // Default to 1 unless the learner gave a non-zero number.
   const n = Number(input ?? 1) || 1
   let error: string | null = null
   if (attack === 'change') memory.nextAmount = n

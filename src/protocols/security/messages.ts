@@ -91,8 +91,8 @@ export type RequestBody = {
   /** The id of the TLS session (the connection), assigned by the server in the handshake. Null without a connection. */
   readonly session: string | null
   /**
-   * The message's sequence number within `session`, like a TLS record number. The server accepts each number only once
-   * per session, so it refuses a replayed copy. Senders always use 1, because they send only one request per session.
+   * The message's sequence number within its TLS connection. The server accepts each number only once per connection,
+   * so it refuses a replayed copy.
    */
   readonly record: number
 }
@@ -149,7 +149,7 @@ const HELLO_BYTES = 200
 const CERTIFICATE_BYTES = 2000
 const TOKEN_BYTES = 800
 
-/** Describes a message to the simulated network and the screen. An encrypted body shows only who can decrypt it. */
+/** Returns a message's label and simulated size. The label does not reveal encrypted contents. */
 export const describeSecurityMessage = (m: SecurityMessage): MessageInfo => {
   switch (m.t) {
     case 'hello': {

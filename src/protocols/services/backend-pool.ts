@@ -194,6 +194,6 @@ export const readmitBackend = (
   if (status?.ejected !== true) return
   status.ejected = false
   status.failures = Math.max(0, ejectAfter - 1)
-  // Ejection is traced in a failure detector's terms: `suspect` when it begins, and `trust` when it ends.
+  // Record in the trace that the backend is no longer considered down.
   out.note(NOTE_TEXTS.trust, { node: backend })
 }

@@ -1,7 +1,6 @@
 /**
- * The circuit breakers of a service, one for each dependency. A dependency, such as a recommendation service, supplies
- * an extra part of the answer to every read, so labs list the dependencies under `extras`. The breakers are separate so
- * that one dependency's replies do not mask another's timeouts.
+ * The circuit breakers of a service, one for each optional service that it calls, such as a recommendation service. The
+ * breakers are separate so that one dependency's replies do not mask another's timeouts.
  */
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -69,7 +68,7 @@ export const recordDependencyOutcome = (
   const previousState = breaker.circuit.is
   // An open circuit lets no calls through, so this call was sent before it opened. Ignore the outcome.
   if (previousState === 'open') return
-  // Reuse the breaker logic of the retry policy, whose functions expect the breaker in a field named `retry`.
+  // Wrap the breaker in the shape that `recordFailureInBreaker` and `reopenCircuitIfHalfOpen` expect.
   const caller = { config, retry: breaker }
   if (outcome === 'replied') breaker.circuit = { is: 'closed', failures: 0 }
   else if (outcome === 'timed-out') recordFailureInBreaker(caller, now)
@@ -92,7 +91,7 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
 
 /**
  * The story's sentences for when a circuit breaker opens or closes, keyed by the text of the note. `{node}` is the
- * calling service. `{extra}` is the service being called, which supplies an extra part of the reply, such as ads.
+ * calling service, and `{extra}` is the service being called.
  */
 export const dependencyBreakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',

@@ -20,28 +20,23 @@ import type { ServiceConfig } from './service-options.ts'
 export type JobInProgress = {
   readonly job: WorkQueueJob
   /**
-   * The attempt number of this job's first request to a backend. The service's own retries count up from here.
+   * The attempt number of this job's first request to a backend. Retries count up from here.
    *
-   * For example, with three attempts per job, the job for the caller's attempt 1 uses the numbers 1 to 3, and the job
-   * for the caller's attempt 2 uses 4 to 6. The ranges must not overlap, because the number in a backend's reply
-   * identifies the job.
+   * Jobs for the same operation use separate ranges, such as 1 to 3 and 4 to 6, so that each reply matches only one
+   * job.
    */
   readonly firstAttemptNumber: number
   /** How many requests this job has sent to backends. */
   downstreamAttemptCount: number
   /**
-   * The job's latest request to a backend, or null if none has been sent or the latest has timed out. A successful
-   * reply sets `downstreamResult` and leaves this field as it is.
+   * The job's latest request to a backend, even if already answered. Null before the first request and after a timeout.
    */
   inFlight: InFlightAttempt | null
   /** The dependencies that have been called and have not replied yet. */
   pendingDependencies: readonly NodeId[]
   /** The dependencies that were skipped or timed out. The reply is sent without their contribution. */
   omittedDependencies: readonly NodeId[]
-  /**
-   * The main result, from a backend such as a database, or null if there is none yet. The result is held here while the
-   * job waits for the extra parts of the reply, such as ads (`pendingDependencies`).
-   */
+  /** The backend's result, or null if there is none yet. Held here while the job waits for `pendingDependencies`. */
   downstreamResult: CallReply['result'] | null
 }
 
@@ -60,7 +55,9 @@ export type ServiceMemory = {
   queue: WorkQueue<JobInProgress>
   // The retry budget, circuit breaker and timeout estimate that all backends (option `downstream`) share.
   retry: RetryState
-  /** A separate circuit breaker for each service that adds an extra part to a reply, such as ads (option `extras`). */
+  /**
+   * One circuit breaker for each optional service that this service calls. The option `extras` lists those services.
+   */
   dependencyBreakers: BreakersByDependency
   /**
    * The backend that gets the calls. After a timeout, the next backend takes its place. If the option `byKey` is on,
