@@ -36,10 +36,7 @@ export class JournalFile {
   /** The file's device, inode and creation time at the last read. A change means that the file was replaced. */
   #fileIdentity = ''
   #readOffset = 0
-  /**
-   * A random id that tags every event that this process writes. A reset of the learner's progress discards events by
-   * their writer id, so `append` replaces this id once a reset has listed it.
-   */
+  /** A random id that tags every event that this process writes. Replaced after the learner resets their progress. */
   #writerId = randomId()
   /**
    * Whether the next write must append a `damage-known` record. That record marks the damaged lines above it as
@@ -67,10 +64,8 @@ export class JournalFile {
   }
 
   /**
-   * Appends events, reads what other processes have appended, and resolves once the events are fsynced.
-   *
-   * It also writes any records that are in memory but not in the file, unless a reset has discarded them. Such records
-   * may come from a legacy `progress.json`, or from a journal that has since been removed or replaced.
+   * Appends events, reads what other processes have appended, and resolves once the events are fsynced. Also saves any
+   * progress that is in memory but missing from the file, such as events loaded from a legacy `progress.json`.
    */
   async append(events: readonly JournalRecord[]): Promise<void> {
     const file = await this.#open()
@@ -87,8 +82,8 @@ export class JournalFile {
         const records = [...missing, ...events.map(event => withWriterId(event, this.#writerId))]
         if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)
-        // Write the events again if a concurrent reset has discarded them. Another process may have read `#writerId`
-        // from our events in the file, and listed that id in a `reset` record. The top of the loop then picks a new id.
+        // Retry with a new id if another process has just reset the learner's progress. A reset discards all events
+        // that carry the current `#writerId`, including those that we have just written.
       } while (this.#isWriterIdDiscarded())
       if (isNew) await this.#syncFolder()
     } finally {
@@ -96,17 +91,12 @@ export class JournalFile {
     }
   }
 
-  /**
-   * Resets the learner's progress, by appending a `reset` record that discards the events loaded so far.
-   *
-   * Every event carries a writer id, the random tag of the process that wrote the event, and the record lists the ids
-   * to discard. Later events still count, because a process whose id is listed switches to a new id.
-   */
+  /** Resets the learner's progress, by appending a `reset` record that discards the events loaded so far. */
   async reset(): Promise<void> {
     const writerIds = [...new Set(effectiveProgressEvents(this.records).map(journalWriterIdOf))]
     // `epochs` is the file format's name for writer ids.
     this.#addRecords([{ id: randomId(), at: new Date().toISOString(), kind: 'reset', epochs: writerIds }])
-    // Even without new events, `append` writes the records that are only in memory, as this one is.
+    // Write the `reset` record to the file. `append` saves every record that the file lacks.
     await this.append([])
   }
 

@@ -54,8 +54,7 @@ export const parseProgressFile = (text: string): Journal => {
     // `jq --slurp` and PowerShell's ConvertTo-Json turn an exported journal into an array.
     if (Array.isArray(value)) return parseJournal(serializeJournalRecords(value))
   } catch {
-    // Not a single JSON value, so parse it line by line. This also recovers the intact events of a damaged
-    // progress.json, because that format puts each event on its own line.
+    // Not a single JSON value, so fall back to parsing one event per line.
   }
   return parseJournal(text)
 }
@@ -73,11 +72,8 @@ export const journalWriterIdOf = ({ epoch }: JournalRecord): string => (typeof e
 export const withWriterId = (event: JournalRecord, writerId: string): JournalRecord => ({ ...event, epoch: writerId })
 
 /**
- * The writer ids whose events no longer count, because the learner has reset their progress.
- *
- * Each netsplit process tags its events with a random writer id. A `reset` record lists, in its field `epochs`, the ids
- * to discard. A reset cannot simply discard all earlier lines, because merging the journals of two computers reorders
- * the lines.
+ * Returns the writer ids whose events the learner has discarded by resetting their progress. A reset goes by writer id
+ * and not by position in the file, because merging two computers' journals reorders the lines.
  */
 export const discardedWriterIds = (records: readonly JournalRecord[]): ReadonlySet<string> =>
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))

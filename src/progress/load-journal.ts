@@ -27,9 +27,8 @@ export const legacyProgressPath = (directory: string): string => join(directory,
 export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
 
 /**
- * Reads the journal and any legacy progress file, without writing anything. In the result, `records` is everything that
- * was read, and `events` is the part that still counts as progress. An unreadable or damaged file gives a `notice` for
- * the learner rather than an error.
+ * Reads the journal and any legacy progress file, without writing anything. An unreadable or damaged file gives a
+ * `notice` for the learner rather than an error.
  *
  * This runs before the home screen appears. Keep this file's imports few, because loading them delays the start.
  */

@@ -19,7 +19,6 @@ import type { RunView } from './run-view.ts'
 /**
  * The simulator actions for a command, or the reason why there are none. `missing` means that the command's target,
  * such as a leader or a message, does not exist but may still appear. A refusal means that waiting cannot help.
- * `settings` and `generatedValueCount`, if present, replace the `RunState` fields of the same names.
  */
 type Resolution =
   | { readonly acts: readonly SimAction[]; readonly settings?: KnobSettings; readonly generatedValueCount?: number }

@@ -49,12 +49,10 @@ const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | unde
   if (keyPress === undefined) return entry.command.do
   const isKeyPressNarrated = keyPress.state === 'done'
   if (!isKeyPressNarrated) return keyPress.command.do
-  // This command comes from a key press that the story has already described, so normally add nothing. The exception is
-  // a later heal of all links, as in a key bound to `cut(a|b) heal@500`: tell the learner that the network works again.
+  // The story has already described the key press, so add a line only to say that the whole network works again.
   const isDelayedHeal = keyPress.atUs !== run.world.nowUs && isHealOfAllLinks(entry.command.do)
   if (!isDelayedHeal) return undefined
-  // Skip the heal too if the lab has an `after heal` sentence, because `narrateDelayedFault` adds that sentence to the
-  // story. Otherwise the story would report the heal twice.
+  // If the lab has its own sentence for a heal, that sentence is added elsewhere. Avoid reporting the heal twice.
   return run.constants.lab.story['after heal'] ? undefined : entry.command.do
 }
 
@@ -94,9 +92,8 @@ const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming =
 }
 
 /**
- * Calls `assignDueTimes` with `run.event` cleared, so that a condition can match the run's current state but not its
- * latest event. Otherwise a command that starts to wait for a message to be sent could be triggered by a message that
- * was sent before the wait began.
+ * Checks which waiting commands are ready, while hiding the latest event from their conditions. Otherwise a condition
+ * such as "n1 sends a message" could be met by a message that was sent before the command began to wait.
  */
 const assignDueTimesIgnoringLatestEvent = (run: RunState): void => {
   const { event } = run
@@ -121,8 +118,7 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   const hasCondition = command.when.type === 'when'
   if (hasCondition && !waiting.isCheckingCondition) {
     replace([{ ...waiting, isCheckingCondition: true }])
-    // Check the condition straight away, in case it already holds. Ignore the latest event, because that event happened
-    // before the command began to watch for its condition.
+    // Check the condition straight away, in case it already holds.
     assignDueTimesIgnoringLatestEvent(run)
     return
   }
@@ -139,12 +135,7 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   if (steps.length === 0) logDone(run, id, null)
 }
 
-/**
- * Whether a command can stop waiting for its target. For example, `crash(leader)` must wait until there is a leader. An
- * invalid command does not wait, and is skipped when its turn comes.
- *
- * A key press can start as soon as one of its immediate commands can.
- */
+/** Whether a command can start without waiting. For example, `crash(leader)` must wait until there is a leader. */
 const canStartNow = (command: Command, view: RunView): boolean => {
   const parts = expandKeyPress(view.lab, command).filter(isImmediate)
   return parts.length === 0 || parts.some(part => !('missing' in resolveCommand(part.do, view)))
@@ -212,8 +203,8 @@ export const performNextCommandStep = (run: RunState): TraceEvent | null => {
   }
   logDone(run, step.id, event)
   run.lastExecutedUs = { ...run.lastExecutedUs, [step.verb]: event.atUs }
-  // Clear the cache, because some cached values depend on `lastExecutedUs`. For example, the number of operations that
-  // match the condition `alice ok after heal` starts again from 0 at each heal.
+  // Clear the cached results, because a condition such as `alice ok after heal` looks only at what followed the latest
+  // heal, and so depends on `lastExecutedUs`.
   run.measureCache = new WeakMap()
   return event
 }

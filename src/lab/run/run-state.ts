@@ -78,7 +78,7 @@ export interface CommandLogEntry {
    * `cut(a|b) heal@500` logs two entries: the key press, which includes the cut, and the heal, for which this is true.
    */
   readonly isScheduledByKeyPress: boolean
-  /** The `id` of the log entry for the key press that scheduled this command. Null unless `isScheduledByKeyPress`. */
+  /** If `isScheduledByKeyPress`, the `id` of the key press's own log entry. Otherwise null. */
   readonly parentId: string | null
   readonly command: ScheduledCommand
   /** The command as a script would write it, such as `crash(n1)@500`. */
@@ -156,16 +156,15 @@ export interface RunState {
    */
   waitingCommands: readonly WaitingCommand[]
   /**
-   * The remaining steps of the commands that have already started, such as the second crash of `crash(n1,n2)`. The
-   * scheduler performs these steps in order, before anything else that is due.
+   * What is left to do of the commands that have started. For example, `crash(n1,n2)` crashes one node per step. These
+   * steps run in order, before anything else that is due.
    */
   commandSteps: readonly CommandStep[]
   // How far each client has got with the requests that the lab's workloads make it send.
   workloadStates: readonly WorkloadState[]
   /**
-   * The time of the latest event, and the number of events so far at exactly that time. The scheduler uses the count to
-   * run a command between simultaneous events, such as after the second event at 500 ms. Only simulator events and
-   * workload requests are counted.
+   * The time of the latest event, and the number of events so far at exactly that time, not counting those that
+   * commands produce. The count lets a script place a command between simultaneous events.
    */
   simultaneousEvents: { readonly us: number; readonly eventCount: number }
   /** How many values have been generated for writes that did not specify one. */
@@ -175,8 +174,8 @@ export interface RunState {
   /** One state for each of `constants.detectors`. */
   detectorStates: unknown[]
   /**
-   * For each of `constants.detectors`, the latest result of its `eventSkippingDeadlineUs`, or 0. Until that deadline,
-   * the run speeds up by not showing the detector events in which a node only sends messages and sets timers.
+   * For each detector, the time until which it is not called for routine events, to make the run faster. An event is
+   * routine if a node only sends messages and sets timers.
    */
   readonly detectorSkipsUntilUs: number[]
   /**
@@ -188,9 +187,8 @@ export interface RunState {
   /** Caches the verdicts on the current history, each with the limit on search steps that its checker was given. */
   verdictCache: Map<ConsistencyModelName, { readonly budget: number; readonly verdict: ConsistencyVerdict }>
   /**
-   * Caches two kinds of number that goals read after every event: the value of a measure, such as the median latency,
-   * and the number of operations that match a condition such as `alice ok`. The cache is valid until the history,
-   * `lastExecutedUs` or `ended` changes.
+   * Caches the values of measures, and how many operations match conditions such as `alice ok`. Code that changes the
+   * history, `lastExecutedUs` or `ended` must replace this cache, because the values are computed from them.
    */
   measureCache: WeakMap<MeasureExpression | Condition, number | null>
   goals: { readonly [goal: string]: GoalCompletion }
@@ -206,11 +204,8 @@ export interface RunState {
 }
 
 /**
- * Copies a run, so that the copy and the original can advance independently. Only the fields that a run changes in
- * place need copying.
- *
- * The two runs may share `verdictCache` and `measureCache`. When one run's entries go out of date, that run takes a
- * new, empty cache and leaves the shared one alone. `viewCache` is copied, because a run deletes its entries in place.
+ * Copies a run, so that the copy and the original can advance independently. The two can share `verdictCache` and
+ * `measureCache`, because a run switches to a new cache as soon as the data behind the cached values changes.
  */
 export const copyRun = (run: RunState): RunState => ({
   ...run,

@@ -182,10 +182,10 @@ export class RunView implements ConditionContext {
   isCut(from: NodeId, to: NodeId): boolean {
     return isLinkCut(this.run.world, from, to)
   }
-  // Whether any injected fault is active now.
+  // Whether anything is wrong with a node or the network now, such as a crash, a changed clock or a cut or slow link.
   get faulty(): boolean {
-    // Do not cache the answer at time 0, because the answer can then change without any event to clear the cache: a
-    // node that crashes at time 0 counts as a fault only once the clock has moved on.
+    // Do not cache the answer at time 0, while nodes are still starting. A node that is down counts as faulty only
+    // after time 0, so the answer can change without an event to clear the cache.
     if (this.nowUs === 0) return hasActiveFault(this.spec, this.world)
     this.run.cachedHasActiveFault ??= hasActiveFault(this.spec, this.world)
     return this.run.cachedHasActiveFault

@@ -8,10 +8,8 @@ import { endRun, updateRunAfterEvent } from './update-run.ts'
 import { nextWorkloadRequest, workloadStateAfterRequest } from './workloads.ts'
 
 /**
- * The order of things that are due in the same microsecond, lowest number first.
- *
- * A command normally goes last. It is urgent, and goes first, if it is overdue or must directly follow the latest
- * event. For example, a `@when(…)` command directly follows the event that makes its condition true.
+ * The order of things that are due in the same microsecond, lowest number first. A command is urgent if it must run
+ * before any further event, such as a `@when(…)` command whose condition has just become true.
  */
 const TIE_ORDER = { urgentCommand: 0, request: 1, event: 2, command: 3 } as const
 
@@ -26,7 +24,7 @@ const duePositionOf = (
   { world }: RunState,
   { command: { when }, isCheckingCondition, dueUs }: WaitingCommand,
 ): RunPosition | null => {
-  // `eventsBefore: 0` puts the command ahead of all the events that are still due in this microsecond.
+  // A position that the run has already reached, so a command with this position runs before any further event.
   const now = { atUs: world.nowUs, eventsBefore: 0 }
   if (dueUs !== null) return dueUs <= world.nowUs ? now : { atUs: dueUs }
   switch (when.type) {
@@ -112,9 +110,8 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
 }
 
 /**
- * Does the next thing that is due by `limitUs`: a step of a command, a workload's request or a simulator event. Returns
- * the event that results, or `'nothing-due'` if there was nothing to do. Some steps produce no event, such as working
- * out which nodes a command acts on.
+ * Advances the run by one step: part of a command, a workload's request or a simulator event. Returns the resulting
+ * event, `'stepped-without-event'` if the step produced none, or `'nothing-due'` if nothing is due by `limitUs`.
  */
 export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-without-event' | 'nothing-due' => {
   // Finish a command that has begun, regardless of `limitUs`, because its steps take no simulated time.
@@ -131,8 +128,8 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'stepped-w
   }
   const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.constants.spec, run.world)
   if (!event) return 'stepped-without-event'
-  // Count the events in this microsecond, so that a command can be scheduled as "at 500 ms, after the second event".
-  // The events of commands themselves are not counted (see `RunPosition.eventsBefore`).
+  // Count the events in this microsecond, because a script can place a command between them: `heal@500+2` runs after
+  // the second event at 500 ms.
   run.simultaneousEvents = {
     us: next.us,
     eventCount: run.simultaneousEvents.us === next.us ? run.simultaneousEvents.eventCount + 1 : 1,

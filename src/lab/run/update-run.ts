@@ -42,8 +42,8 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isRoutine
     if (isSkippable && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
     const detector = constants.detectors[i] as Detector
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // Let the detector start skipping events only after time 0. A crash at time 0 does not show in `view.faulty` until
-    // the clock has moved on, so a detector that was already skipping events could miss the crash.
+    // Never start skipping events at time 0. While nodes are still starting, a detector cannot tell a crashed node from
+    // a node that has yet to start.
     if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.eventSkippingDeadlineUs?.(detectorStates[i]) ?? 0
   }
 }
@@ -54,7 +54,7 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isRoutine
  */
 export const endRun = (run: RunState): void => {
   run.ended = true
-  // Cached counts may change, because an operation that is still unanswered now counts as `unknown`.
+  // Discard the cached values, because operations that are still unanswered now have the outcome `unknown`.
   run.measureCache = new WeakMap()
   const view = new RunView(run)
   if (run.event !== null) {
@@ -62,7 +62,7 @@ export const endRun = (run: RunState): void => {
     // is not part of the trace. A timer must belong to a node, so it borrows the node of the latest event.
     const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
     const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
-    // Replace the array: `run` may be a shallow copy (see `seekRun`) that shares it with an older `LabSession`.
+    // Do not update `detectorStates` in place, because the caller may have made only a shallow copy of `run`.
     run.detectorStates = run.constants.detectors.map((detector, i) =>
       detector.observe(run.detectorStates[i], event, view),
     )

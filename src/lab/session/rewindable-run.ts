@@ -4,7 +4,7 @@ import { copyRun, type RunState } from '../run/run-state.ts'
 import { isAnythingDue, letTimePassUntil, stepRun } from '../run/scheduler.ts'
 import type { UndoStackEntry } from './undo-stack.ts'
 
-/** A run's state at one moment. It includes the learner's commands up to and including `lastIssuedCommand`. */
+/** A saved state of a run, with the last of the learner's commands that had been issued by then (null if none). */
 interface Snapshot {
   readonly run: RunState
   readonly lastIssuedCommand: UndoStackEntry | null
@@ -31,8 +31,8 @@ export interface RewindableRun {
 /** The most events that `RewindableRun.events` keeps, which bounds memory use. */
 const MAX_RETAINED_EVENTS = 4096
 /**
- * How many events before the playback position `RewindableRun.events` still holds after a rewind, if the run has had
- * that many. The screen needs them to show recent traffic. The number is a rough choice.
+ * After a rewind, at least this many of the preceding events are kept or simulated again, so that the screen can show
+ * recent messages.
  */
 export const MIN_RETAINED_EVENTS = 256
 /** The number of events between snapshots near the playback position. It is small, so that stepping back is cheap. */
@@ -81,19 +81,17 @@ const commandAfter = (
  */
 const isSnapshotValid = (commands: readonly UndoStackEntry[], { run, lastIssuedCommand }: Snapshot): boolean => {
   if (lastIssuedCommand !== null && commands[lastIssuedCommand.stackIndex] !== lastIssuedCommand) return false
-  const missingCommand = commandAfter(lastIssuedCommand, commands)
-  if (missingCommand === undefined) return true
-  // Reject a snapshot of a finished run, because `missingCommand` can no longer be executed in that run.
+  const nextCommand = commandAfter(lastIssuedCommand, commands)
+  if (nextCommand === undefined) return true
+  // The snapshot does not contain `nextCommand` yet. A replay can add that command only if the snapshot's run has
+  // neither ended nor passed the point at which the command was issued.
   if (run.ended) return false
-  // Accept the snapshot only if it was taken before `missingCommand` was issued, so that a replay can still add the
-  // command at the right point.
-  return missingCommand.atEventIndex >= run.world.nextIndex && missingCommand.atUs >= run.world.nowUs
+  return nextCommand.atEventIndex >= run.world.nextIndex && nextCommand.atUs >= run.world.nowUs
 }
 
 /**
- * Returns `rewindable` set to the state from which `seekRun` should simulate forwards to its target. The candidates are
- * the snapshots and the current state, except those that an undo or a new command has made obsolete. The latest
- * candidate at or before the target is chosen, unless an earlier one is needed to refill the list of recent events.
+ * Moves `rewindable` to a state at or before the target of a seek, from which the caller can simulate forwards. Also
+ * drops the snapshots that an undo or a new command has made obsolete.
  */
 const chooseReplayStart = (
   rewindable: RewindableRun,

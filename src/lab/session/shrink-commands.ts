@@ -6,11 +6,8 @@ import { runLab } from '../run/run-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 
 /**
- * Whether a finding is certain enough to count as reproduced. Most findings must be `final`, which means that no later
- * event can retract them.
- *
- * `unacked-but-kept` always counts, because an unacknowledged write that has reached a live replica already shows the
- * anomaly.
+ * Whether a finding is certain enough to count as reproduced. An `unacked-but-kept` finding is accepted without being
+ * `final`, because it only becomes final when the run ends.
  */
 export const isConclusiveFinding = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 

@@ -105,8 +105,8 @@ export const runStalenessTrials = (
     let replicaLocalToWriter = -1
     let replicaLocalToReader = -1
     if (interDataCentreMs > 0) {
-      // Place the writer's coordinator and the reader's coordinator each in the data centre of a random replica. Use
-      // position `n` of the trial's random sequence, because positions 0 to `n - 1` give the replicas' latencies.
+      // Put the writer and the reader each in the data centre of a random replica, which they reach with no extra
+      // delay. Draw the random numbers at index `n`, because the loop below uses indexes 0 to `n - 1`.
       sampleRandomBits(seed, RANDOM_STREAM_IDS.staleness, substream, n, randomWords)
       replicaLocalToWriter = chooseReplica(randomWords[0] as number, n)
       replicaLocalToReader = chooseReplica(randomWords[1] as number, n)

@@ -46,7 +46,7 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
  */
 export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: string } = {
   'stale-read': '{by} {reads|read} an old value',
-  // Does not say "than before", because the earlier read may be another client's.
+  // The earlier read may be another client's.
   'new-then-old': '{by} {gets|get} an older value than an earlier read',
   'acked-write-lost': "{by}'s confirmed {write is|writes are} gone",
   'unacked-but-kept': "{by}'s {write counts|writes count} after all",
@@ -64,7 +64,7 @@ export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: strin
   'duplicate-applied': '{nodes} {does|do} the same work twice',
   'out-of-order': '{nodes} {does|do} the second before the first',
   'false-suspicion': '{others} {is|are} up, but {seems|seem} dead',
-  // The singular is for one node that makes both decisions, having lost its disk in between.
+  // A single node can contradict its own earlier decision after losing its disk.
   disagreement: '{nodes} {changes its decision|decide differently}',
 }
 

@@ -147,17 +147,15 @@ export const storyLinesOfRun = (
 const isDefined = <T>(value: T | undefined): value is T => value !== undefined
 
 /**
- * Story lines that preview a run without simulating it, one for each command that has a fixed time. The lines for the
- * lab's script come first and those for `commands` follow, whatever their times. The script's commands up to
- * `lab.openAtMs` are left out, because the learner does not see that part of the run. The lines belong to no event, so
- * their `index` is a placeholder.
+ * Describes a run's upcoming commands as story lines, without simulating the run, so that the learner can predict what
+ * will happen. Only commands with a fixed time get a line. The lines are not sorted by time.
  */
 export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly ScheduledCommand[]): readonly StoryLine[] =>
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]
     .map(({ do: command, when }): StoryLine | undefined => {
       if (when.type !== 'at') return undefined
       const keyBinding = labKeyBindingOf(lab, command)
-      // A key press gets a single line, for the first command that the key runs.
+      // Describe a key press by the first command that the key runs.
       const first = keyBinding?.commands[0]?.do ?? command
       const line = { atUs: when.atUs, index: Number.MAX_SAFE_INTEGER, arrows: [], cuts: NO_CUT_LINKS }
       if (first.verb !== 'request') {

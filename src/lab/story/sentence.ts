@@ -48,8 +48,7 @@ export const formatRepeatedSentence = (template: string, values: TemplateValues,
   const [, repeatedForm] = template.split(REPEATED_FORM_SEPARATOR)
   if (repeatedForm !== undefined) return formatSentence(repeatedForm, { ...values, times: [`${times}`] })
   const countText = times === 2 ? 'twice' : `${times} times`
-  // Put the count in parentheses after a subject such as "An order", because "An order fails, 3 times" would read as if
-  // a single order failed repeatedly.
+  // Write "An order fails (3 times)" and "Who leads? (twice)", but "Alice retries, 3 times".
   const hasIndefiniteSubject = /^(An?|One|Somebody) /.test(text)
   const endsInPunctuation = /[.?!]$/.test(text)
   return hasIndefiniteSubject || endsInPunctuation ? `${text} (${countText})` : `${text}, ${countText}`

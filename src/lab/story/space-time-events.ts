@@ -50,9 +50,8 @@ const spaceTimeEventsOfTraceEvent = (
     ({ message }) => showBackgroundTraffic || message === undefined || !isBackgroundTraffic(message.info),
   )
   if (cause.type === 'act') return shown
-  // Attach the protocol's labels, such as vector timestamps, in order: the first label goes to `shown[0]`, and so on.
-  // Extra labels become `local` events. A protocol that uses labels must not send background traffic, because filtering
-  // those messages out of `shown` would shift the labels onto the wrong events.
+  // Attach the text that the protocol gave each event, such as a vector timestamp. Labels and events are paired by
+  // position, so hiding background traffic would misalign them. Extra labels become `local` events.
   const labelled = effects
     .flatMap(eventLabelsOf)
     .map((label, i): SpaceTimeEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))

@@ -177,10 +177,7 @@ const completionEntries = (
   return [{ kind: 'completion', template, values: { ...valuesOf(op, context), reason }, arrows: arrowsOfEvent(event) }]
 }
 
-/**
- * The story entry for a lost message. A loss is narrated if the message belongs to a pending operation, or if a client
- * sent the message and a `drop` command removed it.
- */
+/** The story entry for a lost message. Returns an empty list if the story does not mention this loss. */
 const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: StoryContext): readonly NewEntry[] => {
   const { message, reason } = effect
   const op = operationOf(context, message.info.op)
@@ -188,8 +185,7 @@ const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: St
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = context.templateFor(key, null)
   if (!template) return []
-  // Omit `value` unless the sentence shows it. Otherwise two losses that read the same could differ in their values,
-  // and `isRepeatedLoss` would let both into the story.
+  // Omit `value` unless the sentence shows it, so that `isRepeatedLoss` treats identical sentences as repeats.
   const valueField = placeholdersIn(template).includes('value') ? { value: toPlaceholderValues(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
   return [{ kind: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
@@ -319,7 +315,7 @@ const withoutRepeatedArrows = (entries: readonly StoryEntry[], entry: NewEntry):
 const withoutLostArrows = (entries: readonly StoryEntry[], { arrows }: NewEntry): readonly StoryEntry[] => {
   const lost = arrows.filter(candidate => candidate.lost)
   const isLost = (candidate: StoryArrow): boolean => isAmongArrows(candidate, lost)
-  // Only the recent entries are searched, so that a loss does not cost a pass over the whole story.
+  // To save time, give up unless one of the recent entries has an arrow to remove.
   if (lost.length === 0 || !entries.slice(-LOOKBACK_ENTRIES).some(earlier => earlier.arrows.some(isLost)))
     return entries
   return entries.map(earlier =>

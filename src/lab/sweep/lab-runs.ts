@@ -99,7 +99,7 @@ export const runSeedBatch = (
   const skippedCommands: SkipsByCommand = {}
   const readLatencies = createLatencyHistogram()
   const writeLatencies = createLatencyHistogram()
-  // To save time, turn off the checks after every event, and check linearizability once at the end of each run.
+  // To save time, check linearizability only once, at the end of each run.
   for (let seed = inputs.seed + first; seed < inputs.seed + first + count; seed++) {
     const {
       findings: runFindings,
@@ -158,10 +158,7 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): Prop
 /** How often one kind of finding, such as a stale read, occurred in a sweep. */
 export interface ProportionOfRunsWithFinding extends ProportionOfRuns {
   readonly finding: FindingName
-  /**
-   * True if `finding` violates the promise of strong consistency, as a stale read does. Included so that scripts that
-   * read the JSON of `netsplit sweep` can tell consistency violations from other findings.
-   */
+  /** True if `finding` could never occur in a strongly consistent system, whatever this lab's system guarantees. */
   readonly breaksPromise: boolean
 }
 
@@ -174,7 +171,6 @@ export const proportionsOfFindings = ({ count, findings }: LabSweepResults): rea
   allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),
-    // The promise in question is strong consistency.
     breaksPromise: isRuledOutByStrongConsistency(name),
   }))
 

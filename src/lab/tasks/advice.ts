@@ -35,7 +35,8 @@ const solutionPressesOf = ({ solution }: Goal, { commands }: LabSession): readon
   let lastUs: number | null = null
   const existing = new Set(commands.map(command => JSON.stringify(command)))
   for (const { do: command, when } of solution.commands) {
-    // Skip a command that is already scheduled in the learner's run, because the learner does not have to issue it.
+    // Ignore a scripted command, such as a crash, that the learner's run already has. Key presses are never ignored,
+    // because the learner has to make them.
     if (command.verb !== 'key' && existing.has(JSON.stringify({ do: command, when }))) continue
     if (command.verb !== 'key' || when.type !== 'at') return null
     presses.push({ key: command.key, waitUs: lastUs === null ? 0 : when.atUs - lastUs })
@@ -80,8 +81,7 @@ const reachesGoal = (session: LabSession, goal: Goal, presses: readonly Solution
     atUs += Math.max(1, index === 0 ? waitUs : solutionWaitUs)
     return { do: { verb: 'key', key }, when: { type: 'at', atUs } }
   })
-  // If the learner has rewound, `session.commands` still has the commands that lie ahead. A new key press would discard
-  // those, so keep only the commands in `commandLog`, which ends at the playback position.
+  // Leave out any commands that the learner has undone by rewinding. Those are absent from `commandLog`.
   const issued = session.commands.filter(command => commandLog.some(entry => entry.command === command))
   const commands = [...issued, ...next]
   const { solution } = goal
@@ -129,8 +129,8 @@ export const adviceForGoal = (goal: Goal, session: LabSession, offeredKeys: read
     learnerPresses.map(({ key }) => key),
   )
   const lastUs = learnerPresses.at(-1)?.atUs
-  // Do not try repeating earlier presses if the lab has workloads (clients that send requests continuously). Each try
-  // is a whole simulation, and simulating all those requests would make the screen slow to respond.
+  // Each sequence of presses tried below costs a whole simulation. A lab with workloads is slow to simulate, so try
+  // only the `remaining` presses there.
   const mayRedoPresses = lastUs !== undefined && session.lab.workloads.length === 0
   // Look for a sequence of presses that reaches the goal when simulated, starting with the `remaining` presses. The
   // learner may have mistimed an earlier press, so also try repeating presses: if the solution is a, b, c and only c

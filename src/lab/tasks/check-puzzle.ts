@@ -158,9 +158,8 @@ const naiveAttempts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // Apply the check 'pressing each switch once' only to puzzles that have an explanation, so that users' existing
-    // puzzles stay valid. The check and explanations were introduced together, so a puzzle without an explanation may
-    // have been written before the check existed.
+    // Do not reject older puzzles for being solvable by pressing each switch once. That rule was introduced together
+    // with the field `explanation`, so a puzzle without the field may be older than the rule.
     const mayPredateCheck = puzzle.explanation === null
     const once = mayPredateCheck ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {

@@ -28,9 +28,8 @@ export interface ClaimVariantResult {
   /** The 95 % Wilson (1927) interval of `proportion`. It has zero width if the check was exhaustive, not sampled. */
   readonly confidenceInterval: readonly [number, number]
   /**
-   * The value of the claim's measure over this variant's runs; null if nothing was measured. For a sum or a count, it
-   * is the mean of the runs' totals. Any other statistic, such as median latency, is computed over the samples of all
-   * runs together.
+   * The quantity that the claim measures, such as the median latency, over all these runs together. A sum or a count is
+   * averaged per run. Null if nothing was measured.
    */
   readonly value: number | null
   /** What the runs showed, in words: `it held in 19 of 20 runs, not for seed 7: …`. */

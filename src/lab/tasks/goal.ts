@@ -9,7 +9,7 @@ import { attemptGoal, whyGoalIsUnreachable } from './unreachable-goal.ts'
 export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: ResolvedRunDefinition): string | null => {
   const result = runUntilGoalOrEnd(lab, goal, run)
   if (result.goals[goal.id] !== undefined) return null
-  // Report only the commands that the author wrote in `run`, not those that a key press scheduled in turn.
+  // Report only the skipped commands that the author wrote in `run` itself.
   const skipped = result.commandLog.filter(entry => entry.state === 'skipped' && !entry.isScheduledByKeyPress)
   return [explainUnmetCondition(goal.when, result), ...skipped.map(({ text, why }) => `"${text}" was skipped: ${why}`)]
     .filter(reason => reason !== '')

@@ -17,10 +17,8 @@ export const timedKeyPressesIn = (commands: readonly ScheduledCommand[]): readon
   )
 
 /**
- * Converts key presses into the commands that the tutor would record for them.
- *
- * The tutor inserts an extra 1 µs before every press, so that the press is not concurrent with the latest event. The
- * first command is therefore 1 µs late, the second 2 µs, and so on.
+ * Converts key presses into commands, timed as in a live session. There, each press moves the clock on by 1 µs, so the
+ * first command is 1 µs later than its `atUs`, the second 2 µs later, and so on.
  */
 export const commandsOfKeyPresses = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
@@ -36,8 +34,8 @@ export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleM
   commands.length + knobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial).length
 
 /**
- * The time limit for a puzzle in which the learner presses keys; null if it has none. Only a lab with workloads needs
- * one, because its clients keep making requests whatever the learner does.
+ * The time limit for a puzzle in which the learner presses keys. Null unless the lab has workloads, which are clients
+ * that keep sending requests on their own.
  */
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
@@ -92,7 +90,7 @@ export const explainKnownMistake = (
   const solutionWithoutExplanation = { ...solution, because: null }
   const knownAttempts = [solutionWithoutExplanation, ...wrongAttempts]
   const similar = knownAttempts.filter(attempt => settingsAndKeysOf(attempt) === settingsAndKeysOf(moves))
-  // Break a tie by keeping the attempts that wait at the same points in the key sequence as the learner did.
+  // If several attempts have the learner's settings and keys, keep those that also pause before the same key presses.
   const matches =
     similar.length > 1 ? similar.filter(attempt => waitPatternOf(attempt) === waitPatternOf(moves)) : similar
   return matches.length === 1 ? (matches[0]?.because ?? null) : null

@@ -29,8 +29,8 @@ const MEASURES_WITH_MONOTONIC_SUM: readonly MeasureExpression['name'][] = [
   'stale-reads',
 ]
 /**
- * Measures whose `max` never decreases during a run, such as the highest latency so far. The list need not be complete:
- * omitting a measure only means that a failed goal is not detected before the run ends.
+ * Measures for which `max` is the highest value so far in the run, so that a limit that has been exceeded stays
+ * exceeded. The list need not be complete.
  */
 const MEASURES_WITH_MONOTONIC_MAX: readonly MeasureExpression['name'][] = ['latency', 'attempts', 'staleness']
 

@@ -55,7 +55,6 @@ export const apiClientOptions = defineOptions({
     default: false,
     doc: 'Each item names the next, so the client can only ask for one after the other.',
   }),
-  // Use a coarse-grained API: one call returns the whole page, even if the items are `chained`.
   coarse: booleanOption({
     default: false,
     doc: 'The client makes one call per page, and the server collects the items.',
@@ -104,10 +103,7 @@ type PendingOperation = {
   readonly kind: 'read' | 'write'
   readonly key: string
   readonly input: Json
-  /**
-   * How many of the page's items (such as the entries of a list) a read must fetch; 0 if the page is cached or local. A
-   * write counts as one item, so that `sendCalls` sends exactly one call for the write.
-   */
+  /** How many data items to fetch from the server: 0 if the client already has them all, and always 1 for a write. */
   readonly itemsToFetch: number
   phase: 'connecting' | 'fetching' | 'processing'
   nextItemIndex: number

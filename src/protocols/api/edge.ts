@@ -62,7 +62,10 @@ type EdgeMemory = {
 type EdgeState = ProtocolState<null, EdgeMemory>
 type Out = Outbox<ApiMessage, never>
 
-/** How long a fetch may go unanswered before it is overdue. This is the default of nginx's `proxy_cache_lock_age`. */
+/**
+ * Once a fetch from the origin has gone unanswered for this long, the next request for the same data sends the fetch
+ * again. The value is the default of nginx's `proxy_cache_lock_age`.
+ */
 const FETCH_OVERDUE_US = 5_000_000
 
 const cacheKeyOf = ({ key, from, count, fields, format, gzip }: ApiCall): string =>

@@ -114,10 +114,10 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
 const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number => {
   const sizeIfIncompressible = interpolateGzipSize(INCOMPRESSIBLE_CONTENT, formattedBytes)
   const isBinaryImage = content === IMAGE_CONTENT && formattedBytes < jsonBytes
-  // Treat a binary image as incompressible, because image files are already compressed.
+  // An image sent as raw bytes, rather than as text in JSON, is already compressed.
   if (isBinaryImage) return sizeIfIncompressible
-  // Estimate from the JSON size in either format, because both formats carry the same information. Cap the estimate,
-  // because a small binary part cannot come out larger than incompressible data of the same size.
+  // Assume that JSON and binary compress to the same size, because they carry the same information. The result can
+  // never be worse than for incompressible data.
   return Math.min(interpolateGzipSize(content, jsonBytes), sizeIfIncompressible)
 }
 

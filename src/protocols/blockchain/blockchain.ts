@@ -13,9 +13,8 @@
  * pays the same coin in public and goes on mining in secret. It publishes its fork once the fork is the longer chain
  * and the public payment has enough confirmations for the merchant to deliver.
  *
- * Mining is simulated by a timer with an exponentially distributed duration. A protocol's only source of randomness is
- * a timer with a uniformly random delay. So a miner first sets such a timer, and measures the delay to get a random
- * number u between 0 and 1. The mining time is then -ln(u) times the mean. This first wait adds up to 10 ms a block.
+ * Mining is simulated by a timer with an exponentially distributed duration. Drawing that duration itself takes at most
+ * 10 ms of simulated time.
  *
  * A block's id is its digest, so nobody can alter another miner's block. All blocks have the same difficulty, so the
  * longest chain is the heaviest. Payments are not signed. A coin can be spent only once on each chain.
@@ -131,8 +130,8 @@ const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => 
 }
 
 /**
- * Starts mining the next block, unless the node has no hash power. Mining is simulated in two steps: the `draw` timer
- * yields a random mining time, and the `mine` timer then waits for that long.
+ * Starts mining the next block, unless the node has no hash power. Mining is simulated by waiting for a random time, so
+ * the first step is to request a random number.
  */
 const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
   out.cancelTimer('mine')
@@ -144,8 +143,8 @@ const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
 }
 
 /**
- * Sets a timer whose only purpose is to yield a random number, because protocols have no random number generator. The
- * simulator picks the delay at random, and `readRandomNumber` measures it when the timer fires.
+ * Starts to draw a random number, which `readRandomNumber` returns when the `draw` timer fires. A protocol's only
+ * source of randomness is a timer with a uniformly random delay.
  */
 const requestRandomNumber = (memory: BlockchainMemory, now: number, out: Out): void => {
   memory.drawTimerSetAtUs = now
@@ -260,8 +259,7 @@ const considerPublishing = ({ disk, memory }: BlockchainNodeState, out: Out): vo
   const { attack, config } = memory
   if (attack?.phase !== 'race') return
   const isConfirmed = confirmationsOf(disk.chain, attack.payment.key) >= config.confirmations
-  // The merchant sees the public payment confirmed at about the same time as the attacker does. The attacker waits
-  // briefly, so that the goods are handed over before it publishes its fork. A tenth of a block time is a rough choice.
+  // Wait briefly before publishing the secret fork, so that the merchant has time to hand over the goods.
   if (isConfirmed && attackerLead(attack, disk.chain) > 0) out.setTimer('publish', msToDelay(config.blockMs / 10))
 }
 
@@ -373,8 +371,7 @@ export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMe
       orphans: [],
       delivered: [], // The ids of the payments for which this merchant has handed over the goods.
       attack: null,
-      // Protocols have no random number generator. To draw a random mining time, a miner sets a timer with a random
-      // delay, stores the start time here, and measures how long the timer took to fire.
+      // When the `draw` timer was set. The timer's random delay is measured from here, and used as a random number.
       drawTimerSetAtUs: 0,
     },
   }),

@@ -307,8 +307,7 @@ const view = ({ disk }: CausalState): NodeView => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
     return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // Provide a placeholder for each key that has a held-back write, such as `held: 5` for x=5. When a card is asked to
-  // show `x`, it looks in `values` first, and falls back to the fact labelled `x`.
+  // Let the node's card show `held: 5` for a key that has no value yet, while a write of 5 to that key is held back.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',

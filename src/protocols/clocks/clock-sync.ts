@@ -52,8 +52,7 @@ const ROUNDING_ERROR_US = 2
  * `maxDriftPpm` and nobody sets it.
  */
 export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: number, maxDriftPpm: number): number => {
-  // The elapsed time is read off the drifting clock itself. At its slowest, that clock counts only `1e6 - maxDriftPpm`
-  // microseconds in a true second, and so loses `maxDriftPpm` of them.
+  // Divide by slightly less than 1e6, because a slow clock also understates the elapsed time `now - askedUs`.
   const maxDriftUs = (Math.abs(now - askedUs) * maxDriftPpm) / (1e6 - maxDriftPpm)
   return Math.ceil(roundTripUs / 2 + maxDriftUs) + ROUNDING_ERROR_US
 }

@@ -56,10 +56,7 @@ type Memory = {
   readonly nodes: readonly NodeId[]
   /** The kind of clock that decides which versions are kept. */
   clock: ClockKind
-  /**
-   * The latest reading of every kind of clock. All are kept, because panels compare them and `clock` can change during
-   * a run.
-   */
+  /** The latest reading of every kind of clock, so that panels can compare them. */
   stamps: Stamps
   // The latest version of the shared value. With vector clocks there may be several concurrent versions (siblings).
   versions: readonly Version[]

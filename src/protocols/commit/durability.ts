@@ -37,9 +37,8 @@ type Memory = {
 type Out = Outbox<TwoPhaseCommitMessage, never>
 
 /**
- * Returns an object whose `send` delivers one entry of the queue that waits for the disk to sync. A message is sent to
- * its recipient, and a `DecisionNote` is added to the trace. Notes share the queue with messages so that the trace
- * never shows a decision that a crash could still undo.
+ * Returns the sender that `sendWhenDurable` calls for each message once the disk has synced. A `decided` message is not
+ * sent, but recorded in the trace.
  */
 const heldItemDispatcher = ({ self }: Memory, out: Out) => ({
   send: (to: NodeId, m: MessageOrNote): void => {
@@ -56,8 +55,7 @@ const heldItemDispatcher = ({ self }: Memory, out: Out) => ({
  * `sendMessageWhenDurable`. Otherwise that function would see no unsynced change, and would send the message at once.
  */
 export const requestDiskSync = ({ config, diskSync }: Memory, out: Out): void => {
-  // Both branches lead to an asynchronous sync. Setting `dirty` also holds back outgoing messages until the sync has
-  // finished. That sync starts at the end of the current event, so that it covers all of the event's writes.
+  // With `awaitSync`, only mark the disk as dirty. One sync at the end of the current event then covers all its writes.
   if (config.awaitSync) diskSync.dirty = true
   else out.sync()
 }
@@ -81,9 +79,6 @@ export const traceDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId
   sendWhenDurable(memory, heldItemDispatcher(memory, out), unusedRecipient, note)
 }
 
-/**
- * Handles the `synced` event for a two-phase commit node. The shared `handleSyncCompleted` releases everything that was
- * waiting for the disk, and `heldItemDispatcher` sends the released messages and traces the released decisions.
- */
+/** Handles the `synced` event, by sending the messages that were waiting for the disk. */
 export const handleDiskSynced = (memory: Memory, out: Out): void =>
   handleSyncCompleted(memory, heldItemDispatcher(memory, out))

@@ -3,15 +3,14 @@
  * Zawirski, "Conflict-free Replicated Data Types", SSS 2011. `data-types.ts` defines the types of value: register,
  * counter, set and text.
  *
- * A replica serves requests locally. Its state is the set of changes that it knows, and merging two states takes their
+ * A replica serves requests locally. A key's state is the set of known changes to that key, and merging takes the
  * union. The result does not depend on the order of merges or on repeating them (the paper's join of a semilattice). So
  * replicas that know the same changes hold the same value, even while others keep writing: strong eventual consistency.
  * After each change, a replica sends the key's full state to all others. Anti-entropy repairs what is lost on the way,
  * and is the only replication if `sendAtOnce` is off.
  *
  * There is no bound on how long convergence takes: a partitioned replica misses the others' changes and still serves
- * requests. The option `boundMs` sets a bound on staleness: a replica then serves reads only if it has synchronised
- * with every peer within that time.
+ * requests.
  *
  * Merging preserves every change, but no invariants: if two clients each take the last item, the counter ends at -1.
  *
@@ -24,8 +23,8 @@
  * {b}, the replica stores "remove a, add b". The call's causal context says which changes the client had seen. A
  * replica that lacks any of them asks the client to retry.
  *
- * Replies do not wait for the disk. Changes are never garbage-collected here; real stores drop them once every replica
- * has them.
+ * A replica replies before syncing its disk, so a crash can lose an acknowledged change. Changes are never
+ * garbage-collected.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -129,10 +128,7 @@ type Out = Outbox<CrdtMessage, 'gossip'>
 
 const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null => lookup(items, key) ?? null
 
-/**
- * Merges two replicas' copies of one key, and returns the union of their changes. Each change is stored as a version
- * that supersedes no other version, so the `siblings` rule sees all changes as concurrent and keeps them all.
- */
+/** Merges two replicas' copies of one key, and returns the union of their changes. */
 export const mergeCrdtItems = (a: VersionedItem | null, b: VersionedItem | null): VersionedItem | null =>
   mergeVersionedItems('siblings', a, b)
 
@@ -331,7 +327,6 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', CrdtCon
   name: 'crdt',
   revision: 1,
   boot: (self, peers, disk, config) => ({
-    // The first incarnation's id is the node's name. Each restart replaces it with a new id.
     disk: disk ?? { incarnationId: self, items: {}, lastAppliedOps: {} },
     memory: {
       self,

@@ -62,8 +62,7 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
 /** Whether a message that is being sent or lost is part of this request's distributed trace. */
 const belongsTo = ({ op, inFlight, calls }: DistributedTrace, message: MessageRecord): boolean => {
   if (message.info.op !== undefined) return message.info.op === op
-  // Some replies carry no request id. When such a reply is sent, accept it if it answers one of the trace's open calls.
-  // That closes the call, so look in `inFlight` to recognise the same reply if it is lost later.
+  // Some replies carry no request id. Recognise a reply by its call when it is sent, and by `inFlight` when it is lost.
   return calls.some(call => isReplyTo(message, call)) || inFlight.includes(message.id)
 }
 
@@ -77,8 +76,7 @@ const withSentMessage = (trace: DistributedTrace, message: MessageRecord, maxCal
   // Match a reply with the oldest unanswered call between the same two nodes, because a reply does not name its call.
   const answered = calls.find(call => isReplyTo(message, call))
   if (answered) return { ...trace, calls: calls.with(calls.indexOf(answered), { ...answered, reply: message }) }
-  // Count a `control` message as a call only if the client sent it. The panel draws such a call as the handshake that
-  // opens the client's connection.
+  // The client's connection handshake counts as a call. Other `control` messages are ignored.
   const startsCall = purpose === 'control' ? message.from === trace.client : purpose in REPLY_PURPOSES
   if (!startsCall) return trace
   if (calls.length < maxCalls) return { ...trace, calls: [...calls, { message, parent: serving.at(-1)?.message.id }] }
@@ -144,7 +142,6 @@ export const distributedTraceAfterEvent = (
   return {
     ...trace,
     inFlight: trace.inFlight.concat([...newlyInFlight]),
-    // Use `before`, because the wait since the last update depends on what was in flight before this event.
     networkUs: networkWaitSoFarUs(before, atUs),
     updatedUs: atUs,
   }

@@ -66,11 +66,8 @@ const lacksEntry = (log: ReplicatedLogDetails, index: number, { term }: LogEntry
   index >= log.firstIndex && entryAt(log, index)?.term !== term
 
 /**
- * Updates `commits`, the record of entries that any node has committed, from one node's `log`. For example, if
- * `commits` ends at index 5 and the node has committed up to 7, entries 6 and 7 are appended with the node's current
- * term.
- *
- * Keeps only the last `MAX_COMMITS` entries. Returns the same array if nothing is new.
+ * Appends to `commits` the entries that one node's `log` has committed and that `commits` does not have yet. Keeps only
+ * the last `MAX_COMMITS` entries. Returns the same array if nothing is new.
  */
 export const withNewlyCommittedEntries = (
   commits: readonly CommittedEntry[],
@@ -143,10 +140,7 @@ const conflictCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCa
   return undefined
 }
 
-/**
- * A caption that counts the copies of the first uncommitted entry. If all entries are committed, it counts the copies
- * of the last entry instead. A committed no-op gets no caption.
- */
+/** A caption that says how many servers hold the next entry to commit, or the last entry if all are committed. */
 const replicationCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   const holders = (index: number, entry: LogEntryDetails): number =>
     logs.filter(log => !lacksEntry(log, index, entry)).length

@@ -39,8 +39,8 @@ const tailOf = (node: NodeId, { term, firstIndex, entries }: ReplicatedLogDetail
 }
 
 /**
- * Updates the votes that the panel remembers. It needs one example of each outcome, so it keeps two in the whole
- * cluster: the latest vote granted, and the latest vote refused because the candidate's log was out of date.
+ * Remembers two votes for the panel to show as examples: the latest vote granted, and the latest vote refused because
+ * the candidate's log was out of date.
  */
 const observe = (
   before: readonly Vote[] | undefined,

@@ -36,7 +36,7 @@ const observe = (
     effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refusesVote)
   )
     return { commits, termColours, refusedVote: { voter: cause.node, candidate: cause.message.from } }
-  // A new commit shows that the election is over, so the panel forgets `refusedVote` and stops explaining it.
+  // Drop `refusedVote` when a new entry is committed, so that the caption stops describing an old election.
   if (commits !== state.commits) return { commits, termColours }
   return termColours === state.termColours ? before : { ...state, termColours }
 }

@@ -33,10 +33,7 @@ const MAX_REQUESTS = 100
  * operation that contradicts it stay visible even when space is short.
  */
 const PINNING_WINDOW_SIZE = 3
-/**
- * How many characters the title and a remark such as `old value: A` may take together in the panel's heading. The
- * number is what fits in an 80-column terminal. A remark that would exceed this limit is left out.
- */
+/** The most characters that the panel's heading has room for, counting both the title and any remark beside it. */
 const HEADING_TEXT_COLUMNS = 42
 
 const DEFAULT_LABELS: { readonly [kind in Operation['kind']]?: string } = {
@@ -90,7 +87,7 @@ const pointsOf = (run: RunView): ReadonlyMap<Operation, number> => {
     order.map((op, index) => {
       const earliestUs = Math.max(...order.slice(0, index + 1).map(earlier => earlier.invokedUs))
       const latestUs = Math.min(...order.slice(index).map(later => later.returnedUs ?? run.nowUs))
-      // The small offset breaks ties between linearization points in favour of the checker's order.
+      // Add a fraction that grows with `index`, so that two operations with the same midpoint still sort as in `order`.
       return [op, (earliestUs + latestUs) / 2 + (index + 1) / 1000]
     }),
   )

@@ -75,10 +75,7 @@ const compileFrames = (
   }
 }
 
-/**
- * Creates the data source of a table panel, whose cells are text templates that are filled in from the run. The lab
- * file may also list `frames`: labelled boxes around some of the columns, of which the first that applies is drawn.
- */
+/** Creates the data source of a table panel, whose cells are text templates that are filled in from the run. */
 export const createTableDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const { title, corner, cellWidth = DEFAULT_CELL_WIDTH } = definition
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])

@@ -53,11 +53,7 @@ interface Row {
 const EMPTY_SERIES: Series = { entries: [], droppedCount: 0, wasConditionTrue: false }
 /** How many entries each series keeps, because a panel's state must be bounded. */
 const MAX_SERIES_ENTRIES = 300
-/**
- * A finished bar is hidden unless its visible part is longer than this. A key press advances the clock by 1 µs. If the
- * learner presses a key as soon as the page opens, and that ends a bar, the bar would otherwise show as a sliver. The
- * value is a rough choice that covers a few presses.
- */
+/** A bar that ends within this time of its start, or of the start of the time axis, is too short to draw. */
 const MIN_BAR_US = 10
 /**
  * Limits how far the time axis follows the clock while nothing in the diagram changes. For example, if the last change
@@ -77,8 +73,8 @@ const append = (
 })
 
 /**
- * Evaluates a label for storing in a `Series`. A label can take its colour from the lesson page that shows it, but that
- * page is unknown while events are recorded. Only the lab file's colours therefore apply.
+ * Returns a label's current text and colour, for storing in a `Series`. Only the lab file's colours apply, because the
+ * lesson page that will show the label is not known yet.
  */
 const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): TintedText | undefined =>
   labelOf(run, { setupEndUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })

@@ -92,8 +92,8 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
 }
 
 /**
- * Returns the duration of the client's first two completed calls if both took equally long, or else undefined. The axis
- * makes this duration a whole number of screen columns, so that equally long calls get equally wide bars.
+ * Estimates how long each of the client's calls takes, from the first two that completed. Returns undefined unless
+ * their durations agree to within `DURATION_TOLERANCE`.
  */
 const commonCallDurationUs = ({ calls }: TracedRequest): number | undefined => {
   const [first, second] = calls.flatMap(({ parent, isLost, endedUs, message }) =>
@@ -190,9 +190,8 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * Returns how much of a request's duration the axis must draw to scale. Normally that is the whole request. If the
- * request makes 50 calls in sequence and only the first 10 are drawn, it is just the time of those 10, because their
- * bars would otherwise be tiny.
+ * Returns how much of a request's duration comes before the break (`//`) where the time axis skips ahead. If only the
+ * first 10 of 50 sequential calls are drawn, the break follows the tenth. Without a break, returns the whole duration.
  */
 const durationBeforeBreakUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const drawnCallsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
