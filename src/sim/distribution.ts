@@ -2,11 +2,7 @@ import { msToUs } from '../kernel/time.ts'
 import { normalQuantile } from './normal.ts'
 import type { DurationDistributionMs } from './spec.ts'
 
-/**
- * Turns a uniform random number `u` (0 < u < 1) into one sample of a distribution, in milliseconds, by inverse
- * transform sampling. The sample need not be the quantile at `u`: an exponential sample, `-mean * log(u)`, shrinks as
- * `u` grows. For a quantile, use `distributionQuantileMs`.
- */
+/** Turns a uniform random number `u` (0 < u < 1) into one sample of a distribution, in milliseconds. */
 export const sampleDistributionMs = (distribution: DurationDistributionMs, u: number): number => {
   if (typeof distribution === 'number') return distribution
   if ('constant' in distribution) return distribution.constant

@@ -213,7 +213,7 @@ export const sendDuplicate = (
   const link = getOrCreateLinkState(step.world, record.from, record.to)
   const properties = propertiesOf(step, link, record.from, record.to)
   const envelope: Envelope = { record, content, duplicateCount: 0 }
-  // The duplicate has its own sequence of random numbers, and uses the first of them.
+  // Seed the duplicate's random latency from its new id, so that the latency is independent of the original's.
   const substream = randomSubstreamIdOf(record.id)
   const ordinal = 0
   scheduleArrival(step, link, properties, envelope, substream, ordinal, transmittedUs)

@@ -26,8 +26,7 @@ export const createStepContext = (spec: SimSpec, world: World): StepContext => (
 /** Finishes a simulation step, and returns the trace event that records the step's cause and effects. */
 export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   const { world } = step
-  // Make sure that the first entry in the queue is the next event to run. This step may have delayed that entry's
-  // event, for example by extending a timer, without updating the time in the queue.
+  // Postponing a timer does not reorder the queue, so make sure that the first entry is really the next event to run.
   refreshQueueHead(step)
   return { index: world.nextIndex++, atUs: world.nowUs, cause, effects: step.effects }
 }

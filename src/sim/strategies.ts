@@ -74,7 +74,7 @@ const equivocate: ByzantineStrategy = {
 const audienceOf = (context: ByzantineContext, node: NodeId): Json => {
   const entryName = `side of ${node}`
   if (context.sharedState[entryName] === undefined) {
-    // Count the nodes that already have an audience. `sharedState` has exactly one key for each of these nodes.
+    // Assign nodes to the two groups alternately. `sharedState` has one key for each node assigned so far.
     const assignedCount = Object.keys(context.sharedState).length
     context.sharedState[entryName] = assignedCount % 2 === 0 ? 'group-a' : 'group-b'
   }
@@ -134,10 +134,7 @@ const twins: ByzantineStrategy = {
   },
 }
 
-/**
- * A Byzantine node with the `twins` strategy runs two copies of itself, and each copy talks to one half of the nodes,
- * its audience. This returns the half that `node` is in. Undefined for a colluding node, which talks to both copies.
- */
+/** Returns the audience (`group-a` or `group-b`) of the peer `node`, or undefined if that peer is a Byzantine ally. */
 const audienceUnlessColluder = (context: ByzantineContext, node: NodeId): Json | undefined =>
   context.colluders.includes(node) ? undefined : audienceOf(context, node)
 
@@ -150,7 +147,10 @@ const sendToAudience = (
     if ((audienceUnlessColluder(context, outgoing.to) ?? audience) === audience) context.send(outgoing)
 }
 
-/** Runs a function as the second of the node's two copies (twins), by temporarily swapping in that copy's state. */
+/**
+ * In the `twins` strategy, a Byzantine node runs two copies of itself that tell their peers different things. This
+ * function calls `run` with the second copy's state swapped in.
+ */
 const runAsSecondTwin = (context: ByzantineContext, run: () => void): void => {
   const { disk, memory } = context.state
   const twin = context.strategyState.twin as { disk: Json; memory: Json }

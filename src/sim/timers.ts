@@ -50,7 +50,7 @@ export const setTimer = (step: StepContext, id: NodeId, name: string, range: Tim
     existing.dueMonotonicUs = dueMonotonicUs
     existing.firesUs = firesUs
     existing.seq = seq
-    // If the timer is now later, its queue entry can stay: `refreshQueueHead` postpones it before it could fire.
+    // A postponed timer needs no work here, because its entry is rescheduled on reaching the front of the queue.
     if (isSooner) moveEntryEarlier(step, id, existing)
   }
   step.effects.push({ type: 'timer-set', node: id, timer: name, firesUs })

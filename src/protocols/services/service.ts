@@ -298,8 +298,8 @@ const receiveCall = (memory: ServiceMemory, job: WorkQueueJob, out: Out): void =
     replyToCall(self, out, job.from, job.call, cached)
     return
   }
-  // The network has duplicated a call that was accepted, so drop the copy. As a job of its own it could be refused, say
-  // by an open circuit. The caller would then believe that the call had no effect, while the original may succeed.
+  // Ignore a network duplicate of an attempt that was already accepted. Otherwise we might refuse the duplicate, and so
+  // report a failure for a call that may still succeed.
   if (wasAttemptAccepted(queue.admissions, job.call)) {
     out.note('copy ignored', { op })
     return

@@ -49,7 +49,6 @@ export const clientRequestToCall = ({ id, kind, key, input }: ClientRequest): Ca
   kind,
   key,
   input,
-  // Omit the idempotency key, which a store uses to recognise a client's retries.
   session: null,
 })
 

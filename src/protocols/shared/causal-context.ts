@@ -33,10 +33,7 @@ const vectorEntry = (context: CausalContext, node: string): number => lookup(con
 export const containsDot = (context: CausalContext, dot: Dot): boolean =>
   dot.n <= vectorEntry(context, dot.node) || context.cloud.some(cloudDot => isSameDot(cloudDot, dot))
 
-/**
- * How many of the writes (dots) of `node` the context has seen: those that its version vector covers, plus those beyond
- * a gap, which `cloud` lists one by one.
- */
+/** How many writes by `node` the context has seen. */
 export const countDotsOfWriter = (context: CausalContext, node: string): number =>
   vectorEntry(context, node) + context.cloud.filter(dot => dot.node === node).length
 

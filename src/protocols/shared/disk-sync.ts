@@ -71,10 +71,7 @@ export const sendWhenDurable = <Message>(
   else out.send(to, message)
 }
 
-/**
- * Starts a sync that makes the log durable up to `logEnd`, if the disk has changed and no sync is running. Call this
- * function at the end of every event.
- */
+/** Starts an fsync of the log up to `logEnd`, if one is needed. Call this function at the end of every event. */
 export const syncIfDirty = <Message, LogPosition>(
   { config, diskSync }: SyncingNode<Message, LogPosition>,
   out: Pick<Outbox<Message, never>, 'sync'>,
@@ -82,8 +79,7 @@ export const syncIfDirty = <Message, LogPosition>(
 ): void => {
   if (!diskSync.dirty || diskSync.isSyncing) return
   diskSync.dirty = false
-  // Never sync with `awaitSync` off. Either the disk has no latency and the write is already durable, or the lab wants
-  // to show a crash losing unsynced data.
+  // Turning off the `awaitSync` option disables fsync altogether, so that a lab can show a crash losing data.
   if (!config.awaitSync) return
   diskSync.isSyncing = true
   diskSync.syncingPosition = logEnd

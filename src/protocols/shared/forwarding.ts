@@ -26,18 +26,15 @@ type Out = Pick<Outbox<Call | CallReply, never>, 'send' | 'complete'>
 const MAX_FORWARDED_CALLS = 256
 
 /**
- * Handles a call that only the leader can serve. By default, redirects the caller to `leader`, which is null if
- * unknown. With `server.config.forward`, forwards the call instead, and queues the call while the leader is unknown.
- *
- * A call that the lab starts directly on this server is always forwarded, because there is no client to redirect.
+ * Handles a call that only the leader can serve, by redirecting the caller to `leader` (null if unknown). If
+ * `server.config.forward` is set, or the caller is this server itself, forwards the call to the leader instead.
  */
 export const redirectOrForward = (server: Server, leader: NodeId | null, from: NodeId, call: Call, out: Out): void => {
   const { self, peers, config } = server
   // A call that another server has forwarded is not forwarded again, because it could loop.
   const shouldForward = (config.forward || from === self) && !peers.includes(from)
   if (!shouldForward) {
-    // A server can count as the leader and yet be unable to serve, like an isolated primary. It does not send the
-    // caller back to itself: null means "try any other node".
+    // Never redirect the caller back to this server. `to: null` means "try any other node".
     replyToCall(self, out, from, call, { outcome: 'redirect', to: leader === self ? null : leader })
     return
   }
@@ -54,7 +51,7 @@ export const redirectOrForward = (server: Server, leader: NodeId | null, from: N
 export const forwardCalls = (server: Server, leader: NodeId | null, out: Out): void => {
   if (leader === null || leader === server.self) return
   for (const entry of server.forwarded) {
-    // Do not resend a call that awaits the leader's reply. If the reply is lost, retrying is up to the client.
+    // Leave retries to the client, even if the leader has changed since the call was sent.
     const isAlreadySent = entry.sentTo !== null
     if (isAlreadySent) continue
     out.send(leader, entry.call)

@@ -34,8 +34,8 @@ export type ValueWithOrigin = {
  */
 export type ResponseCache = {
   /**
-   * Responses have been evicted up through this `seq` (0 if none has). A command whose `seq` is this low or lower is
-   * not executed, because the cache can no longer tell whether the command has already run.
+   * The highest request number (`seq`) whose response has been evicted, or 0. Requests up to this number are not
+   * executed, because they may have run already.
    */
   through: number
   responses: Response[]

@@ -3,11 +3,8 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from './call.ts'
 
 /**
- * Sends the result of a call to the caller, `to`.
- *
- * If the lab started the operation on this node itself, `to` is `self`, and the operation is completed without a
- * message. A redirect cannot complete an operation, and there is no client to follow it. So a redirect to `self` is
- * dropped on purpose, and the operation's outcome stays unknown.
+ * Sends the result of a call to the caller, `to`. If the caller is this node itself, completes the operation directly,
+ * unless the result is a redirect, which is ignored.
  */
 export const replyToCall = (
   self: NodeId,

@@ -166,19 +166,14 @@ export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAtte
 }
 
 /**
- * Reopens the circuit breaker if it is half-open. Call this function whenever the caller stops waiting for an attempt
- * before its reply or timeout. If that attempt was the breaker's trial call, the breaker would otherwise wait for the
- * outcome for ever, and block all calls.
+ * Reopens a half-open circuit breaker. Call this function when abandoning an attempt. Otherwise the breaker could wait
+ * for ever for that attempt's outcome, and block all other calls.
  */
 export const reopenCircuitIfHalfOpen = (caller: Caller, now: number): void => {
   if (caller.retry.circuit.is === 'half-open') recordFailureInBreaker(caller, now)
 }
 
-/**
- * Updates the circuit breaker and the adaptive timeout after a reply. Any reply to the attempt in flight, even a
- * refusal, closes the circuit. A late reply to an earlier attempt reopens a half-open circuit instead, because only a
- * reply that arrives in time shows that the server is healthy.
- */
+/** Updates the circuit breaker and the adaptive timeout after a reply. */
 export const recordAttemptReply = (
   caller: Caller,
   inFlight: InFlightAttempt,
@@ -188,8 +183,8 @@ export const recordAttemptReply = (
   const { config, retry } = caller
   const isLateReply = attemptNumberInReply !== inFlight.number
   if (isLateReply) {
-    // Reopen a half-open circuit, because the caller may accept this late reply and stop waiting for the breaker's
-    // trial call. Otherwise the circuit could stay half-open for ever.
+    // The caller may accept this reply to an older attempt and abandon `inFlight`. Reopen a half-open circuit, which
+    // would otherwise wait for ever for the outcome of `inFlight`.
     reopenCircuitIfHalfOpen(caller, now)
     return
   }

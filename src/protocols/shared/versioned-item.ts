@@ -101,9 +101,8 @@ const distinct = (values: readonly Json[]): readonly Json[] => [
 ]
 
 /**
- * The value that a read of this item returns, or null if there is none. If the item has conflicting versions, returns a
- * list of their distinct values, such as `[[a], [a, b]]`. If `rule` is `union`, merges those values into one list, `[a,
- * b]`. Under last write wins, an item never has more than one version.
+ * The value that a read of this item returns, or null if there is none. Conflicting values are returned as a list. The
+ * `union` rule flattens that list, so the shopping carts `[milk]` and `[milk, eggs]` merge into `[milk, eggs]`.
  */
 export const visibleValue = (item: VersionedItem | null, rule: ConflictRule = 'siblings'): Json => {
   const values = distinct((item?.versions ?? []).map(({ value }) => value))

@@ -113,11 +113,9 @@ const mergeAnnouncements = (routing: RoutingState, from: NodeId, received: Annou
   let changed = false
   for (const [node, { number, hears: heard }] of Object.entries(received)) {
     const known = announcements[node]
-    // A restarted node numbers its link-state announcements from 1 again, which has two consequences:
-    // - If the received announcement is this node's own and has a higher number, this node continues from that number,
-    //   as in OSPF.
-    // - An announcement that comes directly from its author (`node === from`) is accepted even if its number has
-    //   dropped. A delayed hello can thus bring back an old announcement, until the author's next hello corrects it.
+    // A restarted node numbers its announcements from 1 again, so they look outdated. To recover:
+    // - If a neighbour echoes our own announcement from before the restart, continue from its number, as in OSPF.
+    // - Accept a lower number if the announcement comes directly from its author.
     if (node === self) {
       if (known !== undefined && number > known.number) announcements[self] = { number, hears: [...known.hears] }
     } else if (number > (known?.number ?? 0) || (node === from && number !== known?.number)) {

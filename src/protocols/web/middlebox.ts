@@ -103,15 +103,13 @@ const sendBack = (memory: MiddleboxMemory, packet: IpPacket, segment: IpPayload,
   if (to !== null) out.send(to, { ...packet, via: [...packet.via], up: !packet.up, segment })
 }
 
-/**
- * Forwards a packet to its next hop. Dropping an oversized packet is left to the simulated link, so the middlebox only
- * counts the loss and reports `too-big` to the sender.
- */
+/** Forwards a packet to its next hop, and reports `too-big` to the sender if the packet exceeds the link's MTU. */
 const forward = (memory: MiddleboxMemory, packet: IpPacket, out: Out): void => {
   const { narrowTo: smallMtuNeighbour, linkMtu } = memory.config
   const to = nextHop(memory, packet, packet.up)
   if (to === null) return
   const { segment } = packet
+  // Send even an oversized packet, because dropping packets is left to the simulated link.
   out.send(to, { ...packet, via: [...packet.via], segment: { ...segment } })
   if (to !== smallMtuNeighbour || ipPacketSizeBytes(segment) <= linkMtu) return
   memory.dropped += 1

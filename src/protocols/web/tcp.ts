@@ -54,7 +54,7 @@ type OutgoingMessage = QueuedMessage & {
 }
 
 type ReceiveProgress = {
-  /** The sequence number of the HTTP message being received, copied from its segments' field `m`. Initially 0. */
+  /** Which of the connection's messages is being received, counting from 1. It is 0 before the first message. */
   m: number
   /** The offset of the message's first missing byte. */
   next: number
@@ -69,10 +69,7 @@ export type TcpConnection = {
   readonly client: NodeId
   /** The middleboxes on the path, from the client to the server. */
   readonly via: readonly NodeId[]
-  /**
-   * The server's id, at the server's end. At the client's end it is null, because a client never learns which server it
-   * talks to: the last middlebox on the path chooses one, as a load balancer does.
-   */
+  /** The server's id. Null on the client's side, because the client does not know which server it has reached. */
   readonly server: NodeId | null
   readonly isClientSide: boolean
   /**
@@ -108,9 +105,8 @@ export const createTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpC
 })
 
 /**
- * The node to which this end of a connection sends its packets: the nearest middlebox in `via`. A client knows only its
- * middleboxes, the last of which picks the server. So a client with an empty `via` can reach nobody, and the result is
- * undefined.
+ * The node to which this end of a connection sends its packets. `via` lists the middleboxes from client to server.
+ * Undefined for a client without middleboxes, because clients do not know the server's address.
  */
 const nextHopOf = ({ client, via, isClientSide }: Endpoint): NodeId | undefined =>
   isClientSide ? via[0] : (via.at(-1) ?? client)

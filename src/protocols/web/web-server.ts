@@ -78,10 +78,7 @@ type WebServerDisk = {
   texts: { [key: string]: StoredText }
   /** How many PUTs the server has stored. The count gives each stored text its version number. */
   puts: number
-  /**
-   * How many orders will be gift-wrapped. In the lessons a PUT is an order in a shop, and may ask for gift wrapping.
-   * Only a server with API version 2 knows that field, so on version 1 the count does not grow.
-   */
+  /** How many orders (PUTs) were stored with gift wrapping, the example feature that version 2 of the API adds. */
   gifts: number
 }
 type WebServerMemory = {
@@ -98,7 +95,7 @@ type Out = Outbox<IpPacket, WebServerTimer>
 
 const RESPONSE_HEADER_BYTES = 200
 
-/** A lab fetches this key to cause large packets. The response has a size, the option `largeBytes`, but no content. */
+/** A GET of this key returns a dummy response of `largeBytes` bytes, for demonstrating MTU problems. */
 const LARGE_DOCUMENT_KEY = 'report'
 
 const okResponse = (op: RequestId): HttpResponse => ({

@@ -32,7 +32,7 @@ const withSavedAnswers = (state: LessonState, model: AppModel): LessonState =>
 export const applyLessonTransition = (model: AppModel, transition: LessonScreenTransition): AppUpdateResult => {
   // The key that opens an incident leaves the lesson as it is, so there is nothing else to apply.
   if (transition.incident !== undefined) return [openIncident(model, transition.incident), []]
-  // Any transition may have turned to a page that the learner has answered before.
+  // Restore the learner's saved answers, in case the page has changed.
   const state = withSavedAnswers(transition.state, model)
   const [next, effects] = applyScreenTransition(withWorkshopChanges(model, transition.workshop ?? {}), 'lesson', {
     ...transition,
@@ -118,14 +118,8 @@ const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
 }
 
 /**
- * Whether to play the author's solutions to earlier goals before a lesson opens at this page. A page may continue the
- * run of the pages before it, but that run is not saved, and solving their goals takes a second or two. The wait is
- * accepted in three cases:
- * - The learner has asked for a page by its number, and so may never have seen those goals.
- * - The previous page is left out of this excerpt of the lesson.
- * - The learner is in a workshop, where all screens must match.
- *
- * A learner who simply resumes gets a quick start instead, with the run as it was before those goals.
+ * Whether to prepare the page's run by playing the author's solutions to the goals of earlier pages. That takes a
+ * second or two, so a learner who simply resumes a lesson on their own gets a quick start without the solutions.
  */
 const shouldSolveEarlierGoals = (
   model: AppModel,
@@ -141,12 +135,10 @@ const shouldSolveEarlierGoals = (
 export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-loaded'>): AppUpdateResult => {
   const { lab, shouldShow, route } = message
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
-  // Page numbers count from 1. If the route's page is missing, the number is 0, which opens the first page.
+  // Page numbers count from 1. An unknown page id gives 0, which is clamped to the first page.
   const pageNumber = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex =
     pageNumber === undefined ? pageIndexToResume(lesson, model.progress) : resolvePageIndex(lesson, pageNumber)
-  // A page can continue the simulation of earlier pages. Rebuild that simulation, if needed, by playing the author's
-  // solutions to the earlier pages' goals.
   const previousRun = shouldSolveEarlierGoals(model, message, lesson, pageIndex)
     ? inheritedRunWithGoalsSolved(lesson, lab, pageIndex)
     : null

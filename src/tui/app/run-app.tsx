@@ -75,10 +75,7 @@ const opensScreen = (effect: AppEffect): boolean =>
   (effect.type === 'schedule-review' && effect.startsReview) ||
   (effect.type === 'open-lesson' && effect.shouldShow !== false)
 
-/**
- * Whether an effect starts at once instead of waiting for earlier effects. Quitting must not wait for a lesson to load,
- * and other effects should not wait for the clipboard or an export.
- */
+/** Whether an effect runs outside the queue of effects, so that it neither waits for the others nor delays them. */
 const skipsQueue = ({ type }: AppEffect): boolean => type === 'quit' || type === 'copy' || type === 'export-run'
 
 const currentPageId = (model: AppModel): string | null => {

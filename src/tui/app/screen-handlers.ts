@@ -33,10 +33,8 @@ interface ScreenHandlers {
   /** Advances what the screen is playing. Ticks arrive only while `isScreenPlaying`. */
   readonly onTick?: (elapsedMs: number) => AppUpdateResult
   /**
-   * Whether the screen has its own command for this key, beyond the commands in `keymap.ts`. Defaults to false.
-   *
-   * A bound key reaches `onKey` unchanged, whereas other keys are first corrected for caps lock and keyboard layout.
-   * For example, `K` arrives as `k` unless the screen binds `K`.
+   * Whether the screen has its own shortcut with this key name, such as `K`. Shortcuts are exempt from the correction
+   * for caps lock and keyboard layout, which would turn `K` into `k`. Defaults to false.
    */
   readonly isKeyBound?: (id: string) => boolean
   /** Whether `onKey` gets the escape key. By default, escape calls `goBack`. */
@@ -90,10 +88,7 @@ const HANDLERS_BY_SCREEN: {
   'go-to': (model, state) => ({ onKey: key => applyScreenTransition(model, 'go-to', onGoToKey(state, key, model)) }),
 }
 
-/**
- * Handles a key on a menu screen: focuses the prose pane, where menus are drawn, and scrolls any text that was opened
- * from the help menu. The menu's React component moves the cursor, so this function does not.
- */
+/** Handles a key on a menu screen: brings the menu's pane into view and, in the help menu, scrolls the open text. */
 const onMenuKey = (model: AppModel, menu: MenuState, key: PressedKey): AppModel => {
   const focused: AppModel = { ...model, focus: 'prose' }
   if (menu.kind !== 'help') return focused

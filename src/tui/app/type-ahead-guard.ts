@@ -14,10 +14,7 @@ const waitForInputPoll = async (): Promise<void> => {
  * Stops buffered key presses from acting on a screen that the learner has not seen yet. For example, pressing enter
  * twice while a lesson's page is loading must not skip that page.
  *
- * Before drawing the app's first frame or a new page, `drawWhenReady` waits until the terminal's buffered keys have
- * been read. The caller checks every key with `allows`, which rejects unsafe keys during that wait.
- *
- * no-frame-yet ──► delaying-first-frame ──► drawn ◄──► delaying-page
+ * Draw with `drawWhenReady`, and discard any key for which `allows` returns false.
  */
 export class TypeAheadGuard {
   phase: 'no-frame-yet' | 'delaying-first-frame' | 'drawn' | 'delaying-page' = 'no-frame-yet'
@@ -27,10 +24,10 @@ export class TypeAheadGuard {
   })
 
   /**
-   * Calls `draw`. For the first frame or a new page, first waits until Node.js has read any buffered keys, so that
-   * `allows` can recognise them as typed ahead and reject them.
+   * Calls `draw`. Before the first frame or a new page, waits briefly to drain buffered input: any key that arrives
+   * during the wait was pressed before the learner saw the page.
    *
-   * Calls to this method during the wait are ignored, so `draw` must always draw the latest state.
+   * Calls during the wait are ignored, so `draw` must always draw the latest state.
    */
   async drawWhenReady(draw: () => void, isNewPage: boolean): Promise<void> {
     if (this.phase === 'delaying-first-frame' || this.phase === 'delaying-page') return

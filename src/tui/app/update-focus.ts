@@ -1,6 +1,6 @@
 import { type AppModel, currentScreen, isScreenPlaying, stageRunOfScreen } from './model.ts'
 
-/** Whether a puzzle's explanation is up for reading. It is not while the puzzle's run is playing. */
+/** Whether the learner is reading a puzzle's explanation, rather than watching the puzzle's run play. */
 const showsPuzzleExplanation = (model: AppModel): boolean => {
   const screen = currentScreen(model)
   if (screen.kind !== 'lesson') return false
@@ -22,8 +22,8 @@ const proseFingerprintOf = (model: AppModel): string => {
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
   const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // On a projector, keep the fingerprint the same when a goal is reached. Otherwise `updateFocus` would switch to the
-  // prose pane to show the goal's text, and hide the run that the audience is watching.
+  // On a projector, do not count reaching a goal as new text, because showing the text would hide the run from the
+  // audience.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (showsPuzzleExplanation(model)) return 'puzzle explanation'
   const positionInTask =
@@ -43,8 +43,7 @@ const isSweeping = ({ screens }: AppModel): boolean =>
  */
 export const updateFocus = (before: AppModel, next: AppModel, isTick: boolean): AppModel => {
   const hasNewText = proseFingerprintOf(before) !== proseFingerprintOf(next)
-  // Show the stage if the learner starts playback while reading a puzzle's explanation. Starting playback changes the
-  // prose fingerprint too, which would otherwise keep the focus on the prose and hide the run.
+  // Going from a puzzle's explanation to playback sets `hasNewText` too, but should show the stage.
   const playsExplainedRun = showsPuzzleExplanation(before) && isScreenPlaying(next)
   if (hasNewText && !playsExplainedRun) return { ...next, focus: 'prose' }
   const actsOnRun =

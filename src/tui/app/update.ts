@@ -90,8 +90,8 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       return onLessonLoaded(model, message)
     case 'lab-opened': {
       const saved = model.suspendedSandboxes[message.lab.id]
-      // Resume the saved sandbox only if the lab's file is unchanged since the learner left it. Even the order of its
-      // keys counts, because that gives the order of the knobs.
+      // Resume the saved sandbox only if the lab's definition is unchanged. Property order counts, because knobs are
+      // displayed in that order.
       const isSame =
         saved !== undefined && isSameJsonIncludingKeyOrder(saved.run.session.lab.definition, message.lab.definition)
       const state = isSame ? saved : initialSandboxState(message.lab, message.run, message.atUs)
@@ -133,9 +133,8 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
  */
 const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
-  // Report all keys as unbound while the learner must type a numeric code to unlock a workshop's page, because only
-  // unbound keys get keyboard layout hints. For example, an AZERTY user who presses 6 without shift types `-`, and
-  // should be told to hold shift even though `-` is normally a command.
+  // While the learner types a numeric unlock code, treat no key as a command, so that we can warn about the keyboard
+  // layout. For example, AZERTY's 6 key types `-` without shift, and the learner should be told to hold shift.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   return keyActionOf(id, keyScopesOf(screen)) !== undefined || (currentScreenHandlers(model).isKeyBound?.(id) ?? false)
 }
@@ -226,10 +225,7 @@ const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppMo
   return replaceCurrentScreen(model, { kind: 'sandbox', state })
 }
 
-/**
- * Whether a menu is visible, in which case Ink handles its cursor keys. The help menu is hidden while one of its texts,
- * such as the lesson's sources, is open. Menus are drawn in the prose pane, which a small screen may be hiding.
- */
+/** Whether a menu is open and not hidden by a help text or, on a small screen, by the stage. */
 export const isMenuVisible = (model: AppModel): boolean => {
   const screen = currentScreen(model)
   if (!isMenu(screen) || (screen.kind === 'help' && screen.openText !== null)) return false

@@ -21,7 +21,7 @@ const STEP_BY_ACTION: { readonly [action: string]: number } = {
 
 /** Moves an index among `count` pages or rows in the direction of the pressed key, wrapping around at both ends. */
 const moveIndex = (from: number, count: number, { id }: PressedKey): number => {
-  // The keymap binds the arrow keys only for labs, so the atlas borrows those bindings.
+  // The arrow keys are defined in the keymap's `lab` scope.
   const action = keyActionOf(id, ['everywhere', 'lab'])
   return (from + count + (STEP_BY_ACTION[action ?? ''] ?? 0)) % count
 }

@@ -114,18 +114,17 @@ export const tabKeyDestinationInExercise = (
   const { exercise } = state.judgingSetup
   const layout = layoutOf(size)
   const groups = statePanelGroupsOf(exercise, state.playback.replay, layout)
-  // A `list` panel compares one list variable, such as a log, across the machines, and has a title of its own.
   const labelOf = (kind: StatePanelKind): string => (kind === 'list' ? exercise.panel!.title : kind)
   const firstView = { mode: 'run', panelGroupIndex: 0, focus: 'stage' } as const
-  // On a small screen, go from the prose back to the stage, which the footer calls "picture".
+  // A small screen shows either the prose or the stage, so switch back to the stage.
   if (!layout.isSideBySide && focus === 'prose') return { ...firstView, label: 'picture' }
   if (state.mode === 'timeline')
     return layout.isSideBySide
       ? { ...firstView, label: labelOf(groups[0]![0]!) }
       : { ...firstView, focus: 'prose', label: 'words' }
   const panelGroupIndex = state.panelGroupIndex + 1
-  // Name the next group after its last panel, because the panel before is already on the screen. For example, going
-  // from `['list', 'variables']` to `['list', 'map']` is labelled "map".
+  // Label the key with the panel that will appear. For example, going from `['list', 'variables']` to `['list', 'map']`
+  // is labelled "map".
   const newPanel = groups[panelGroupIndex]?.at(-1)
   return newPanel === undefined
     ? { ...firstView, mode: 'timeline', label: 'timeline' }

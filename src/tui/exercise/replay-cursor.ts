@@ -109,8 +109,8 @@ const moveByOneVisibleStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCu
   cursorAt(cursor.replay, cursor.showsSummary, positionAmongVisibleSteps(cursor) + direction, direction < 0)
 
 /**
- * Advances the cursor by `simulatedUs`, for one tick of playback. The cursor jumps further to skip the middle of a long
- * gap between two steps, and stops early after `maxStoryLines` visible steps.
+ * Advances the cursor by about `simulatedUs`, for one tick of playback. Skips most of any long idle period, and stops
+ * early after `maxStoryLines` lines of the story.
  */
 const advanceCursor = (cursor: ReplayCursor, { simulatedUs, maxStoryLines }: PlaybackTickOptions): ReplayCursor => {
   const { replay, nowUs, showsSummary } = cursor
@@ -119,7 +119,7 @@ const advanceCursor = (cursor: ReplayCursor, { simulatedUs, maxStoryLines }: Pla
   const gapEndUs = cursorAt(replay, showsSummary, position + 1).nowUs
   const skipsMiddleOfGap = nowUs - gapStartUs >= GAP_MARGIN_US
   const targetUs = Math.max(nowUs + simulatedUs, skipsMiddleOfGap ? gapEndUs - GAP_MARGIN_US : 0)
-  // A tick passes only a few steps of the story, so that the learner can see which line of their code each one ran.
+  // Limit how far one tick can advance, so that the learner can follow their code as it runs.
   const furthest = cursorAt(replay, showsSummary, position + maxStoryLines)
   if (furthest.nowUs <= targetUs) return furthest
   return { ...furthest, step: replay.steps.findLastIndex(({ atUs }) => atUs <= targetUs), nowUs: targetUs }
@@ -138,8 +138,7 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
     hasSteppedBack,
   }),
   storyLineCount: cursor => positionAmongVisibleSteps(cursor) + 1,
-  // Playback slows down for a learner who has asked to watch background traffic, such as heartbeats. Replays do not use
-  // this slow-down.
+  // Playback uses this flag only to slow down, which replays do not need.
   showsBackgroundTraffic: () => false,
   // Let playback choose its own pace from `latenciesUs`, so that each packet is slow enough to follow.
   fixedPaceUsPerS: () => NO_FIXED_PACE,

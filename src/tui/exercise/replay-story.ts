@@ -145,8 +145,8 @@ const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number
 })
 
 /**
- * The story for a screen reader, up to the current line. A long story is cut into blocks, and only the current block
- * and the one before it are given. Dropping one old line at each step would make the screen reader repeat all the rest.
+ * The recent lines of the story, for a screen reader. Old lines are dropped a block at a time, because the screen
+ * reader rereads the whole text whenever its beginning changes.
  */
 const describeRecentStory = ({ lines, current, ...rest }: StoryView, theme: Theme): Line[] => {
   const currentBlock = Math.floor(current / SCREEN_READER_BLOCK_LINES)
@@ -214,8 +214,7 @@ export const storyPanelOfReplay = (
     },
     draw: (width, height, theme) => {
       const lines = linesAt(width, height)
-      // Do not use `withFaultsInView` beside a sequence diagram. That function makes room for the faults by dropping
-      // story lines, so the diagram would lose the arrows of the dropped lines.
+      // Keep all story lines beside a sequence diagram, because hiding a line would also remove its arrow.
       const hidesMiddle = diagram === null && shouldHideMiddleOfStory(state, playback)
       const view = viewOf(hidesMiddle ? withFaultsInView(lines, width, height - 1) : lines)
       return storyPanel(view, diagram).draw(width, height, theme)

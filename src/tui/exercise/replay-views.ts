@@ -105,7 +105,6 @@ const serverCardLines = (exercise: Exercise, state: RecordedClusterState, id: st
 export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView => {
   const { replay } = cursor
   const clusterState = clusterStateAt(replay, cursor.step, cursor.nowUs)
-  // The recording's `cards` hold only the text that each machine has displayed with `machine.show`.
   const { cards: cardLinesById, statuses, cuts } = clusterState
   const participants = participantsOf(exercise, replay)
   const machinesAtSameSpot = (id: string) =>

@@ -22,11 +22,11 @@ import { type MachineStateCell, type MachineStateRow, machineStateRows, stateCel
 type MachineStates = RecordedClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
-/** The narrowest table cell, in columns, in which a variable's value is considered legible. */
+/** A table of variables needs cells of at least this many columns. */
 const MIN_CELL_WIDTH = 9
-/** The narrowest table cell, in columns, in which an abbreviated value still shows enough to be useful. */
+/** In cells of at least this many columns, values may be abbreviated. Narrower cells must show their values whole. */
 const MIN_WIDTH_FOR_ABBREVIATED_VALUES = 18
-/** The most rows into which a value may wrap in a narrow table cell and still count as legible. */
+/** The most rows that a value may wrap over in a cell that is too narrow for abbreviated values. */
 const MAX_VALUE_ROWS_IN_NARROW_CELL = 3
 /**
  * Limits on the number of rows that one value may take. They are tried in order until the whole panel fits its height.

@@ -174,8 +174,8 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
   const freeRows = rowsLeftForActivities(groupsAboveTracks, context)
   const expanded = tracks.find(({ id }) => id === expandedId)
   if (expanded !== undefined) {
-    // Hide the other tracks if the whole menu does not fit around an expanded track. Measure the longest track, so that
-    // all tracks behave alike when expanded. A track takes one row per lesson, and one row for its recap.
+    // Hide the other tracks if expanding a track could make the menu too tall. Measure the longest track (a row per
+    // lesson, plus its recap), so that the layout does not depend on which track is expanded.
     const longestTrackRows = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
     const fitsWithRestOfMenu = longestTrackRows + activities.length <= freeRows
     if (fitsWithRestOfMenu) return menuWithActivities(activities)

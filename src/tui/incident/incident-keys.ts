@@ -36,7 +36,7 @@ const showEffectOfAction = (before: IncidentState, simulation: IncidentSimulatio
   const state: IncidentState = {
     ...before,
     simulation,
-    // Keep the older simulation if requests now succeed, so that the logs and metrics still show the outage.
+    // Stop updating the logs and metrics once requests succeed again, so that the learner can still study the outage.
     simulationForEvidence: areRecentRequestsHealthy(simulation) ? before.simulationForEvidence : simulation,
     phase: { kind: hasShopFullyRecovered(simulation) ? 'debrief-cause' : 'evidence' },
     shownEvidence: 'dashboard',

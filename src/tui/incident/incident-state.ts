@@ -61,7 +61,7 @@ export interface IncidentState {
    * a different request each time.
    */
   readonly timesEvidenceReopened: number
-  /** Every kind of evidence that the learner has opened so far. The text to share says how many there were. */
+  /** Every kind of evidence that the learner has opened so far. */
   readonly seenEvidence: readonly EvidenceSource[]
   readonly tipsShown: number
   /** The causes that the learner has named, in order. The learner must name one before each remedy that they try. */
@@ -100,7 +100,6 @@ export const initialIncidentState = (id: string): IncidentState => {
   const simulation = startIncidentSimulation(incidentOf(id))
   return {
     simulation,
-    // This copy stops following `simulation` once customers are no longer affected, so that the clues remain.
     simulationForEvidence: simulation,
     // Draw the dashboard up to the present, with nothing left to animate.
     shownMs: simulation.nowMs,

@@ -28,7 +28,7 @@ export const inheritedRunWithGoalsSolved = (lesson: Lesson, lab: Lab, pageIndex:
   // Recurse, because the previous page may have no goals and merely pass on the run of an earlier page.
   const earlierRun = inheritedRunWithGoalsSolved(lesson, lab, pageIndex - 1)
   const before = initialLessonStateAt(lesson, lab, pageIndex - 1, emptyProgress, earlierRun)
-  // If the previous page has several goals, solve only the last. Each goal's solution is a complete run from the start.
+  // Solve only the last goal, because each solution starts a fresh run, which would replace any earlier solution's run.
   const lastGoal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
   if (lastGoal === undefined) return before.run
   // Replace the session with the solved one, and discard the old `story`, which describes the replaced session.

@@ -23,10 +23,7 @@ interface Props {
   readonly run: StageRun
 }
 
-/**
- * Shows one of a puzzle's conditions, with a pass or fail mark and the condition's progress in the scenario on the
- * stage.
- */
+/** Shows one of a puzzle's conditions, with a mark for whether the condition has passed or failed. */
 const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPart }): ReactNode => {
   const { puzzle, scenarioResults, scenarioIndex } = task
   const { session } = run
@@ -41,8 +38,8 @@ const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPar
   // A scenario stops as soon as one condition fails, which leaves the others undecided.
   const isLeftUndecided = isScenarioOver(task, run) && !isJudged && !holdsInAllItsScenarios
   const heldSoFar = isLeftUndecided && conditionState?.holds
-  // Show a pass at once if the condition's scenarios all passed when they were simulated in advance. Otherwise show the
-  // result of the scenario on the stage, once the learner has watched that scenario to its end.
+  // Show a pass at once if the condition holds in every scenario that requires it. Otherwise wait until the learner has
+  // watched the current scenario to its end, and show that scenario's result.
   const mark = <ConditionMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.holds : undefined)} />
   return (
     <HangingIndent marker={heldSoFar ? <StyledText style="ok">{`${glyph.half} `}</StyledText> : mark}>

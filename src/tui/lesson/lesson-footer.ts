@@ -121,7 +121,7 @@ const enterLabelsOf = (
   }
 }
 
-/** Whether the page is meant for playing the run, rather than for looking at one moment of it or at still pictures. */
+/** Whether the learner is expected to play the run on this page, and so needs the playback keys in the footer. */
 const invitesPlayback = (state: LessonState): boolean => {
   if (state.task.kind === 'goal') return true
   const page = currentPageOf(state)

@@ -114,8 +114,7 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   // End the tick at the very event that puts the goals out of reach, so that `onRunChanged` pauses there.
   const shouldEndTick = (view: RunView): boolean => !wereUnreachable && areGoalsUnreachable(state, view)
   const run = tickStageRun(state.run, elapsedMs, shouldEndTick)
-  // Turn to the page that reveals the answer once the predicted run stops playing. The pause key does nothing on a
-  // prediction's page, so a run that has stopped has finished.
+  // Once the learner has made a prediction and watched the run, turn to the page that reveals the answer.
   const hasPredictionRunEnded = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
   if (hasPredictionRunEnded) return turnPage({ ...state, run }, 1, progress)
   const transition = onRunChanged(state, run)
@@ -279,7 +278,7 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   const { action } = key
   const { task } = state
   if (task.kind === 'questions') return onQuestionsPageKey(state, key, progress)
-  // The app switches the stage's mode on `tab`. The key gets here only if there is no other mode to switch to.
+  // Ignore `tab`, which the caller has already handled if the stage has another view to switch to.
   if (action === 'next-mode') return { state }
   if (action === 'next') return onEnterKeyInLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)

@@ -10,12 +10,7 @@ import { showListForStageMode } from '../stage/tab-cycle.ts'
 import type { Theme } from '../theme.ts'
 import { type LessonState, predictionCommandsAfterSetup } from './lesson-state.ts'
 
-/**
- * Draws the stage for a lesson page's run, with the sections that the page's `showList` requests or that the learner
- * has selected with `tab`. `title` is the story's heading.
- *
- * While the page waits for the learner's prediction, the story lists the commands that are about to run instead.
- */
+/** Draws the stage for a lesson page's run. `title` is the story's heading. */
 export const drawRunStage = (
   state: LessonState,
   page: Page,
@@ -35,9 +30,8 @@ export const drawRunStage = (
     return drawStage(run, layout, theme, { story, showList, highlightedNames: highlighted })
   }
   const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
-  // Show the map and the story instead of the page's own sections, so that the learner can read the upcoming commands
-  // in the story. A page with a diagram (`lanes`, or a `panel` from the lab file) keeps its own sections, and so lists
-  // the commands only if those sections include the story.
+  // Switch to the map and the story, so that the learner can read what they are asked to predict. Never replace a
+  // diagram that the page's author has chosen.
   const hasDiagram = showList.includes('lanes') || namesInShowList(showList, 'panel').length > 0
   const showsMapAndStory = lines.length > 0 && !hasDiagram
   const story = {

@@ -94,10 +94,7 @@ export interface LessonState {
   readonly task: PageTaskState
   /** The page's run, playing or paused, with its story. */
   readonly run: StageRun
-  /**
-   * The knob settings with which the page opened. A tip compares with them, so as not to ask for a change that the
-   * learner has already made.
-   */
+  /** The knob settings with which the page opened, kept to tell which knobs the learner has changed since. */
   readonly openingSettings: KnobSettings
   readonly stageMode: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
@@ -270,12 +267,12 @@ const initialDataWrittenAtUs = ({ session }: StageRun): number =>
 /** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (page: Page, task: PageTaskState, lab: Lab, before: StageRun | null): StageRun => {
   if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
-  // On a prediction page, pause the run before anything gives away the answer. Pages that show `logs` are the
-  // exception, because the learner works out the answer from the logs of the finished run.
+  // On a prediction page, leave out the commands that would give away the answer. Pages that show the nodes' logs are
+  // exempt, because they ask the learner to work out the answer from the final logs.
   if (task.kind === 'predict' && !page.showList.includes('logs')) {
     const { run: declaredRun } = task.prediction
     const commandsAfterSetup = predictionCommandsAfterSetup(lab, task.prediction)
-    // Apply the lab's set-up and the opening faults, so that the stage shows the situation that the question is about.
+    // Keep any faults that come before all other commands, such as an initial partition, because they set the scene.
     const faults = faultsToPreview(lab, commandsAfterSetup)
     const commands = declaredRun.commands.filter(
       command => !commandsAfterSetup.includes(command) || faults?.commands.includes(command),
@@ -322,11 +319,7 @@ export const inheritsRun = (lesson: Lesson, page: number): boolean => {
   )
 }
 
-/**
- * Rebuilds the run that `page` continues from the previous page, for a learner who has jumped straight to `page`. The
- * learner did nothing on the previous page, so the result is that page's opening run. Null if `page` starts its own
- * run.
- */
+/** Rebuilds the previous page's run, as if the learner had done nothing there. Null if `page` starts its own run. */
 const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): StageRun | null =>
   inheritsRun(lesson, page) ? initialLessonStateAt(lesson, lab, page - 1, progress, null).run : null
 
@@ -347,7 +340,7 @@ export const initialLessonStateAt = (
   const index = Math.max(0, Math.min(pageIndex, lesson.pages.length - 1))
   const target = pageAt(lesson, index)
   const task = initialTaskState(target, lesson, lab, progress)
-  // Never continue a puzzle's run, because a puzzle has its own lab.
+  // Start afresh on the page after a puzzle, because the puzzle's run belongs to a different lab.
   const runToContinue = followsPuzzle(lesson, index)
     ? null
     : (previousRun ?? inheritedRun(lesson, lab, index, progress))
@@ -377,7 +370,7 @@ export const pageIndexToResume = (lesson: Lesson, progress: Progress): number =>
   // Start a finished lesson from the beginning, unless the learner left in the middle of an optional page. Optional
   // pages are offered at the end of a lesson, so the learner may still be reading after finishing.
   const pageInFullLesson = status === 'finished' && !isMidwayThroughOptionalPage ? null : page
-  // Resume an excerpt at its own saved page, whatever the `status`, because `status` describes the full lesson.
+  // The position in an excerpt is saved separately from the position in the full lesson.
   const storedId = lesson.isExcerpt ? excerptPage : pageInFullLesson
   const index = indexOfStoredId(lesson.pages, storedId)
   return index >= 0 && !lesson.pages[index]?.skipped ? index : lesson.pages.findIndex(({ skipped }) => !skipped)
@@ -401,7 +394,7 @@ export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab,
     jumpToCondition,
     showsBackgroundTraffic,
   ]
-  // Compare the order of keys too, because a lab's keys give the order of its knobs and of their values.
+  // Compare property order too, because knobs and their values are displayed in that order.
   const isSameLab = isSameJsonIncludingKeyOrder([lesson.lab, lesson.puzzle], [state.lesson.lab, state.lesson.puzzle])
   const isSamePage = isSameJsonIncludingKeyOrder(taskAndRunStartOf(pageAt(lesson, index)), taskAndRunStartOf(before))
   if (isSameLab && isSamePage && isSameJsonIncludingKeyOrder(lesson.quiz, state.lesson.quiz))

@@ -39,8 +39,8 @@ const maxProsePaneRows = (state: LessonState, columns: number): number => {
  * footer takes a few rows from the usual `layout.rows`.
  */
 export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): boolean => {
-  // Assume that the prose fits in a tall terminal (28 rows or more), because every page is written to fit a terminal of
-  // 24 rows.
+  // Measure the prose only in short terminals. Pages are written for 24 rows, so a tall terminal has rows to spare even
+  // with a long footer.
   if (!layout.isTall && maxProsePaneRows(state, layout.proseColumns) > rows) return false
   const options = { showList: showListForStageMode(state.stageMode, currentPageOf(state).showList) }
   const panels = layOutStage(state.run, { ...layout, rows }, options)

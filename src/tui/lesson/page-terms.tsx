@@ -32,7 +32,7 @@ export const PageGlossaryTerms = memo(({ page, glossary, size, feedbackRows }: P
   const { kind } = page.task
   if (!isTall || theme.screenReader || kind === 'predict' || kind === 'questions') return null
   const titleRowsWithGap = wrapText(page.title, width).length + 1
-  // Assume the maximum height for a page that has a task, because `maxProseRows` cannot measure the task's box.
+  // The glossary gets only the rows that the page leaves free. We cannot measure a task, so assume the tallest page.
   const hasTask = kind !== 'read'
   const pageRows = hasTask ? MAX_PAGE_ROWS : titleRowsWithGap + maxProseRows(page.blocks, width)
   const lines = [blankLine]

@@ -5,12 +5,9 @@ import { onLabKeyOrDigitInPuzzle, type PuzzleLessonState, tickPuzzle } from './p
 import { createPuzzleRun, type PuzzleTaskState } from './puzzle-state.ts'
 
 const TICK_MS = 100
-/** A person's assumed reaction time. `isSolutionPlayableByHand` delays the solution's key presses by this much. */
+/** A person's assumed reaction time. */
 const REACTION_MS = 500
-/**
- * The limit on each wait in `isSolutionPlayableByHand`, either for the time of the next key press or for the end of the
- * run. The limit is in playback time, so no real time passes.
- */
+/** The longest that the simulated player watches the run while waiting to press a key, or for the run to end. */
 const MAX_WATCH_MS = 60_000
 
 /**
@@ -32,7 +29,7 @@ export const isSolutionPlayableByHand = (lessonState: LessonState, task: PuzzleT
   for (const { key, atUs } of timedKeyPressesIn(commands)) {
     if (atUs > lastUs) {
       state = { ...state, run: playStageRun(state.run) }
-      // Measure each wait from the previous, delayed key press, so the delays add up.
+      // Wait as long as the solution does between the two key presses, and then for the player's reaction time.
       watch(MAX_WATCH_MS, state.run.session.nowUs + atUs - lastUs)
       watch(REACTION_MS)
     }
@@ -41,7 +38,7 @@ export const isSolutionPlayableByHand = (lessonState: LessonState, task: PuzzleT
   }
   state = { ...state, run: playStageRun(state.run) }
   watch(MAX_WATCH_MS)
-  // `fewestMoves` stays null until the puzzle is first solved.
+  // Solving the puzzle records a score in `fewestMoves`. This check assumes that `task` started without a score.
   const isSolved = state.task.fewestMoves !== null
   return isSolved
 }

@@ -30,8 +30,8 @@ export const faultsToPreview = (
     command.verb === 'key'
       ? (labKeyBindingOf(lab, command)?.commands.some(isFault) ?? false)
       : PREVIEWED_FAULT_VERBS.includes(command.verb)
-  // Give up if the first command has no fixed time, because that command might run before the faults. We check only the
-  // first command, on the assumption that authors list commands in the order in which they run.
+  // Preview nothing if the first command is not scheduled at a fixed time, because we cannot tell whether the faults
+  // come before that command.
   if (commands[0]?.when.type !== 'at') return null
   const atUs = Math.min(...commands.flatMap(({ when }) => (when.type === 'at' ? when.atUs : [])))
   const earliestFaults = commands.filter(

@@ -11,9 +11,7 @@ interface Props {
   readonly isSideBySide: boolean
 }
 
-/**
- * The height of the prose pane in the smallest terminal for each layout. We can rely on this many rows being available.
- */
+/** The rows that we can count on for prose, with the stage beside it (as in an 80x24 terminal) or without. */
 const MIN_PROSE_ROWS = {
   sideBySide: layoutOf({ columns: 80, rows: 24 }).rows,
   singlePane: layoutOf(MIN_TERMINAL_SIZE).rows,

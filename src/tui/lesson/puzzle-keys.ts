@@ -137,8 +137,8 @@ const checkBreakPuzzle = (state: PuzzleLessonState): PuzzleTransition => {
 }
 
 /**
- * Checks the scenario that is playing in a "make it hold" puzzle. Once the scenario is over, or the task's
- * `pauseCondition` holds, stops playback and tells the learner the result.
+ * Pauses a `hold` puzzle and reports the result, once the current scenario is over or has reached the moment that the
+ * puzzle's author wants to point out. Does nothing before then.
  */
 const checkHoldPuzzle = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, run } = state
@@ -183,8 +183,8 @@ const testSettingsAndPlay = (
   const taskWithResults = wasAlreadyTested ? state.task : withScenarioResults(state.task, settings)
   const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
   const picksScenarioToWatch = wasAlreadyTested && requestedIndex !== undefined
-  // Once all scenarios pass, play the scenario that the puzzle's explanation discusses, unless the learner is browsing
-  // the scenarios after the test.
+  // If all scenarios pass, show the author's explanation of why the solution works, unless the learner already had the
+  // results and has now asked to watch a particular scenario.
   const explanation = passesAll && !picksScenarioToWatch ? taskWithResults.puzzle.explanation : null
   const task = {
     ...taskWithResults,
@@ -243,13 +243,11 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
   if (action === 'restart') return { state: restartAttempt(state) }
   const movesForward = action === 'toggle-playback' || action === 'right'
   if (task.puzzle.kind === 'hold') {
-    // Test the knob settings when the learner first tries to play or step forward.
-    const startsTest = movesForward && task.scenarioResults.length === 0
-    // Play the scenario again if the learner presses play after its end. `testSettingsAndPlay` reuses the test results.
+    const startsPlayback = movesForward && task.scenarioResults.length === 0
     const replaysScenario = action === 'toggle-playback' && isScenarioOver(task, run)
-    if (startsTest || replaysScenario) return testSettingsAndPlay(state, learnerSettingsOf(state))
+    if (startsPlayback || replaysScenario) return testSettingsAndPlay(state, learnerSettingsOf(state))
   } else if (movesForward && isAttemptOver(task, session)) {
-    // Do not play past the end of the attempt. `checkBreakPuzzle` tells the learner again whether they succeeded.
+    // Do not play on after the learner has won or lost. Show the result again instead.
     return checkBreakPuzzle(state)
   }
   if (action === 'undo' && session.canUndo) {
@@ -267,9 +265,8 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
 }
 
 /**
- * Handles a letter or digit on a puzzle's page. A lab key (one of the page's `offeredKeys`) issues a command or changes
- * a knob. In a `hold` puzzle, any other digit plays the scenario with that number, after testing the knob settings if
- * they are still untested.
+ * Handles a letter or digit on a puzzle's page. A lab key issues a command or changes a knob. In a `hold` puzzle, a
+ * digit plays the scenario with that number, unless the digit is a lab key.
  */
 export const onLabKeyOrDigitInPuzzle = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
   const { task, run } = state
@@ -296,8 +293,8 @@ const tickScenario = (
   precomputedRun: RunView,
   elapsedMs: number,
 ): StageRun => {
-  // Stop playback where `precomputedRun` stopped. A scenario that passes or fails before its time limit, for example at
-  // the first stale read, is simulated no further. `ended` is true only for a run that reached the time limit.
+  // `precomputedRun` is this scenario, simulated in advance. If that simulation stopped early, for example at the first
+  // stale read, stop playback at the same event.
   const stopsBeforeTimeLimit = !precomputedRun.ended
   const shouldStop = (view: RunView): boolean =>
     isPauseDue(task, view) || (stopsBeforeTimeLimit && view.eventCount >= precomputedRun.eventCount)

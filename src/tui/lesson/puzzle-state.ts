@@ -47,7 +47,7 @@ export const NEW_ATTEMPT_FIELDS = {
   scenarioIndex: 0,
 } as const
 
-/** The task's state when the puzzle's page opens. It includes the fewest moves in which the learner has solved it. */
+/** The state of a puzzle when its page opens, including the learner's best score from earlier visits. */
 export const initialPuzzleTaskState = (lab: Lab, { puzzleMoves, tipsOpened }: LessonProgress): PuzzleTaskState => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
   // Infer from the number of tips opened whether the learner has seen the solution. The solution is shown after the
@@ -100,13 +100,12 @@ export const withScenarioResults = (task: PuzzleTaskState, settings: KnobSetting
 }
 
 /**
- * Whether playback has reached the point at which the current scenario passes or fails. Always false while the knob
- * settings are untested, because that point comes from `scenarioResults`.
+ * Whether playback has reached the point at which the current scenario passes or fails. Scenarios are simulated in
+ * advance to find that point, and the result is false until they have been.
  */
 export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTaskState, { session }: StageRun): boolean => {
   const precomputedRun = scenarioResults[scenarioIndex]?.run
   if (precomputedRun === undefined) return false
-  // If the scenario was decided only at its time limit, wait until `session` has ended too. Comparing event counts
-  // would stop playback too early, because the time limit can come long after the last event.
+  // If the scenario runs to its time limit, wait for that limit, which may come long after the last event.
   return precomputedRun.ended ? session.ended : session.eventCount >= precomputedRun.eventCount
 }

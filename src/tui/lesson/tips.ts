@@ -83,9 +83,8 @@ const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => 
     )
   })
   if (knownMistake === undefined || others.length > 0) return null
-  // Withhold the explanation if the learner can still reach the goal but the author's example of the mistake
-  // (`knownMistake`) cannot. The two runs have the same commands, so the learner's timing must have avoided the problem
-  // that the explanation describes.
+  // With several commands, timing matters: the learner may have issued the same commands as `knownMistake` and still be
+  // able to reach the goal. In that case, do not tell them that they made the mistake.
   const rulesOutGoal = (run: RunView): boolean => whyGoalIsUnreachable(goal, run) !== null
   const hasAvoidedDeadEnd =
     commands.length > 1 && !rulesOutGoal(session) && rulesOutGoal(attemptGoal(lab, goal, knownMistake).run)
@@ -125,8 +124,7 @@ export const unreachedGoalNotice = (goal: Goal, session: LabSession, offeredKeys
   const reason = explainWrongAttempt(goal, session) ?? explainKeysPressedTooSoon(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
   const needsOnlyWatching = timedKeyPressesIn(goal.solution.commands).length === 0
-  // Do not suggest another knob setting until the learner has seen the current settings fail. That takes a known
-  // `reason` for the failure, or a command from the learner. If the goal needs no commands, watching the run is enough.
+  // Do not suggest another knob setting before the learner has had a chance to try the current settings.
   const hasTriedSettings = reason !== null || session.commands.length > 0 || needsOnlyWatching
   const needsKnobThatRestarts =
     advice?.do === 'set-knob' && session.lab.knobs.some(knob => knob.key === advice.key && restartsRunWhenPressed(knob))
@@ -138,8 +136,8 @@ export const unreachedGoalNotice = (goal: Goal, session: LabSession, offeredKeys
     const mayRestartHelp = whyUnreachable !== null || session.canUndo
     return `${reason} ${mayRestartHelp ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
   }
-  // There is no specific mistake to report, so only prompt the learner to act. Offer a restart merely as an option:
-  // `restart` here means that `adviceForGoal` found no way to the goal, although a way may still exist.
+  // There is no specific mistake to report, so only prompt the learner to act. Do not insist on a restart, because the
+  // goal may still be reachable.
   return advice?.do === 'restart'
     ? 'Not there yet. Keep going, press ! to start again, or t for a tip.'
     : 'Your turn. Press t if you want a tip.'
@@ -164,8 +162,8 @@ export const goalTipText = (
   )
   const hasCorrectedKnobs =
     knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
-  // Replace the tip with the solution's next step if the learner has already followed the tip. An early tip may name no
-  // key ("Try another setting"), so an early tip also counts as followed once the learner has corrected the knobs.
+  // If the learner has already followed the tip, tell them what to do next instead. Tips before the last can be vague
+  // ("Try another setting"), so they also count as followed once the knobs have the right values.
   const isEarlyTip = tipNumber < goal.tips.length
   const hasFollowedTip = hasUsedKeyFromTip(tip, goal, session) || (isEarlyTip && hasCorrectedKnobs)
   return hasFollowedTip ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip

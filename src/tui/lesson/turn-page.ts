@@ -33,15 +33,15 @@ const correctOptionEvents = ({ lesson, task }: LessonState, progress: Progress):
 }
 
 /**
- * Returns the index of the page at which the learner rejoins the main path after leaving a group of optional pages.
- * This is the first unread page of the main path, or its last page if all have been read. Null if the learner is not
- * leaving an optional group, or has already finished the lesson.
+ * Returns the index of the first unread page of the main path, or of its last page if all have been read. Null unless
+ * the learner is leaving a group of optional pages in an unfinished lesson.
  */
 const pageToRejoinMainPath = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
   const { status, pagesRead } = lessonProgress(progress, id)
   const [page, next] = [currentPageOf(state), pages[state.page + direction]]
   if (!page.optional || status === 'finished' || (next && areInSameOptionalGroup(pages, page, next))) return null
+  // The main path comes first in `pages`, so an index into `main` is also an index into `pages`.
   const main = mainPath(pages)
   const unread = main.findIndex(mainPage => !pagesRead.includes(mainPage.id))
   return unread < 0 ? main.length - 1 : unread
@@ -66,8 +66,6 @@ export const progressEventForCurrentPage = (state: LessonState): NewProgressEven
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTurnResult => {
   const { lesson, lab } = state
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
-  // If the learner turns past either end of a group of optional pages, and the lesson is unfinished, jump to the first
-  // unread page of the main path.
   const jumpTarget = pageToRejoinMainPath(state, direction, progress)
   const finish: readonly NewProgressEvent[] = lesson.isExcerpt ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
   if (direction === 1 && jumpTarget === null && isLastPage(state))
@@ -78,8 +76,8 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   // Carry the current run over only when moving forward. Otherwise an earlier page would show events that the lesson
   // has not reached at that point.
   const currentRun = direction === 1 ? state.run : null
-  // If the learner jumps over page `to - 1`, rebuild the run that they would have left behind by solving that page's
-  // goals, because page `to` may continue that run.
+  // Page `to` may continue the run of the page before it. If the learner is skipping that earlier page, build its run
+  // from the author's solutions.
   const bypassesPreviousPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
   const runToContinue = bypassesPreviousPage ? inheritedRunWithGoalsSolved(lesson, lab, to) : currentRun
   const turned = initialLessonStateAt(lesson, lab, to, progress, runToContinue)
