@@ -18,10 +18,7 @@ export interface ExerciseLocation {
    * null. The search covers the recently used folders, and `netsplit-exercises` in or above the current folder.
    */
   readonly newerFileElsewhere: string | null
-  /**
-   * Whether to ask the learner to choose between `folder` and `newerFileElsewhere` before opening the exercise. False
-   * if `newerFileElsewhere` is null, or if the learner has already chosen `folder` or edited a solution there.
-   */
+  /** Whether to ask the learner which to use: `folder`, or the more recent solution at `newerFileElsewhere`. */
   readonly needsChoice: boolean
 }
 

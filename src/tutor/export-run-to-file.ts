@@ -7,11 +7,9 @@ import { noticeAfterCopy } from '../tui/share/copy-notice.ts'
 import { exportRunForSharing } from '../tui/share/share-run.ts'
 
 /**
- * Exports the run that the run code `code` describes to a new, numbered file in the current folder. Returns a notice
- * that gives the file's name, or says why it failed. Only tests pass `currentFolder`.
- *
- * The format `summary` is the run's main sentences in plain text, which also go to the clipboard. `showList` names the
- * parts of the stage that an animated format shows, such as `map` and `story`.
+ * Exports the run described by the run code `code` to a new, numbered file in `currentFolder`. The plain-text format,
+ * `summary`, is also copied to the clipboard. Returns a notice that gives the file's name, or says why the export
+ * failed.
  */
 export const exportRunToFile = async (
   { lab, code, format, showList }: Extract<AppEffect, { readonly type: 'export-run' }>,

@@ -36,12 +36,10 @@ const found = (run: RunInputs): FindingSearchProgress => ({ kind: 'found', run }
 const notFound = (reason: string): FindingSearchProgress => ({ kind: 'not-found', reason })
 
 /**
- * Looks for a run that shows `job.finding`, and yields its progress and then the result. Each of the two phases has a
- * time limit.
+ * Looks for a run that shows `job.finding`, and yields progress reports and then the result.
  *
- * First it repeats the sandbox's run with other seeds, on the worker threads of `pool`. If that fails, it searches the
- * lab's possible runs exhaustively. The second phase is skipped if the lab has a workload (clients that never stop
- * sending requests), because there is then no end to the runs.
+ * First repeats the sandbox's run with other seeds. If no seed shows the finding, searches the lab's possible runs
+ * exhaustively, unless the lab's clients never stop sending requests. Each phase has a time limit.
  */
 export async function* findRunWithFinding(
   job: FindingSearchJob,
@@ -50,7 +48,6 @@ export async function* findRunWithFinding(
   pool?: WorkerPoolOptions,
 ): AsyncGenerator<FindingSearchProgress, void, void> {
   const { lab, inputs, count } = job.seedSweep
-  // If the learner has sent no requests, the job has made-up ones: a press of each of the lab's request keys.
   const label = job.usesSyntheticRequests ? 'Runs with all clients active' : 'This run with other seeds'
   yield inProgress(`${label}: 0 of ${count}`)
   // This avoids AbortSignal.any() with AbortSignal.timeout(), because nothing else would reference the timeout signal,

@@ -18,7 +18,7 @@ export const openQuizByTopicId = (
   all = false,
 ): AppUpdateResult => {
   const topic = findTopic(course, id ?? 'everything')
-  // The error's message starts with its `file`. Here no file is at fault, so the id takes that place.
+  // Pass the id as `file`, so that the `ContentError` message starts with the id that was not found.
   if (!topic)
     throw new ContentError(
       { file: id ?? '' },

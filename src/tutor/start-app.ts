@@ -47,7 +47,7 @@ export type AppStartOptions = {
   | ({ readonly kind: 'exercise' } & ExerciseLaunchOptions)
   /** `id` is the date of a daily incident (`netsplit today`) or the number of a fixed one (`netsplit incident`). */
   | { readonly kind: 'incident'; readonly id: string }
-  /** `opened` holds the lab, which the CLI has already loaded, as the message that makes the app open a lab. */
+  /** `opened` is the message to send to the app at start-up. It contains the lab, which the CLI has already loaded. */
   | { readonly kind: 'lab'; readonly opened: Extract<AppMessage, { type: 'lab-opened' }> }
   | { readonly kind: 'review' }
   /** The gallery is a list of runs that show classic failures. `name` picks a run to play, and null opens the list. */
@@ -145,8 +145,8 @@ const flushProgress = async (store: ProgressStore | undefined): Promise<void> =>
   const status = await store?.flush()
   if (status === undefined || status.saved) return
   process.stderr.write(`netsplit: ${status.message}\n`)
-  // Because of `unref`, the timer fires only if something else keeps Node alive: a write that is stuck on an
-  // unresponsive disk. Waiting is worthwhile, because that write may still save the latest progress.
+  // Explain the delay if the process has not exited a second from now, which means that a write is stuck on the disk.
+  // `unref` stops the timer itself from keeping the process alive.
   setTimeout(() => process.stderr.write('netsplit is waiting for the disk; press ctrl+c to give up.\n'), 1000).unref()
 }
 

@@ -76,11 +76,7 @@ const NUMBER_KEY = /^[0-9.-]$/
 /** The longest number that the learner can type. It is a rough choice. */
 const MAX_TYPED_CHARACTERS = 12
 
-/**
- * Whether a letter or symbol has a meaning while the learner answers a question: `s` for "I am sure", `g` for "this is
- * a guess", or a character of a numeric answer. Used only to detect keyboard layout mistakes, which do not affect enter
- * or the digits that pick an option.
- */
+/** Whether the key is `s` ("I am sure"), `g` ("this is a guess"), or a character of a numeric answer. */
 export const isKeyBoundInAnswerInput = ({ format }: AnswerInput, key: string): boolean =>
   CERTAINTY_KEYS.some(entry => entry.key === key) || (format === 'number' && NUMBER_KEY.test(key))
 

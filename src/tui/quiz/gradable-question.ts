@@ -5,10 +5,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 
-/**
- * A question in the form that the quiz screen uses: the text and the right answer (`SelfContainedQuestion`), plus
- * optional details for display. Use `toGradableQuestion` to convert a lesson's question.
- */
+/** A question with its right answer, plus optional details that the quiz screen needs to display the question. */
 export type GradableQuestion = SelfContainedQuestion & {
   readonly figure?: QuestionFigure
   readonly isGenerated?: boolean

@@ -68,10 +68,7 @@ export const QUIZ_ROUND_KEY = 'r'
 /** The key that asks the wrongly answered questions again once a quiz is over. */
 export const QUIZ_RETRY_KEY = '!'
 
-/**
- * Whether the quiz screen has its own command for this key, in addition to the global commands in `keymap.ts`. The app
- * checks this before it treats a key as a typing slip, such as a letter typed with caps lock on.
- */
+/** Whether the quiz screen has its own command for this key, apart from the global commands in `keymap.ts`. */
 export const isKeyBoundInTopicQuiz = ({ currentQuestionState: quiz }: TopicQuizState, id: string): boolean =>
   id === QUIZ_ROUND_KEY || id === QUIZ_RETRY_KEY || (quiz !== null && isKeyBoundInAnswerInput(quiz.input, id))
 
@@ -122,7 +119,8 @@ export const onTopicQuizKey = (
   }
   if (id === 'space') return { state: playQuizPredictionRun(state) }
   if (action !== 'next') return { state }
-  // Close a prediction's run before moving on, because the answer's explanations are hidden while the run is shown.
+  // If a simulation is on screen, close the simulation and stay on this question. Otherwise the learner would never see
+  // the answer's explanations, which the simulation hides.
   const isShowingRun = state.predictionLessonState !== undefined
   if (isShowingRun) return { state: { ...state, predictionLessonState: undefined } }
   return withQuestionLoading(advanceTopicQuiz(state, progress))

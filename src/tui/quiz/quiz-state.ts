@@ -77,7 +77,7 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
     question.kind === 'order' &&
     2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1
   const shuffled = shuffledOrder(count, timesAsked === 0 ? question.id : `${timesAsked} ${question.id}`)
-  // The shuffle may happen to be unsuitable, so a few simple rearrangements of it serve as fallbacks.
+  // If the shuffle is nearly solved or the same as last time, try a few rearrangements before settling for the shuffle.
   const rotated = [...shuffled.slice(1), ...shuffled.slice(0, 1)]
   const candidates = [shuffled, shuffled.toReversed(), rotated, rotated.toReversed()]
   return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, previousOrder)) ?? shuffled

@@ -43,10 +43,7 @@ export interface TopicQuizState {
   /** Identifies the questions to ask, in order. Empty in an endless quiz of generated questions. */
   readonly questionRefs: readonly QuestionRef[]
   readonly questionIndex: number
-  /**
-   * Identifies the current question: `questionRefs[questionIndex]`, or a generated question if that list is empty. Null
-   * once the quiz is over and shows its result screen.
-   */
+  /** Identifies the current question. Null once the quiz is over. */
   readonly currentRef: QuestionRef | null
   /**
    * The current question, with the learner's input and any feedback. Null while the question is loading, and on the

@@ -78,8 +78,8 @@ export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | n
   const furthestSession = session.findings.some(isWanted) ? session : simulateAhead()
   const found = furthestSession.findings.find(isWanted)
   if (found === undefined) return null
-  // Move the run to `furthestSession` first, and only then rewind to the finding. A rewound run keeps its whole story,
-  // so the learner can also read what happens after the finding.
+  // Go to `furthestSession` before rewinding to the finding, because `stageRunWithSession` keeps the longer story on a
+  // rewind. The learner can then also read what happens after the finding.
   const withFullStory = stageRunWithSession(run, furthestSession)
   return stageRunWithSession(withFullStory, furthestSession.seek({ eventCount: found.atIndex + 1 }))
 }
@@ -110,8 +110,8 @@ const prepareSeedSweep = (session: LabSession): Pick<FindingSearchJob, 'seedSwee
         when: { type: 'at', atUs: nowUs + 1 + index * SYNTHETIC_REQUEST_INTERVAL_US },
       }),
     )
-  // Start the repeated run with the knobs' current `settings`. Drop the commands that changed a knob, because
-  // `settings` already includes those changes.
+  // Drop the commands that changed a knob, because each run of the sweep starts with the current `settings`, which
+  // already include those changes.
   const withoutKnobChanges = commands.filter(({ do: command }) => !isKnobCommand(lab, command))
   return {
     seedSweep: {

@@ -52,8 +52,8 @@ export const sandboxStageOptions = (
 }
 
 /**
- * What the stage will show after the next press of `tab`, and which pane will have the focus. Null if `tab` must not
- * change what the stage shows, because the learner is in the middle of something, such as a search.
+ * The view that pressing `tab` will switch to. Null if there is no other view, or if the learner is in the middle of
+ * something, such as a search.
  */
 export const tabKeyDestinationInSandbox = (
   { run, stageMode, selection, mode }: SandboxState,

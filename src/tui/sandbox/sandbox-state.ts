@@ -115,9 +115,8 @@ export const initialSandboxStateForGallery = (demo: GalleryDemo, lab: Lab, input
 const withoutSpeedup = (run: Extract<StageRun, { playing: true }>): StageRun => ({ ...run, watchedMs: 0 })
 
 /**
- * Advances a demo (a ready-made run) by `elapsedMs` of real time. Ordinary playback speeds up over time, which could
- * rush past the demo's key moment. So a demo plays at normal speed until it reaches `stopAtGoal` and pauses. A demo
- * without a goal plays at normal speed until its delayed commands have run.
+ * Advances a demo (a ready-made run) by `elapsedMs` of real time. Playback normally gets faster the longer it runs, but
+ * a demo stays at normal speed until its key moment, so that the learner does not miss that moment.
  */
 const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: number): StageRun => {
   const run = tickStageRun(before, elapsedMs)
@@ -125,8 +124,8 @@ const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: numb
   if (stopAtGoal === undefined) {
     const hasDelayedCommands = countWaitingCommandsFromKeyPresses(run) > 0
     if (!hasDelayedCommands || run.session.ended) return run
-    // Keep playing at normal speed while a delayed command, such as a restart after a crash, is still waiting. If
-    // `tickStageRun` paused the run because nothing was happening, redo the tick without the automatic pause.
+    // Keep playing until the delayed commands, such as a restart after a crash, have run. If `tickStageRun` paused
+    // because nothing was happening, redo the tick without the pause.
     return withoutSpeedup(run.playing ? run : tickStageRunWithoutAutoPause(before, elapsedMs))
   }
   const hasLearnerActed = before.session.canUndo

@@ -70,9 +70,8 @@ export type ExerciseEffect =
       /** The folder that the learner chose for the exercise's files, if they were asked. */
       readonly folder?: string
       /**
-       * The path of an earlier solution that the learner chose to continue with. If the file no longer exists, the
-       * exercise does not open and a notice says why. Otherwise a new starter file would silently take the solution's
-       * place.
+       * The path of an earlier solution that the learner chose to continue with. If the file is gone, opening fails
+       * with a notice, rather than silently creating a starter file in the solution's place.
        */
       readonly existingPath?: string
     }

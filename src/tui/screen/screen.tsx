@@ -37,9 +37,8 @@ interface ScreenProps {
   /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * Reports whether the prose and the stage fit in `rows` rows. `Screen` calls this when a tall footer shrinks the
-   * panes. If the answer is false, or the callback is omitted, `Screen` makes room by removing the blank row under the
-   * title.
+   * Whether the prose and the stage fit in `rows` rows. If they do not, `Screen` gives them the blank row under the
+   * title. Called only when the footer takes more rows than usual.
    */
   readonly contentFitsIn?: (rows: number) => boolean
   /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */
@@ -77,7 +76,8 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   const keyLines =
     keys === undefined ? [] : theme.screenReader ? [keys] : shortenAndWrapKeyHints(keys, size.columns, maxKeyRows)
   const asideLines = linesOf(aside).length + noticeLines.length + keyLines.length <= footerBudget ? linesOf(aside) : []
-  // If there is room, a row is kept for the notice even without one, so that the panes do not move when one appears.
+  // Reserve a footer row for `notice` even while there is no notice, so that the layout does not jump when a notice
+  // appears.
   const minNoticeRows = keyLines.length < footerBudget ? 1 : 0
   const noticeRows = Math.max(minNoticeRows, asideLines.length + noticeLines.length)
   const rowsIfUnmoved = layout.rows + NOTICE_AND_PAGE_KEY_ROWS - noticeRows - keyLines.length
@@ -88,13 +88,11 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
 }
 
 /**
- * Returns the screen row on which the prose and the stage currently start, counting from 0. This is usually
- * `Layout.paneTopRow`, but is one row higher if `context.notice` is so long that the blank row under the title is
- * removed to make room.
+ * Estimates the screen row on which the prose and the stage start, counting from 0. The result can be off by one if the
+ * footer's key hints wrap onto a second row.
  */
 export const currentPaneTopRow = (context: ScreenContext): number =>
-  // Pass an empty list, which takes one row, in place of the page's key hints. If the real hints wrap onto a second
-  // row, the result can therefore be off by one.
+  // The page's key hints are not known here, so assume that they take one row, as an empty list does.
   layOutFooter({ context, keys: [] }).paneTopRow
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */

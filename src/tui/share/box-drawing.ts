@@ -51,8 +51,12 @@ const armRects = (arms: string | undefined, thickness: number, centreOverlapPx =
     ]
   })
 
-/** Leaves the centre of the cell empty, which makes the corner look rounded. */
-const roundCornerRects = (arms: string | undefined): readonly PixelRect[] => armRects(arms, LIGHT_STROKE_PX, 0)
+/**
+ * The rectangles that draw a rounded corner, such as `╭`. `arms` has a letter for each stroke's direction, such as `dr`
+ * for down and right.
+ */
+const roundCornerRects = (arms: string | undefined): readonly PixelRect[] =>
+  armRects(arms, LIGHT_STROKE_PX, /* centreOverlapPx */ 0)
 
 /** The characters in which a light line joins a heavy border, each with its heavy arms and its light arm. */
 const ARMS_BY_JUNCTION = new Map([

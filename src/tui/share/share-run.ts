@@ -35,11 +35,12 @@ const mainSentencesOf = (story: readonly StoryLine[]): readonly string[] => {
 }
 
 /**
- * The lab's id as others may see it. The id of a lab from a file is its path. One that is absolute or starts with `..`
- * loses its folders, because the recipient keeps the file elsewhere and should not learn the local path. `win32`
- * understands both kinds of slash.
+ * The lab id to show to other people. An id can be a file path, so paths outside the current folder are cut down to the
+ * file name, to keep the user's folders private.
  */
-const publicLabId = (id: string): string => (win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id)
+const publicLabId = (id: string): string =>
+  // Use the Windows path functions on every platform, because they understand both `/` and `\`.
+  win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id
 
 /**
  * Simulates the run that a parsed run code describes, and returns the contents of a file that shares it in `format`.

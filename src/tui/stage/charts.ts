@@ -142,7 +142,7 @@ export const drawCharts = (
   return [...rows, ...Array.from({ length: Math.max(0, height - rows.length) }, () => blankLine)].slice(0, height)
 }
 
-/** The rows that one bar, or the plot of one rate, takes together with its label. */
+/** The height of one item, including its label, in a bar chart (`bar`) and in a chart of rates over time (`rate`). */
 interface ChartItemRows {
   readonly bar: number
   readonly rate: number

@@ -56,6 +56,6 @@ export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
     if (concurrentValues === undefined) return lane
     return { ...lane, storedValues: concurrentValues.length === 0 ? ['nothing'] : concurrentValues }
   }),
-  // Include the events from before the learner took control of the run, because a question can ask about them.
+  // Use the whole trace, including the page's scripted set-up, because a question can ask about set-up events.
   events: spaceTimeEventsOf(run.session.trace, run.showsBackgroundTraffic),
 })

@@ -62,8 +62,8 @@ export class LineRouter {
   /** For each cell, the directions in which the lines routed so far leave it, with a `directionBit` for each. */
   readonly #directionMasks: Uint8Array
   /**
-   * For each cell and direction, the bundle (a named set of lines that may merge) whose line first left the cell that
-   * way. A later line merges there if it is of that bundle, and collides if not. Indexed by `4 * cell + direction`.
+   * The `bundle` name that was passed to `connect` for the first line to leave each cell in each direction. Indexed by
+   * `4 * cell + direction`.
    */
   readonly #bundleByExit: (string | undefined)[]
   /**
@@ -192,9 +192,10 @@ export class LineRouter {
   }
 
   /**
-   * Routes the cheapest line from any of `starts` to any of `ends`, and returns its cells, including both ends. The
-   * line may merge with earlier lines that were given the same `bundle` name, and avoids all others. Returns an empty
-   * path if obstacles block every way.
+   * Finds a path for a line from any of `starts` to any of `ends`, and returns its cells, including both ends. Returns
+   * an empty path if obstacles block every way.
+   *
+   * Lines with the same `bundle` name may merge. Crossing or overlapping any other line is allowed, but penalised.
    */
   connect(starts: readonly LineAnchor[], ends: readonly LineAnchor[], bundle: string): readonly Point[] {
     const { width } = this.#size

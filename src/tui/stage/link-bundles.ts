@@ -52,8 +52,8 @@ const findCliques = (ids: readonly string[], pairs: readonly LinkEnds[]): readon
 }
 
 /**
- * Whether a machine is cut off from all the others in its `clique`, a set of machines that all have links to each
- * other. The cuts must be alike: all two-way, all outgoing, or all incoming.
+ * Whether the links between machine `id` and the rest of `clique` are all cut in the same way: all in both directions,
+ * all outgoing, or all incoming.
  */
 const isCutOffFromClique = (id: string, clique: readonly string[], links: readonly MapLink[]): boolean => {
   const cliqueLinks = links.filter(
@@ -66,10 +66,10 @@ const isCutOffFromClique = (id: string, clique: readonly string[], links: readon
 }
 
 /**
- * Merges into one line the links between two tiers: two or more callers (`from`), and two or more nodes that are each
- * called by exactly those callers. An example is two gateways that both call the same two servers.
+ * Gives links the same `bundle` name, so that they are drawn as one line, in two cases:
  *
- * Of the remaining links, those that leave or enter the same node merge if there are at least `minFanLinks` of them.
+ * - Several nodes all call the same several nodes, as when two gateways both call the same two servers.
+ * - At least `minFanLinks` of the remaining links leave or enter the same node.
  */
 const bundleTiers = (links: readonly MapLink[], minFanLinks: number): readonly MapLink[] => {
   const callersOf = (id: string): readonly string[] =>
@@ -157,9 +157,8 @@ interface LinksByCategory {
 }
 
 /**
- * Flattens `categories` (cut links, clients' links and so on) into one list, in the order in which the lines are
- * routed. Links that should merge into one line get the same `bundle` name. Each of the `cliques` is a set of machines
- * that all have links to each other, whether cut or not.
+ * Flattens `categories` into one list, in drawing order. Links that should be drawn as one line get the same `bundle`
+ * name. `links` holds the same links as `categories`, ungrouped.
  */
 const flattenAndBundleLinks = (
   categories: LinksByCategory,
@@ -171,8 +170,8 @@ const flattenAndBundleLinks = (
     ({ from, to, state }) => state === 'cut' && cliques.some(clique => clique.includes(from) && clique.includes(to)),
   )
   const otherLinks = links.filter(link => !cutsInCliques.includes(link))
-  // If there are too many cuts to draw as lines, list the cuts as text, such as `n1 ╳ n4`. Leave the remaining links
-  // unmerged, because a line shared by several machines would suggest that they can all still reach each other.
+  // If fully connected machines have too many cuts to draw, list those cuts as text, such as `n1 ╳ n4`. Draw the other
+  // links separately, because a shared line would suggest that no link is cut.
   if (cutsInCliques.length > MAX_CUT_LINES)
     return [...otherLinks, ...cutsInCliques.map(link => ({ ...link, isCaptionOnly: true }))]
   return [
@@ -194,8 +193,8 @@ const createBusFinder = (
   links: readonly MapLink[],
   cliques: readonly (readonly string[])[],
 ): ((id: string) => string | undefined) => {
-  // Give separate buses to groups of machines that are separated by links marked as cut (╳). A partition that is drawn
-  // as a wall across the map leaves no such marks, so the bus stays whole and runs through the wall.
+  // Split the machines into groups that are joined by links without a cross (╳). Each group gets its own shared line
+  // (bus).
   const unmarkedLinkIds = new Set(links.filter(link => !hasCutMarker(link)).map(undirectedLinkIdOf))
   const parts = connectedGroupsOf(ids, (from, to) => unmarkedLinkIds.has(undirectedLinkIdOf({ from, to })))
   return id => {
@@ -205,15 +204,11 @@ const createBusFinder = (
 }
 
 /**
- * Decides which of the map's links merge into one line, and gives those links the same `bundle` name. Links merge in
- * three cases:
+ * Decides which of the map's links are drawn as one line, and gives those links the same `bundle` name. For example,
+ * machines that all have links to each other share one line, called a bus.
  *
- * - A bus: machines that all have links to each other.
- * - Two tiers: for example, two gateways that both call the same two servers.
- * - A fan: several links that leave or enter one node.
- *
- * The result is in the order in which to route the lines. Cut links come late, because each line must avoid the earlier
- * lines. Otherwise, cutting a link could push unrelated lines aside.
+ * The result is in drawing order. Earlier lines get the better paths, so cut links follow most working links. This
+ * keeps unrelated lines from moving when the learner cuts a link.
  */
 export const bundleAndOrderLinks = (links: readonly MapLink[], view: MapView): readonly MapLink[] => {
   const { cards, clients } = view
@@ -224,11 +219,11 @@ export const bundleAndOrderLinks = (links: readonly MapLink[], view: MapView): r
   const cliques = findCliques(ids, links)
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOfMachine = createBusFinder(ids, links, cliques)
-  // Put a client on the bus of the server that the client is attached to, so that the client's links to the bus's other
-  // machines can follow the bus's line.
+  // Treat a client like its `homeServer`, so that the client's links to the other servers reuse the line that the
+  // servers share (their bus).
   const busOf = (id: string): string | undefined => busOfMachine(homeServerByClient.get(id) ?? id)
-  // Keep a machine attached to its clique's bus even if the machine is cut off from the whole clique. If n1 is cut off
-  // from n2, n3 and n4, the map then shows one cross on the line from n1 to the bus, instead of three cut lines.
+  // Draw the cut links of an isolated machine along the line that its peers share. If n1 is cut off from n2, n3 and n4,
+  // the map then shows one cross on the branch to n1, instead of three cut lines.
   const busForLinkOfIsolatedMachine = ({ from, to }: MapLink): string | undefined => {
     if (!isolated.includes(from) && !isolated.includes(to)) return undefined
     const clique = cliques.find(candidate => candidate.includes(from) && candidate.includes(to))

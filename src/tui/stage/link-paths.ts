@@ -100,11 +100,10 @@ const routeInOrder = (
     // affects the order in which the links are routed.
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // Route links that merge into one line (a `bundle`) in ascending order of `rank`. By default the shortest goes first.
+  // The order in which to draw the links of one `bundle`, lowest rank first.
   const rank = (link: MapLink): number => {
-    // Route the uncut links of a bus (the line that joins fully connected machines) longest first, so that the shorter
-    // links can branch off the longest line. The negative rank also puts the uncut links before the cut links, so that
-    // an uncut link never branches off a cut line.
+    // Draw the working links of a shared line (a bus) first, longest first, because later links join the lines already
+    // drawn. The longest link then forms the trunk, and a working link never joins a cut line.
     if (link.isBus && link.state === 'uncut') return -roughLengthOf(link)
     return roughLengthOf(link)
   }

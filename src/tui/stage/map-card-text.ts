@@ -51,11 +51,8 @@ export const fillCardTemplate = (template: string, view: NodeView, reword: (text
   })
 
 /**
- * Whether to leave a line off a card because one of its placeholders has no value.
- *
- * The `words` table in a lab file, which `reword` looks up, gives the text for a missing `{price}` under the key
- * `no price`. An empty text hides the whole line: with `words: {no price: ""}`, the line `costs {price}` appears only
- * once the machine has a price.
+ * Whether to leave a line off a card. A lab file can hide a line such as `costs {price}` while the machine has no
+ * price, by rewording the text "no price" to nothing: `words: {no price: ""}`.
  */
 const isHiddenLine = (template: string, view: NodeView, reword: (text: string) => string): boolean =>
   [...template.matchAll(/\{([^{}|]+)/g)].some(

@@ -95,7 +95,7 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox
     mark === '' ? ` ${card.name} ` : ` ${mark} ${card.name} `,
     nameStyle(view, card.id),
   )
-  // Draw the mark again on top, because the mark has a different colour from the name.
+  // Redraw the letter or status symbol in its own colour, because the call above used the name's colour.
   canvas.text(x + 2, y, mark, card.letter === null ? style : 'key')
   // If there is no room for a zone's frame, each of its cards shows the zone's name instead.
   const zone = view.zones?.find(({ nodes }) => nodes.includes(card.id))

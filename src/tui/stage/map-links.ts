@@ -107,8 +107,8 @@ export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): re
     (a, b) => Math.abs(a - half) - Math.abs(b - half),
   )
   const [rowAbove, rowBelow] = [y - distance, y + distance]
-  // Raise the right and left boxes as `distance` grows. Otherwise a caller that finds no room and tries again with a
-  // larger `distance` would get the same two boxes.
+  // Move the candidates beside the cell up as `distance` grows, so that a retry with a larger `distance` gets new
+  // places to try.
   const rowAtSides = y - (distance - 1)
   return [
     ...[x + 2, x - width - 1].map(left => oneRowBox({ x: left, y: rowAtSides }, width)),
@@ -142,11 +142,9 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: PlacedLink, te
 }
 
 /**
- * Chooses the cell in which to draw the cross (`╳`) on a cut link. Returns an index into `path`, or undefined if no
- * cell is suitable.
- *
- * Several links can pass through one cell, and a cross there marks them all as cut. So a cell is suitable only if all
- * its links are in the same bundle and are cut in the same way.
+ * Chooses the cell in which to draw the cross (`╳`) on a cut link, and returns its index in `path`, or undefined if no
+ * cell is suitable. A cross seems to apply to every link through its cell, so cells that a working link passes through
+ * are ruled out.
  */
 const findCrossIndex = (context: MapDrawContext, { from, to, state, bundle, path }: PlacedLink): number | undefined => {
   const isOneWay = state === 'cut-one-way'
@@ -192,7 +190,8 @@ export const drawCutLinkMarkers = (context: MapDrawContext): void => {
     const crossCell = path[index]!
     drawMarker(context, crossCell, cut, 'bad')
     if (isOneWay) {
-      // Draw the arrow just after the cross, pointing along the path. `findCrossIndex` ensures that both cells exist.
+      // Draw the arrow just after the cross, pointing along the path. `findCrossIndex` leaves at least two cells after
+      // the cross of a one-way cut.
       const [arrowCell, cellAfterArrow] = [path[index + 1]!, path[index + 2]!]
       drawMarker(context, arrowCell, [up, right, down, left][directionOf(arrowCell, cellAfterArrow)]!, 'bad')
     }

@@ -135,8 +135,8 @@ const latestRequestOf = ({ lab, history }: LabSession, client: string): Operatio
 }
 
 /**
- * The state of a client's request: `waits` while it is pending, and then its outcome, such as `answered` or `refused`.
- * Empty if there is no request. Lab files rely on these exact words, as in `words: {unanswered: gave up}`.
+ * The state of a client's request: `waits` while pending, and then the outcome, such as `answered` or `refused`. Empty
+ * if there is no request. Do not change these strings, because lab files refer to them.
  */
 const requestStateOf = (op: Operation | undefined): string =>
   op === undefined ? '' : isAwaitingReply(op) ? 'waits' : outcomeNameOf(op)
@@ -178,8 +178,8 @@ const mapClientOf = (
  */
 const representativeOf = ({ lab, clients }: LabSession, id: string): string => {
   const spot = lab.map[id]
-  // Find the first client that shares this position object. `resolveMapPositions` gives one object to all clients that
-  // are drawn as a single entry, such as c1 to c9. Clients that merely have equal coordinates stay separate.
+  // Compare positions by identity. The clients of a group, such as c1 to c9, share one position object, whereas
+  // unrelated clients may just happen to have equal coordinates.
   return clients.find(other => lab.map[other] === spot) ?? id
 }
 

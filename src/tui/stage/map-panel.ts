@@ -55,18 +55,13 @@ const splitOffLegend = (
 interface MapMinimum {
   /** The lines of text that must fit on each card (default 1). */
   readonly minCardLines?: number
-  /**
-   * The minimum height to ask for, if the caller has its own rule. It may be less than the map needs to be legible. By
-   * default the panel asks for enough rows to show `minCardLines` and any legend.
-   */
+  /** Overrides the panel's minimum height, which by default is just enough for `minCardLines` and any legend. */
   readonly minPanelRows?: number | undefined
 }
 
 /**
- * Creates the panel that shows the map of the cluster.
- *
- * `rowBudget` limits the map's height, not counting any legend. The map exceeds the budget only if it would otherwise
- * be illegible, or could not show `minCardLines` lines on each card.
+ * Creates the panel that shows the map of the cluster. `rowBudget` is a soft limit on the map's height, not counting
+ * any legend: the map takes more rows if its cards would not fit.
  */
 export const clusterMapPanel = (
   view: MapView,

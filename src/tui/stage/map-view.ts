@@ -66,9 +66,7 @@ export interface LinkEnds {
 /** A link that is cut from `from` to `to`. A cut in both directions is two of these. */
 export interface DirectedCutLink extends LinkEnds {
   /**
-   * True if the two nodes do not talk to each other. A partition cuts every pair of nodes across its two sides,
-   * including pairs that never talk. The map hides the cuts of unused links as clutter, unless the fault would then be
-   * invisible.
+   * True if the map would not draw this link even without the cut, because the two nodes are not talking to each other.
    */
   readonly isLinkUnused?: boolean
 }

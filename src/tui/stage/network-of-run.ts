@@ -31,11 +31,7 @@ const pathsIn = ({ protocol }: NodeSpec, config: Json | undefined): readonly (re
   })
 }
 
-/**
- * Maps each node to the nodes that it can be configured to call directly, under any setting of the knobs. For example,
- * if a knob switches a client's `via` option between `[nat, proxy]` and `[vpn]`, the client's neighbours are `nat` and
- * `vpn`.
- */
+/** Maps each node to the nodes that it can be configured to call directly, under any setting of the knobs. */
 const configurableNeighboursOf = memoizeLast((lab: LabSession['lab'], spec: LabSession['spec']) => {
   const changes = lab.knobs.flatMap(knob => knob.values)
   return new Map(
@@ -74,7 +70,7 @@ export const formatLinkDelay = (latencies: readonly DurationDistributionMs[]): s
     const variesLittle = highestMs(0.99) < 1.5 * lowestMs(0.01)
     return variesLittle ? `about ${Math.round(highestMs(0.5))} ms` : 'delay varies'
   }
-  // Approximate the bounds with extreme quantiles, which work for both constant and uniform latencies.
+  // Use the extreme quantiles as the lowest and highest delay.
   const [min, max] = [Math.max(0, lowestMs(1e-6)), highestMs(1 - 1e-6)]
   const ends = [min, max].map(ms => (min < 1000 ? Math.round(ms) : Number((ms / 1000).toFixed(1))))
   return `${[...new Set(ends)].join('–')} ${min < 1000 ? 'ms' : 's'}`
@@ -106,9 +102,8 @@ const pairsWithRecentTraffic = (
 }
 
 /**
- * Returns the pairs of nodes that are currently configured to talk to each other, as `undirectedLinkIdOf` keys. A
- * server in a full mesh is paired with each of its peers. Protocol options that name nodes add further pairs: if the
- * client alice has `via: [nat, proxy]`, the pairs are alice–nat and nat–proxy.
+ * Returns the pairs of nodes that are currently configured to talk directly to each other, as `undirectedLinkIdOf`
+ * keys.
  */
 const declaredPairsOf = ({ spec, world }: LabSession): ReadonlySet<string> =>
   new Set(
@@ -122,11 +117,8 @@ const declaredPairsOf = ({ spec, world }: LabSession): ReadonlySet<string> =>
   )
 
 /**
- * Lists the links that the map draws at the run's current moment, split into uncut and cut links.
- *
- * Two nodes get a link if they are configured to talk to each other or have exchanged a message. Most links stay on the
- * map even while idle, but a link that is only incidental, such as from a client to a server other than its home
- * server, appears only while it has recent traffic.
+ * Lists the links that the map draws at the run's current moment, split into uncut and cut links. Two nodes can get a
+ * link if they are configured to talk to each other or have exchanged a message.
  */
 export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
@@ -169,11 +161,12 @@ export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic
       add(from, to, staysVisibleWhenIdle(a, b))
     }
   for (const client of clients) {
-    const at = nodes.get(client)?.homeServer ?? null
+    const homeServer = nodes.get(client)?.homeServer ?? null
     for (const server of servers) {
-      // If the client has a home server, keep only the link to the home server visible while idle.
-      if (at === null ? staysVisibleWhenIdle(client, server) : at === server) add(client, server, true)
-      else if (hasSent(client, server)) add(client, server, false)
+      // If the lab assigns the client to one server, always draw that link. Draw the client's links to other servers
+      // only while they carry traffic.
+      const isVisibleWhenIdle = homeServer === null ? staysVisibleWhenIdle(client, server) : homeServer === server
+      if (isVisibleWhenIdle || hasSent(client, server)) add(client, server, isVisibleWhenIdle)
     }
   }
   for (const [index, a] of clients.entries())

@@ -37,10 +37,8 @@ export const CLIENT_BOX_SIZE: BoxSize = { width: 9, height: 2 }
 const CARD_WIDTH = { min: 10, compact: 12, roomy: 14, max: 20 }
 
 /**
- * The fewest blank columns between two neighbouring cards that are each `width` columns wide.
- *
- * Three columns are enough to draw a partition's line. Wider cards must leave larger gaps, so that the cards do not
- * grow into the space that message labels need. The gaps of 8 and 14 are rough choices.
+ * The fewest blank columns between two neighbouring cards that are each `width` columns wide. The layout picks the
+ * widest cards that leave this gap, so cards grow only once there is ample room for message labels between them.
  */
 const minGapBetweenCards = (width: number): number =>
   width > CARD_WIDTH.roomy ? 14 : width > CARD_WIDTH.compact ? 8 : 3
@@ -151,8 +149,8 @@ const descending = (max: number, min: number): readonly number[] =>
  */
 const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlacement => {
   const withOneLineCards = (width: number): MapPlacement => arrange(view, size, { width, height: ONE_LINE_CARD_ROWS })
-  // Reject any card size that makes a zone's frame overlap another frame or a node outside the zone. Skip this check if
-  // there is an overlap even with the smallest cards.
+  // Reject card sizes at which the frame around a zone (a group of nodes) overlaps something else. If even the smallest
+  // cards cause an overlap, accept any size: overlapping frames are dropped below.
   const needsFrames = areFramesUnobstructed(withOneLineCards(CARD_WIDTH.min))
   const keepsFrames = (placement: MapPlacement): boolean => !needsFrames || areFramesUnobstructed(placement)
   const widest = Math.max(CARD_WIDTH.roomy, Math.min(CARD_WIDTH.max, Math.floor(size.width / 4)))
@@ -165,9 +163,7 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
         [...placement.clients.values()].some(box => !areApart([box, ...cards], WIDE_CARD_CLIENT_GAP, 0))
       return areApart(cards, minGapBetweenCards(columns), 0) && !crowdsClients && keepsFrames(placement)
     }) ?? CARD_WIDTH.min
-  // Keep two rows free if all cards are in one row, so that clients' links can go round the nearer cards to reach the
-  // further cards. A map with a single client may have such links too, but as a heuristic it gives the rows to the
-  // cards.
+  // If several clients face a single row of cards, keep two rows free so that their links can go round the cards.
   const reservesBypass = countRowsOfCards(view) === 1 && view.cards.length > 1 && view.clients.length > 1
   const rowsForCards = size.height - countMarginRows(view) - (reservesBypass ? 2 : 0)
   const tallest = Math.min(lines + CARD_BORDER_ROWS, Math.floor(rowsForCards / countRowsOfCards(view)))
@@ -261,8 +257,8 @@ const estimateMapRows = (view: MapView): number => {
   const clientOnlyLevels = new Set(
     clients.map(({ spot }) => spot.y).filter(y => cards.every(({ spot }) => spot.y !== y)),
   )
-  // Add height for clients that have no card beside them. Skip this on a map with three or more rows of cards, as a
-  // rule of thumb: such a map is already at least 11 rows tall, and a client needs only 2.
+  // Add height for clients that are above or below the cards rather than beside them. A map with three or more rows of
+  // cards is assumed to be tall enough already.
   const clientRows = rowsOfCards > 2 ? 0 : CLIENT_BOX_SIZE.height * clientOnlyLevels.size
   return Math.max(MIN_MAP_ROWS, ONE_LINE_CARD_ROWS * rowsOfCards + gapRows + clientRows + countMarginRows(view))
 }
@@ -288,6 +284,6 @@ export const minMapRows = (view: MapView, width: number): number =>
     }
     const estimate = estimateMapRows(view)
     for (let height = estimate; height <= estimate + MAX_EXTRA_ROWS; height++) if (fits(height)) return height
-    // Add no rows, because the extra rows did not help. The map can still be drawn, without any obstructed frames.
+    // Fall back to the estimate, because the map did not fit at any height that we tried.
     return estimate
   })

@@ -1,21 +1,24 @@
 import type { KeyAction } from '../keymap.ts'
 
 /**
- * The time counters that control the speed of a playing run. They are reset whenever playback starts or resumes.
+ * Counters that control how fast a run plays. They are reset whenever playback starts or resumes.
  *
- * `watchedMs` counts real milliseconds. The others count playback time, which is real time multiplied by the current
- * speed-up: at double speed, they count 200 in 100 ms. None of them measures simulated time.
+ * "Playback time" is the time spent watching, with fast-forwarded stretches counted in full: 100 ms at double speed
+ * counts as 200 ms. It is not simulated time.
  */
 interface PlaybackTimers {
   /** Playback time since anything visible happened. Playback speeds up as it grows. */
   readonly quietMs: number
-  /** Real time since playback started or resumed. Past `SPEEDUP_AFTER_MS`, playback gets faster as this grows. */
+  /**
+   * Time since playback started or resumed, scaled only by the user's speed setting. Past `SPEEDUP_AFTER_MS`, playback
+   * gets faster as this grows.
+   */
   readonly watchedMs: number
   /** How much longer the simulation waits, so that the learner can read the newest story line. */
   readonly readingLeftMs: number
   /**
-   * Playback time spent showing messages since the story last gained a line. Once this exceeds `REPETITIVE_AFTER_MS`,
-   * the run is assumed to be repeating itself.
+   * Playback time spent showing messages since the story last gained a line. Past `REPETITIVE_AFTER_MS`, messages are
+   * no longer shown in slow motion.
    */
   readonly sinceStoryLineMs: number
 }
@@ -60,9 +63,8 @@ export interface PlaybackTickOptions {
 /** What playback needs from a kind of run: a live simulation, or the replay of an exercise. */
 export interface PlaybackDriver<Run> {
   /**
-   * Copies `run`, leaving out any playback fields, such as `playing` and `autoPaused`. `startPlayback` and
-   * `pausePlayback` spread the copy into a new object. If they spread `run` itself, a resumed run would keep its old
-   * `autoPaused` field.
+   * Copies `run` without the fields that playback adds, such as `playing` and `autoPaused`, so that stale values do not
+   * survive a pause or a resume.
    */
   withoutPlaybackState(run: Run): Run
   /** How many lines the story has. Playback pauses for reading when this grows. */
@@ -87,10 +89,7 @@ export interface PlaybackDriver<Run> {
 
 const ZERO_TIMERS: PlaybackTimers = { quietMs: 0, watchedMs: 0, readingLeftMs: 0, sinceStoryLineMs: 0 }
 
-/**
- * Starts or resumes playback of `run`. Playback speeds up as its timers grow, so resetting the timers here returns it
- * to normal speed.
- */
+/** Starts or resumes playback of `run` at normal speed. */
 export const startPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): ActivePlayback<Run> => ({
   ...driver.withoutPlaybackState(run),
   ...ZERO_TIMERS,
@@ -151,8 +150,8 @@ const REAL_TIME_US_PER_S = 1_000_000
 const MIN_PACED_LATENCY_US = 200
 
 /**
- * How much simulated time to play in a real second, before any speed-up. This is the driver's fixed pace, if it has
- * one. Otherwise it is slow enough to follow the fastest visible message, or null if no message is visible.
+ * How much simulated time to play per real second, before any speed-up. Null if the run has no fixed pace and there is
+ * no visible message to base a pace on.
  */
 const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: ActivePlayback<Run>): number | null => {
   const fixed = driver.fixedPaceUsPerS(run)
@@ -160,8 +159,8 @@ const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: ActivePlayback<Run>):
   const latencies = driver.latenciesUs(run)
   if (latencies.length === 0) return null
   const followablePace = Math.max(MIN_PACED_LATENCY_US, Math.min(...latencies)) / MESSAGE_TRAVEL_S
-  // If messages have long gone by without adding a story line, stop playing them in slow motion. The exception is
-  // background traffic, such as heartbeats: it never adds story lines, but the learner has asked to watch it.
+  // Stop the slow motion once messages keep flowing without adding to the story. Keep the slow motion if the learner
+  // has asked to watch background traffic, which never adds to the story.
   const isRepetitive = run.sinceStoryLineMs > REPETITIVE_AFTER_MS && !driver.showsBackgroundTraffic(run)
   return isRepetitive ? Math.max(followablePace, REAL_TIME_US_PER_S) : followablePace
 }
@@ -228,8 +227,7 @@ export const tickPlaybackWithoutAutoPause = <Run>(
     return { ...run, watchedMs, wasJustStartedByLabKey, readingLeftMs: run.readingLeftMs - elapsedMs * speedup }
   const next = { ...advanceAtPace(driver, run, elapsedMs, speedup), watchedMs, wasJustStartedByLabKey }
   const hasNewStoryLine = driver.storyLineCount(next) > driver.storyLineCount(run)
-  // Give the learner time to read each new story line. Skip the wait if the lab sets a constant playback speed, because
-  // such a lab can keep adding lines forever.
+  // Give the learner time to read each new story line, unless the run is meant to play at a fixed pace.
   const waitsForReading = hasNewStoryLine && driver.fixedPaceUsPerS(run) === 0
   return waitsForReading ? { ...next, readingLeftMs: READING_MS, sinceStoryLineMs: 0 } : { ...next, readingLeftMs: 0 }
 }

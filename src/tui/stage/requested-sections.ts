@@ -3,9 +3,9 @@ import { namesInShowList } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
- * The sections that a page can show besides the map and the story, named as in its `show:` list.
+ * The sections of the stage other than the map and the story.
  *
- * - `panel`: the lab file's own diagrams, which a page requests with `panel=NAME`.
+ * - `panel`: diagrams that the lab file defines.
  * - `lanes`: the space-time diagram.
  * - `tradeoff`: the plot of stale reads against latency.
  * - `bars`: the charts.
@@ -34,23 +34,19 @@ export const requestedSections = (showList: readonly ShowEntry[]): readonly Stag
 ]
 
 /**
- * Returns the sections of a page's `show:` list that the stage must make room for. The remaining sections are optional,
- * and are drawn only if there is space left. For example, with `map bars story`, the map and the bars are mandatory and
- * the story is optional.
+ * Returns the sections of a page's `show:` list that the stage must make room for. The remaining sections are drawn
+ * only if there is space left.
  */
 export const mandatorySections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
   const requested = requestedSections(showList)
   if (requested.includes('panel')) return requested
-  // Without `panel=NAME`, the page may date from netsplit's first release, which drew at most two sections. Keep such
-  // pages looking the same by making only the sections that the first release drew mandatory. The fixed rules below
-  // reproduce its choice.
+  // The rules below are kept for backward compatibility. They pick the same sections, two at most, that netsplit's
+  // first release drew for each list. That release had no `panel` section.
   const storyIfListed = showList.includes('story') ? (['story'] as const) : []
   if (showList.includes('lanes')) return ['lanes', ...storyIfListed]
   const chart = (['tradeoff', 'bars'] as const).find(name => showList.includes(name))
-  // With no lanes and no chart, `requested` holds at most the map and the story.
   if (chart === undefined) return requested
   if (showList.includes('map')) return ['map', chart]
-  // The `logs` entry is drawn in the `story` section.
   if (showList.includes('logs')) return ['story']
   return [chart, ...storyIfListed]
 }

@@ -39,9 +39,9 @@ const byPriority = ({ panel: a }: HeightRequest<Panel>, { panel: b }: HeightRequ
   Number(a.isOptional ?? false) - Number(b.isOptional ?? false) || (a.allocationOrder ?? 0) - (b.allocationOrder ?? 0)
 
 /**
- * Returns the panels that fit, most important first. The most important panel always gets a place, even if it has to be
- * cropped. An optional panel must leave room for the mandatory panels' `ideal` heights, and for blank rows between the
- * panels.
+ * Returns the panels that fit in `rows`, most important first. The first panel is always included, even if it has to be
+ * cropped. A panel with `isOptional` is included only if the required panels can still have their preferred (`ideal`)
+ * heights.
  */
 const selectFittingPanels = <P extends Panel>(
   requests: readonly HeightRequest<P>[],

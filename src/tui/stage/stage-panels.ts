@@ -76,10 +76,8 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
 }
 
 /**
- * The map's minimum height on a screen that is too small to show the prose beside the stage. The map gets every row
- * except the `MIN_STORY_ROWS` that the story needs.
- *
- * Returns undefined, meaning the map's default minimum, on a larger screen or if the page has a diagram or chart.
+ * The height that the map demands on a small screen where it shares the stage with at most the story: all rows except
+ * `MIN_STORY_ROWS`. Undefined in any other layout.
  */
 const singlePaneMinMapRows = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || asksForDiagramOrChart(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
@@ -101,7 +99,7 @@ const silentWhilePlaying = ({ run }: StageContext, panel: Panel): Panel =>
 const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
     const view = buildMapViewOfRun(context.run, context.selectionState, context.showList, context.highlightedNames)
-    // A tall screen can add a map that the page did not ask for. That is worthwhile only if each card gets two lines.
+    // Demand more room for a map that the page did not ask for, so that the map is left out rather than drawn cramped.
     const minCardLines = asksFor(context, 'map') ? 1 : 2
     return [
       clusterMapPanel(view, maxMapRows(context, view), { minCardLines, minPanelRows: singlePaneMinMapRows(context) }),
@@ -132,8 +130,8 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
 const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection[]
 
 /**
- * The sections to show in addition to those that the page asks for. Spare rows go to the story and, on a page with a
- * diagram or chart, to the map.
+ * The sections to show in addition to those that the page asks for, either to fill spare rows or to help a screen
+ * reader.
  */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
   const { showList, run, layout, fillsSpareRows = layout.isTall } = context

@@ -111,8 +111,8 @@ export const restartStageRun = (
   { session, script, showsBackgroundTraffic, setupEndUs }: StageRun,
   settings: KnobSettings,
 ): StageRun => {
-  // Keep only the knobs that have a key for the learner to press. Any other knob is changed only by scripted commands,
-  // and the restarted run will replay those commands.
+  // Carry over only the knobs that the learner can change with a key. The script changes the other knobs, so their
+  // latest values must not apply from the start of the new run.
   const learnerSettings = session.lab.knobs.filter(({ key }) => key !== null).map(({ name }) => [name, settings[name]])
   return openSession(
     session.reset({ settings: Object.fromEntries(learnerSettings), commands: script }),
@@ -172,8 +172,8 @@ const visibleMessageLatenciesUs = ({ session, showsBackgroundTraffic }: StageRun
 const AUTO_PAUSE_MS = 2500
 
 /**
- * Replaces `AUTO_PAUSE_MS` while a scheduled command has yet to run, to give the command more time. Playback still
- * pauses in the end, because the command may be waiting for a condition that never becomes true.
+ * How long playback continues with nothing to see before it pauses, if a scheduled command has yet to run. There is
+ * still a limit, because the command may be waiting for a condition that never becomes true.
  */
 const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
 
@@ -271,8 +271,8 @@ const sessionAtPreviousVisibleEvent = ({ session, showsBackgroundTraffic }: Stag
 }
 
 /**
- * Moves the run to the next (1) or previous (-1) visible event, and pauses. A step forwards searches at most
- * `MAX_EVENTS_PER_ARROW_PRESS` events. If all of these events are hidden, the run pauses without moving.
+ * Moves the run to the next (1) or previous (-1) event that the stage shows, and pauses. Stays in place if there is no
+ * such event within reach.
  */
 export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageRun => {
   const session = direction === 1 ? sessionAtNextVisibleEvent(run) : sessionAtPreviousVisibleEvent(run)
@@ -283,9 +283,8 @@ export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageR
 export const currentStoryLineIndex = ({ story, session }: Pick<StageRun, 'story' | 'session'>): number =>
   story.findLastIndex(({ index: eventIndex, atUs }) => {
     if (eventIndex < session.eventCount) return true
-    // A command that produces no event, such as a knob change, has a story line with the index of the next event. So a
-    // line with this index may be about a past command or about the upcoming event. Count the line as past only if its
-    // time is strictly before `nowUs`, because the upcoming event may be due exactly at `nowUs`.
+    // Decide by time for a line that has the next event's index, because the line may instead describe an earlier
+    // command, such as a knob change. Compare strictly, because the next event may be due exactly at `nowUs`.
     return eventIndex === session.eventCount && atUs < session.nowUs
   })
 

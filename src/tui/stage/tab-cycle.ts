@@ -17,10 +17,7 @@ export type StageMode = 'default' | 'map' | 'timeline'
 export interface TabDestination {
   readonly stageMode: StageMode
   readonly focus: Pane
-  /**
-   * The word that the footer shows next to `tab`. The footer calls the stage "picture" and the prose "words", and says
-   * "page" for a return to the panels that the page asks for.
-   */
+  /** The word that the footer shows next to `tab`, such as "map" or "timeline". */
   readonly label: string
 }
 
@@ -44,14 +41,15 @@ export const tabKeyDestination = (
   const showsRun = hasLiveContent(showList, lab)
   if (showList.length === 0 || (isSideBySide && !showsRun)) return null
   if (!isSideBySide && focus === 'prose') return { stageMode: 'default', focus: 'stage', label: 'picture' }
-  // After the last step of the cycle, go back to the start: the stage in its default mode, and the focus on the prose.
+  // Return to the page's initial view if there is nothing further to show. The timeline is the last view, and a page
+  // without a run has no map or timeline.
   if (stageMode === 'timeline' || !showsRun)
     return { stageMode: 'default', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const [asksForMap, asksForStory] = [showList.includes('map'), showList.includes('story')]
   const asksForDiagramOrChart = requestedSections(showList).some(isDiagramOrChart)
   const alreadyShowsMapAndStory = isWide && asksForMap && asksForStory
   if (stageMode === 'default' && asksForDiagramOrChart && !alreadyShowsMapAndStory) {
-    // Label the key "story" if the map is already on the screen, because the story is then what the learner gains.
+    // Choose the footer's label for `tab` by what the learner gains: "story" if only the story is new.
     const addsOnlyStory = !isWide && asksForMap && !asksForStory
     return { stageMode: 'map', focus: 'stage', label: addsOnlyStory ? 'story' : 'map' }
   }
@@ -73,10 +71,7 @@ export const tabHints = (
   return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
 }
 
-/**
- * The list of `show:` entries to draw in `stageMode`. The `default` mode uses the page's own `showList`, and the other
- * modes replace the list.
- */
+/** The `show:` entries to draw in `stageMode`: the page's own `showList`, the timeline, or the map with the story. */
 export const showListForStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
   if (stageMode === 'default') return showList
   // The stage draws a lone `story` entry as the full timeline: the story with a sequence diagram beside it.

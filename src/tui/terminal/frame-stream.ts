@@ -119,8 +119,7 @@ const rowUpdate = (line: string, y: number, columns: number): string =>
  */
 const lastRowUpdateWithoutScrolling = (line: string, y: number, columns: number): string => {
   if (stringWidth(line) < columns) return rowUpdate(line, y, columns)
-  // Split off the start of the line, to be written last. Take two columns, because the first character may be a
-  // double-width character.
+  // Take two columns as the leading characters, because the first character may be double-width and cannot be split.
   const head = sliceAnsi(line, 0, 2)
   const headWidth = stringWidth(head)
   const writeRestAtLeftEdge = `\x1b[${y + 1}H${sliceAnsi(line, headWidth, columns)}`

@@ -19,8 +19,8 @@ const US_LAYOUT_KEYS = new Map([
 // cspell:enable
 
 /**
- * Maps the punctuation that an AZERTY keyboard's digit keys type without shift to the digits on those keys. The 6 key
- * types `-` in France and `§` in Belgium. The keys 2, 7, 9 and 0 type accented letters, and are in `US_LAYOUT_KEYS`.
+ * Maps punctuation on the AZERTY number row to the digit on the same key. The 6 key types `-` in France and `§` in
+ * Belgium.
  */
 const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 
@@ -37,7 +37,7 @@ export const resolveIntendedKey = (id: string, isBound: (id: string) => boolean)
   const typed = /[\uff01-\uff5e]/.test(id) ? id.normalize('NFKC') : id
   const lower = US_LAYOUT_KEYS.get(typed.toLowerCase()) ?? typed.toLowerCase()
   const digit = DIGIT_BY_AZERTY_SYMBOL.get(lower)
-  // Suggest the digit instead of substituting it. On other keyboard layouts the symbol is probably a typo, and a typo
+  // Only suggest the digit. An AZERTY user probably forgot shift, but for anybody else the symbol is a typo, and a typo
   // must not answer a question.
   if (digit !== undefined) return { hint: `If you meant ${digit}, hold shift or use the number pad.` }
   const isAscii = /^\p{ASCII}*$/u.test(lower)

@@ -16,12 +16,10 @@ const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
   task.kind === 'questions' && task.quiz !== null && isAnswerInputEmpty(task.quiz.input)
 
 /**
- * The notice on the instructor's projected screen, which says what to do next. Null if there is nothing to say, or if
- * the warning about skipping an unfinished task has to stay visible.
+ * The notice on the instructor's projected screen, which says what to do next, or null if there is none.
  *
- * The projector shows only the pane that has the `focus`. While that is the prose, participants try the page's goal
- * themselves, and the notice must not give the solution away. When the instructor switches to the stage to demonstrate,
- * the notice names the next key to press.
+ * While the prose has the `focus`, participants are trying the page's goal themselves, so the notice must not give the
+ * solution away.
  */
 export const instructorNotice = (state: LessonState, focus: Pane): string | null => {
   const { task, run } = state
@@ -29,7 +27,7 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
   if (state.hasWarnedAboutSkipping) return null
   const goal = firstOpenGoal(state)
   if (goal === undefined) return task.kind === 'goal' ? 'The goal is reached. Next: enter turns the page.' : null
-  // On a participant's own screen, `#` shows "DONE" in large letters, and a second press shows "HELP".
+  // This text is for the participants, who read the projector and press `#` on their own computers.
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
   // Wait until the run is paused before advising the instructor which key to press to reach the goal.
   // `describeGoalAdvice` simulates several runs, which is too slow to repeat on every frame of playback.
@@ -70,9 +68,9 @@ export const onInstructorQuestionKey = (
 ): LessonScreenTransition | null => {
   const { task } = state
   if (task.kind !== 'questions' || task.quiz === null) return null
-  // Go straight to the next question. The usual handler would treat enter as an attempt to answer.
+  // Let the instructor skip an unanswered question with enter.
   if (key.action === 'next' && showsUntouchedQuestion(state)) return onEnterKeyInLesson(state, progress)
-  // `gradedOptions` is empty until the question is answered, so until then a digit goes to the usual handler.
+  // Once the question is answered, a digit shows why the option with that number is right or wrong.
   const option = gradedOptions(task)[Number(key.id) - 1]
   if (option === undefined) return null
   return {

@@ -43,16 +43,15 @@ export const pasteUnlockCode = (
 }
 
 /**
- * Handles the `V` key on a prediction page. If the user has chosen an answer, the answer fills the screen in large
- * letters for the room to see. Otherwise `V` turns on voting, which is off by default outside a workshop.
+ * Handles the `V` key on a prediction page. Once the learner has chosen an answer, `V` shows the answer in large
+ * letters for the room to see. Before that, `V` makes the coming answer count as a vote.
  */
 const onVoteBannerKey = (state: LessonState): LessonScreenTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
   if (task.chosenIndex === null) return { state: withTaskChanges(state, task, { isVoting: true }) }
   const banner = { digit: task.order.indexOf(task.chosenIndex) + 1, optionText: chosenOptionOf(task)?.say ?? '' }
-  // Let the next digit count as the second-round vote straight away. A digit soon after the first vote is normally
-  // ignored as an accidental double tap, but a digit that follows this `V` press is deliberate.
+  // Turn off the double-tap guard, because a digit pressed after `V` is a deliberate new vote.
   return { state, workshop: { banner, doubleTapGuardStartMs: null } }
 }
 
@@ -107,11 +106,11 @@ export const onWorkshopKey = (
 ): LessonScreenTransition | null => {
   const { workshop, progress } = context
   if (workshop.banner !== null) return onBannerKey(state, key, context)
-  // The first press of `#` shows "DONE". A second press turns that into "HELP".
+  // Fill the participant's screen with "DONE", for the instructor to see from across the room.
   if (key.action === 'status-banner') return { state, workshop: { banner: 'done' } }
   const code = requiredUnlockCode(state, workshop)
   if (code !== null) return onLockedPageKey(state, key, code, workshop)
-  // The keymap binds only the capital `V`. On a prediction's page, it also works without shift.
+  // Accept a lower-case `v` as well as `V` on a prediction page.
   if (key.action === 'vote-banner' || (key.id === 'v' && state.task.kind === 'predict')) return onVoteBannerKey(state)
   return (
     (workshop.role === 'instructor' ? onInstructorQuestionKey(state, key, progress) : null) ??

@@ -40,11 +40,8 @@ export interface WorkshopState {
   /** The digits that the user has typed so far on a locked page. */
   readonly typedUnlockDigits: string
   /**
-   * The wall-clock time of the participant's first-round vote on a prediction, or null if double taps need not be
-   * ignored.
-   *
-   * A digit pressed within `DOUBLE_TAP_MS` of this time is ignored as an accidental double tap. Otherwise the digit
-   * would cast the second-round vote, which is meant to follow a discussion.
+   * The wall-clock time of the participant's first vote on a prediction. A digit pressed within `DOUBLE_TAP_MS` of this
+   * time is ignored as an accidental double tap. Null turns the guard off.
    */
   readonly doubleTapGuardStartMs: number | null
 }

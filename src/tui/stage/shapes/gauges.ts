@@ -22,7 +22,7 @@ const MIN_BAR_COLUMNS = 18
  * rough choice, which fits a reading like `120 of 1000`.
  */
 const MIN_VALUE_COLUMNS = 11
-/** The panel insists on room for up to this many gauges (a rough choice). Any more are left out if rows are short. */
+/** The most gauges that count towards the panel's minimum height. Further gauges are drawn only if there is space. */
 const MAX_REQUIRED_GAUGES = 5
 
 interface Layout {

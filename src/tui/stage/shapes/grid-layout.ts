@@ -188,8 +188,8 @@ interface GridWidths {
 }
 
 /**
- * Computes the widths of a grid's row headers, columns and gaps, to fit in `room`. `room` is `panelWidth` less any
- * column reserved for a border on the right. `panelWidth` only decides whether wide gaps are allowed.
+ * Computes the widths of a grid's row headers, columns and gaps, to fit in `room`, which is `panelWidth` less any
+ * border on the right.
  */
 const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWidths => {
   const count = shape.columns.length

@@ -60,15 +60,15 @@ const fitsText = ({ left, right, lines }: PlacedSpanBar): boolean => maxTextWidt
 const MIN_BLANKS_BEFORE_NOTE = 3
 
 /**
- * Joins a bar's text and its `note` into one string, padded so that the note sits at the right end of the bar. Returns
- * undefined if the note has to be drawn outside the bar instead.
+ * Returns the bar's text with its annotation (`bar.note`) right-aligned after it, or undefined if the annotation does
+ * not qualify for a place inside the bar.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: PlacedSpanBar): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
   const blanks = right - left - 2 - stringWidth(text + note)
   const isUnfinishedBlock = bar.isOpen && !bar.isThin
   const fitsOnOneLine = text !== '' && note !== '' && second === undefined && blanks >= MIN_BLANKS_BEFORE_NOTE
-  // Keep a coloured note outside the bar, because text inside a bar is drawn in the bar's colour.
+  // Accept only a grey (`dim`) annotation, because text inside a bar loses its own colour.
   const isNoteUncoloured = bar.note?.tint === 'dim'
   return isUnfinishedBlock && fitsOnOneLine && isNoteUncoloured ? text + ' '.repeat(blanks) + note : undefined
 }
@@ -145,8 +145,8 @@ export const drawBarSubrow = (
   for (const { mark, x } of marks) plot.put(x, markY, theme.glyph[mark.sign], mark.tint)
   const annotateBar = (label: TintedText | undefined, { bar, left, right }: PlacedSpanBar): boolean =>
     annotate(label, left, right + (bar.isOpen ? 1 : 0), top)
-  // Place the labels in order of priority, because a label that finds no free space is left out. Each bar's `note`
-  // comes first, and then any text that is too long for its bar. Newer bars go before older bars.
+  // Place the most important labels first, because free space may run out: all `note` labels, then all texts that are
+  // too long for their bars. Newer bars go before older bars.
   for (const placed of subrow.placedBars.toReversed())
     if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && yBelowBars === top)
       annotate(placed.bar.note, subrow.placedBars[0]?.left ?? 0, placed.right, top)

@@ -37,7 +37,7 @@ const MIN_SHARE_AFTER_ROUNDING = 0.7
 
 /** The scale of a time axis that is `columns` wide, in columns per microsecond. */
 const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, columns: number): number => {
-  // If the axis skips ahead from `toUs` to `endAfterBreakUs`, leave part of the width for that jump.
+  // Leave room at the right if the axis has a break and a final tick, as in `0 … 50 ms // 2 s`.
   const linearColumns = columns * (endAfterBreakUs === undefined ? 1 : SHARE_BEFORE_BREAK)
   const exact = linearColumns / Math.max(1, toUs - fromUs)
   // Shrink the scale so that `unitUs`, a duration that several bars share, takes a whole number of columns. Otherwise

@@ -126,9 +126,8 @@ const drawBreak = (
 }
 
 /**
- * Draws a dashed line in the gap between two bars, to show that one precedes the other: it ended before
- * the other began. The line runs from the upper bar down to the axis. Its text goes on the axis, unless time ticks take
- * that space.
+ * Draws a vertical dashed line from the end of one bar down to the axis, to show that the bar ended before another bar
+ * began.
  */
 const drawPrecedenceLine = (
   plot: PlotCanvas,
