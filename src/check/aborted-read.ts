@@ -33,7 +33,7 @@ const hasFailed = (op: Operation): boolean => op.outcome === 'fail' || isCasMism
  * sentence that names the last of those failed writes, or undefined if `reader` saw no such value.
  */
 export const explainAbortedRead = (reader: Operation, history: History): string | undefined => {
-  // A mutex's values only encode acquire and release.
+  // Skip mutex operations, because they do not read or write any data.
   if (mutexOperationOf(reader) !== undefined) return undefined
   // A read of nil proves nothing, because nil may be the initial value.
   const seen = readsAndWritesOf(reader).filter(access => isReadAccess(access) && access.value !== null)

@@ -124,10 +124,7 @@ export const evidenceOfBadPattern = (
   return { ops, key: offendingAccess?.key ?? '', clash: conflictingIds, explanation }
 }
 
-/**
- * The counterexample for a bad pattern. If a read returned a value that only a failed write tried to store, the
- * explanation names that write.
- */
+/** Builds the counterexample for `pattern`. If a read saw the value of a failed write, the explanation says so. */
 const evidenceNamingFailedWrite = (history: History, pattern: BadPattern): ViolationEvidence => {
   const [read] = pattern.accesses
   const abortedRead =
@@ -162,7 +159,6 @@ export function* checkCausalInterruptibly(
   const causality = deriveCausality(history, model, options.initial)
   const isOrderUnknown = 'why' in causality
   if (isOrderUnknown) {
-    // Even without a causal order, a read of a value that nobody wrote is a violation.
     if (causality.thinAirRead === undefined) return { answer: 'unknown', consistency, steps: 0, why: causality.why }
     const evidence = evidenceNamingFailedWrite(history, { name: 'ThinAirRead', accesses: [causality.thinAirRead] })
     return { answer: 'violated', consistency, steps: 0, evidence }
@@ -179,7 +175,6 @@ export function* checkCausalInterruptibly(
     }
   }
   const verdictIfStopped = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
-  // Whenever the search pauses, the caller gets `verdictIfStopped`, and may call it instead of resuming.
   const pattern = yield* runInnerComputation(findBadPattern(variant, causality), verdictIfStopped)
   if (pattern === undefined) return { answer: 'holds', consistency, steps }
   return { answer: 'violated', consistency, steps, evidence: evidenceNamingFailedWrite(history, pattern) }

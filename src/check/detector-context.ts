@@ -16,10 +16,7 @@ export interface DetectorContext {
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
   view(node: NodeId): NodeView
-  /**
-   * The key and term for which `node` believes that it is the leader or lock holder, if any. This is an optional,
-   * faster way to get `view(node).authority`.
-   */
+  /** Returns the same as `view(node).authority`, but faster. */
   authority?(node: NodeId): NodeView['authority']
   status(node: NodeId): NodeStatus
   /** All operations so far, in the order of invocation. */

@@ -71,11 +71,10 @@ export interface Detector<State = unknown> {
   /** All findings so far, earliest first. */
   report(state: State, context: DetectorContext): readonly Finding[]
   /**
-   * Lets the detector opt out of routine events, in which a node only sends messages and sets timers, to speed up the
-   * run. Returns a simulation time: the run passes no routine event before that time to `observe`.
+   * Speeds up the run by skipping routine events, in which a node only sends messages and sets timers. Until the
+   * returned simulation time, `observe` is not called for these events.
    *
-   * Return Infinity to opt out of all routine events, or 0 (the default) to receive every event. The run calls this
-   * method again after each call to `observe`.
+   * Return Infinity to skip them all, or 0 (the default) to skip none. Called again after each `observe`.
    */
   eventSkippingDeadlineUs?(state: State): number
 }

@@ -20,7 +20,7 @@ export const secondsFormat: TimeFormat = {
 
 const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 const MAX_TEXT_LENGTH = 60
-/** How many characters of a long text are kept after the ellipsis. */
+/** How many characters `sanitizeAndElideMiddle` keeps from the end of a text that it shortens. */
 const TAIL_LENGTH = 11
 
 /**

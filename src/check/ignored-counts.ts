@@ -24,10 +24,7 @@ export interface ParserIgnoredEntryCounts {
  * report prints these fields under `leftOut`.
  */
 export interface IgnoredEntryCounts extends ParserIgnoredEntryCounts {
-  /**
-   * The number of failed operations that the checker ignored. A cas that failed because it found an unexpected value is
-   * not counted if the checker uses that mismatch as information about the register.
-   */
+  /** The number of failed operations that the checker ignored. */
   readonly failed: number
   /** The number of reads and read-only transactions for which the file has no response. */
   readonly unansweredReads: number
@@ -54,8 +51,7 @@ export const ignoredEntryCountsOf = (
   const readsWithoutResponse = history.filter(op => op.outcome === 'unknown' && onlyReads(op))
   return {
     failed: history.filter(op => isIgnoredFailure(op, consistency)).length,
-    // Subtract `nilReads` so that no read is counted twice. The parser has already counted those reads, and has left
-    // them in `history` without a response.
+    // Subtract the reads that the parser has already counted as `nilReads`, because their outcome is also `unknown`.
     unansweredReads: readsWithoutResponse.length - ignoredByParser.nilReads,
     ...ignoredByParser,
   }

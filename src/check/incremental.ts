@@ -22,16 +22,12 @@ interface SavedLinearization {
 }
 
 /**
- * The incremental linearizability check of one key. To stay small, it splits the history at a moving point in time, the
- * checkpoint. The operations that completed before the checkpoint are the prefix. The check forgets them, and keeps
- * only the states to which they can lead. The checkpoint advances as far as the oldest pending invocation.
+ * The incremental linearizability check of one key. To stay small, the check discards the operations that completed
+ * before a moving point in time, the checkpoint. It keeps only the states to which those operations (the prefix) can
+ * lead.
  */
 interface ObjectCheck {
-  /**
-   * The starting points for every new search: one for each way to linearize the old operations that the check has
-   * discarded. Each entry holds the resulting object state. An entry also lists any of `operations` that it has already
-   * linearized, because an operation that overlaps a discarded operation may have taken effect first.
-   */
+  /** The possible outcomes of linearizing the discarded operations. Every new search starts from these. */
   readonly prefixLinearizations: readonly SavedLinearization[]
   /**
    * The operations that the check has not yet discarded, in order of invocation. These are the recent and the pending
@@ -210,9 +206,8 @@ const checkObject = (
 }
 
 /**
- * Whether no later operation can change a key's verdict. A check that has given up has discarded its data, so it cannot
- * resume. A violation is final only once time has moved on, because a write invoked in the same microsecond as a read's
- * response could still explain that read.
+ * Whether a key's verdict can no longer change: either its check has been abandoned, or it found a violation before
+ * `nowUs`. A violation at `nowUs` is not final, because a write invoked in the same microsecond could still explain it.
  */
 const isFinal = ({ hasGivenUp, violatedUs }: ObjectCheck, nowUs: number): boolean =>
   hasGivenUp || (violatedUs !== null && violatedUs < nowUs)
@@ -228,7 +223,7 @@ const withOperation = (
   const at = check.operations.findLastIndex(known => known.id === op.id)
   const operations = at < 0 ? [...check.operations, op] : check.operations.with(at, op)
   const changed = { ...check, operations }
-  // Give up for good on a transaction, because a transaction can span several keys and each key is checked separately.
+  // Stop checking this key if `op` is a transaction, because a check of one key cannot judge several keys at once.
   const result =
     op.kind === 'txn'
       ? { object: GIVEN_UP_CHECK, steps: 0 }
@@ -261,8 +256,7 @@ export const updateIncrementalCheck = (
   for (const effect of event.effects) {
     const op = effect.type === 'completed' ? find(effect.op) : undefined
     if (op === undefined) continue
-    // If the operation ended without a response, record that its client has given up, so that it no longer counts as
-    // pending.
+    // Set `gaveUpUs` to tell an operation that will never get a response from an operation that is still waiting.
     const completed = op.outcome === 'unknown' ? { ...op, gaveUpUs: op.gaveUpUs ?? event.atUs } : op
     next = withOperation(next, completed, model, event.atUs)
   }
@@ -285,9 +279,8 @@ export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Co
 const verdictCache = new WeakMap<ObjectCheck, ConsistencyVerdict>()
 
 /**
- * Builds a full verdict from the state of the incremental check. For a violation, this function searches `history` for
- * a counterexample, because the incremental check has discarded its old operations. If the search gives up, the verdict
- * is `unknown`.
+ * Builds a full verdict from the state of the incremental check. For a violation, it searches `history` for a
+ * counterexample, and answers `unknown` if that search gives up.
  */
 export const verdictOfIncrementalCheck = (
   state: IncrementalCheckState,

@@ -15,11 +15,8 @@ export const runToCompletion = <Result>(computation: Generator<unknown, Result, 
 }
 
 /**
- * Delegates to the generator `inner` from inside an `InterruptibleComputation`. Use with `yield*`, which evaluates to
- * the result of `inner`.
- *
- * Whenever `inner` yields, this function yields `buildPartialResult` instead. That function builds the outer
- * computation's result if the caller decides to stop early.
+ * Runs the generator `inner` as part of an `InterruptibleComputation`; use with `yield*`. If the computation is stopped
+ * while `inner` is running, `buildPartialResult` supplies the result.
  */
 export function* runInnerComputation<Result, OuterResult>(
   inner: Generator<unknown, Result, void>,

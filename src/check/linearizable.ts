@@ -66,10 +66,8 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
 
 /**
  * Tries to decide linearizability in a single pass, for a set or for registers with transactions. The general search
- * takes quadratic time on these objects, because it copies their growing state at every step.
- *
- * Unlike the search, this check may not report the earliest violation. So it runs only on objects with at least
- * `minOpsForOnePassCheck` operations, and otherwise answers `unknown`.
+ * takes quadratic time on these objects, but is better at finding the earliest violation. So this check answers
+ * `unknown` unless `minOpsForOnePassCheck` is set and the history has at least that many operations.
  */
 const checkInOnePass = (
   subhistory: Subhistory,

@@ -71,8 +71,9 @@ export const accessesOf = (history: History): readonly Access[] => {
   }
 
   /**
-   * Appends to `accesses` the reads and writes of `group`, which is a set of one client's operations that overlap in
-   * time. Returns the indexes of the accesses that directly precede the client's next operation.
+   * Appends the reads and writes of `group`, one client's overlapping operations, to `accesses`. Takes and returns
+   * indexes into `accesses`: `predecessors` come just before the group, and the result is the `predecessors` for the
+   * client's next group.
    */
   const addGroup = (group: readonly Operation[], client: number, predecessors: readonly number[]) => {
     const added: { readonly returnedUs: number; readonly lastAccess: number }[] = []

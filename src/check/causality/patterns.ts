@@ -96,8 +96,9 @@ export function* findCausalConvergenceViolation({
     const isReadOfWrite = typeof source === 'number'
     if (!isReadOfWrite) continue
     yield
-    // `source` must come after every other write of the key in the read's causal past. Listing only the causally latest
-    // of them is enough, and saves memory: 10,000 reads of 10,000 writes could need 100 million entries.
+    // The read returned the value of `source`, so `source` must have overwritten every other write of the key that
+    // causally precedes the read. To save memory, list only the latest of these writes; the rest follow by
+    // transitivity.
     const latest: number[] = []
     for (const write of (writes.get((accesses[read] as Access).key) ?? []).toReversed()) {
       if (write === source || !causalOrder.hasPath(write, read)) continue

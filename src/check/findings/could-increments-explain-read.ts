@@ -4,19 +4,14 @@ import { jsonTextWrittenBy, succeededBeforeInvocationOf } from './written-values
 
 /** The amounts, possibly negative, by which `op` increments `key`. */
 const incrementsOf = (op: Operation, key: string): readonly number[] => {
-  // Count a transaction's increment only if its result is unknown. When the result is known, the detectors already see
-  // the increment as a write of that result.
   if (op.kind === 'txn')
     return transactionAccessesOf(op).flatMap(access => (access.key === key ? (access.incrementBy ?? []) : []))
   return op.kind === 'add' && op.key === key ? [Number(op.input)] : []
 }
 
 /**
- * Whether increments could account for the difference between the number that `write` stored and the number that `read`
- * returned. Detectors use this check to avoid reporting an up-to-date read of a counter as stale.
- *
- * The check errs towards true: the increments need only be large enough, and need not add up exactly. For example,
- * `add 10` is accepted as explaining a write of 5 followed by a read of 8.
+ * Whether the increments in `history` are large enough to cover the difference between the number that `write` stored
+ * and the number that `read` returned. Used to avoid reporting an up-to-date read of a counter as stale.
  */
 export const couldIncrementsExplainRead = (read: Operation, write: Operation, history: History): boolean => {
   const { key, output } = read

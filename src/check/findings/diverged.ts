@@ -18,7 +18,7 @@ type Difference =
       readonly kind: 'lagging'
       /** Since when there have been no faults and no messages in flight between servers. Null while there are any. */
       readonly quietSinceUs: number | null
-      /** Which writes the copies hold. The search for concurrent writes is repeated only when this changes. */
+      /** The ids of the writes that each replica holds for the key, joined into one string to detect changes. */
       readonly writeIdsFingerprint: string
     }
   | { readonly kind: 'diverged' }
@@ -42,10 +42,8 @@ interface DivergenceState {
 }
 
 /**
- * How many writes a key's `WritePredecessors` map holds; a rough choice that keeps the state small.
- *
- * If a replica lags by more writes than this, the detector can no longer trace the newest write back to the replica's
- * write. The two writes then look concurrent, and may be reported as `diverged` too early.
+ * How many recent writes are remembered for each key, to bound memory. A replica that lags by more writes than this may
+ * be mistaken for a diverged replica.
  */
 const MAX_WRITES_PER_KEY = 48
 
@@ -139,12 +137,8 @@ const differenceOf = (
 const noPredecessors: WritePredecessors = new Map()
 
 /**
- * The keys whose copies must be compared after this event:
- * - Keys that the event may have changed.
- * - `lagging` keys, of which one copy is merely behind. If that lasts for `context.settlingUs`, the key counts as
- *   diverged.
- * - `diverged` keys, but only while no fault is active and no message is in flight. Until then they cannot count as
- *   converged, because a crashed node or a message may still carry another value.
+ * The keys to compare across replicas after this event: keys that the event may have changed, `lagging` keys (which may
+ * have diverged by now) and, if the cluster is quiet, `diverged` keys (which may have converged).
  */
 const keysToCheck = (state: DivergenceState, event: TraceEvent, context: DetectorContext): Iterable<string> => {
   const affected = keysAffectedByEvent(event, context)

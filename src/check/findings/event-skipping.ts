@@ -15,6 +15,5 @@ export const onlySendsAndSetsTimers = ({ cause, effects }: TraceEvent): boolean 
  */
 export const withEventSkipping = (detector: Detector): Detector => ({
   ...detector,
-  // The run does not call `observe` for routine events before this time, so Infinity opts out of them all.
   eventSkippingDeadlineUs: () => Infinity,
 })

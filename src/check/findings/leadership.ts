@@ -31,7 +31,7 @@ export interface LeadershipState {
    * all keys).
    */
   readonly leaders: ReadonlyMap<NodeId, Authority>
-  /** One entry for each pair of `leaders` that currently claim the same key. */
+  /** The ongoing periods in which two servers both believe that they are in charge of the same data or lock. */
   readonly twoLeaderPeriods: readonly TwoLeaderPeriod[]
 }
 

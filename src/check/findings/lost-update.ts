@@ -80,8 +80,7 @@ const findLostUpdate = (
   const isInitialValue = valueRead === canonicalJson(context.initial)
   const timesWritten = possibleWritesOf(context.history, key, valueRead).length + (isInitialValue ? 1 : 0)
   if (timesWritten > 1) return undefined
-  // Decide which update was lost. `op` was confirmed after `conflicting`, so assume that `op` overwrote `conflicting`,
-  // unless the replicas hold only `conflicting`. A slow reply can make the earlier write the last to be confirmed.
+  // Assume that `op` overwrote `conflicting`, unless the replicas still hold only the write of `conflicting`.
   const [lost, kept] = hasSurvived(conflicting, context) ? [op, conflicting.op] : [conflicting.op, op]
   return {
     name: 'lost-update',

@@ -4,11 +4,10 @@ import type { DetectorContext } from '../detector-context.ts'
 type Fold<State> = (state: State, event: TraceEvent, context: DetectorContext) => State
 
 /**
- * Lets several detectors share a fold, so that it runs only once per event. The last result is reused if `state` and
- * `event` are the very same objects as in the last call. That holds if the detectors start from the same state object,
- * and all see one event before any sees the next.
+ * Caches the last result of `fold`, so that detectors that share the fold compute it only once per event.
  *
- * `context` is not compared, so all calls for one event must describe the same moment of the same run.
+ * The cache compares `state` and `event` by identity, and ignores `context`. The detectors must therefore start from
+ * the same state object, and pass the same `context` for an event.
  */
 export const memoizeFold = <State>(fold: Fold<State>): Fold<State> => {
   let last: { readonly state: State; readonly event: TraceEvent; readonly next: State } | undefined

@@ -58,25 +58,25 @@ const overwrote = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
 }
 
 /**
- * A read that returned `seen.value` before `laterRead` began. The caller must know that there is one. The most recently
- * invoked read of the value is preferred, because it shows how late the value was still visible.
+ * Picks a read of `seen.value` to compare with `laterRead`: the most recent read if it returned before `laterRead`
+ * began, and otherwise the first.
  */
 const earlierReadOf = (seen: SeenValue, laterRead: Operation): Operation =>
   succeededBeforeInvocationOf(seen.lastInvokedRead, laterRead) ? seen.lastInvokedRead : seen.firstReturnedRead
 
-/** Whether the first read of value `a` returned no later than the first read of value `b`. */
+/**
+ * Whether reads saw value `a` before value `b`. Both of these must hold:
+ * - `a` was first returned no later than `b` was.
+ * - Some read of `b` began after a read of `a` had returned, because overlapping reads prove no order.
+ */
 const wasSeenBefore = (a: SeenValue, b: SeenValue): boolean => {
   const wasReturnedFirst = (a.firstReturnedRead.returnedUs ?? 0) <= (b.firstReturnedRead.returnedUs ?? 0)
-  // Also require that a read of `b` began after a read of `a` returned. Overlapping reads may take effect in any order.
   return wasReturnedFirst && succeededBeforeInvocationOf(a.firstReturnedRead, b.lastInvokedRead)
 }
 
 /**
- * Whether `value` (canonical JSON) is older than `alreadySeen`. `read` returned `value`, and an earlier read returned
- * `alreadySeen`.
- *
- * The order of the two writes decides. If that order is unknown, the value that appeared first in any read is older.
- * The result is false if either value was written more than once, because it is then unclear which write a read saw.
+ * Whether `value` (canonical JSON), which `read` returned, is older than `alreadySeen`, which an earlier read returned.
+ * Returns false when in doubt, for example if a value was written twice.
  */
 const isOlder = (
   read: Operation,
@@ -98,9 +98,8 @@ const isOlder = (
 
   const isOlderWrite = (write: Operation): boolean => {
     const earlierRead = earlierReadOf(alreadySeen, read)
-    // Give up if `earlierRead` may have returned the key's initial value, rather than the value of
-    // `writeOfAlreadySeen`. For example, a key starts as 0, `write` sets it to 1, and `writeOfAlreadySeen` sets it back
-    // to 0. Reading 0 and then 1 looks like new-then-old, but is legal if the first read saw the initial 0.
+    // Do not report a read that may have seen the initial value. If a key starts as 0 and is set to 1 and back to 0,
+    // then reading 0 and then 1 is legal.
     const mayHaveSeenInitial = isInitial(alreadySeen.value) && !succeededBeforeInvocationOf(write, earlierRead)
     if (mayHaveSeenInitial) return false
     if (succeededBeforeInvocationOf(write, writeOfAlreadySeen)) return true
@@ -108,8 +107,8 @@ const isOlder = (
     if (succeededBeforeInvocationOf(writeOfAlreadySeen, write) || overwrote(edges, write.id, writeOfAlreadySeen.id))
       return false
     if (overwrote(edges, writeOfAlreadySeen.id, write.id)) return true
-    // The order of the two writes is unknown, so fall back on the order in which reads first saw their values. Skip the
-    // fallback if `value` equals the initial value, because a read could have returned `value` without seeing `write`.
+    // Either write may have come first, so treat the value that reads saw first as the older value. This does not work
+    // for the initial value, which can be read before any write.
     if (isInitial(value)) return false
     const seenValue = state.seenValues.get(key)?.find(entry => entry.value === value)
     return seenValue !== undefined && wasSeenBefore(seenValue, alreadySeen)

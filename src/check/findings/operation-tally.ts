@@ -23,7 +23,7 @@ export interface OperationTally {
  * if it has several findings of the same kind, like a transaction with two lost writes.
  */
 export const tallyOperations = (history: History, findings: readonly Finding[]): OperationTally => {
-  // Each of these findings is about its first operation. Any others are context, like the write that a read missed.
+  // Count only `ops[0]`, which is the operation that suffered the anomaly.
   const count = (name: FindingName): number =>
     new Set(findings.flatMap(finding => (finding.name === name ? finding.ops.slice(0, 1) : []))).size
   const acked = history.filter(op => op.outcome === 'ok' && writtenKeys(op).length > 0).length

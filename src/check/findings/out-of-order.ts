@@ -24,9 +24,8 @@ interface OutOfOrderState {
 const MAX_RECENT_SEQUENCE_NUMBERS = 64
 
 /**
- * The threshold for telling a late operation from a duplicate that the detector has forgotten. An operation is assumed
- * to be a duplicate, and is not reported, if its sequence number is more than this far below
- * `recentSequenceNumbers[0]`. The value is a rough guess.
+ * A sequence number that is more than this far below the oldest remembered number is assumed to be a duplicate rather
+ * than out of order. The value is a rough guess.
  */
 const MAX_GAP_BELOW_OLDEST_REMEMBERED = 64
 
@@ -55,8 +54,6 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
           : { highestSequenceNumber: sequenceNumber, highestOp: op, recentSequenceNumbers },
       )
       if (!isOvertaken) continue
-      // Do not report a very old sequence number. The server has probably applied that operation before, and the number
-      // has since dropped out of `recentSequenceNumbers`.
       const oldestRemembered = before.recentSequenceNumbers[0] ?? 0
       const isProbablyForgottenDuplicate = sequenceNumber < oldestRemembered - MAX_GAP_BELOW_OLDEST_REMEMBERED
       if (isProbablyForgottenDuplicate) continue

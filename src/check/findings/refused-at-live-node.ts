@@ -100,8 +100,7 @@ const findUnavailableServers = (
     return wasUpThroughout(op.servedBy) ? [op.servedBy] : []
   }
   const phases = [...open.phaseByServer]
-  // Blame only a server that received the request and either never replied, or sent a reply that arrived but did not
-  // complete the operation. If the request or the reply never arrived, the network is to blame.
+  // Leave out a server if the request or its reply was lost on the way, because the network is then to blame.
   const reached = phases
     .filter(([, phase]) => phase === 'request-arrived' || phase === 'reply-arrived')
     .map(([node]) => node)
@@ -191,7 +190,7 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
       findings === state.findings
     return same ? state : { openRequests, statusChangedUs, hasSeenEndOfRun, findings }
   },
-  // While a request is open, the detector follows its messages, so no event may be skipped.
+  // Ask to see every event (0) while a request is open, because the detector must track that request's messages.
   eventSkippingDeadlineUs: ({ openRequests }) => (openRequests.size === 0 ? Infinity : 0),
   report: state => findingsToArray(state.findings),
 }

@@ -12,11 +12,7 @@ export interface AppliedWriteNote {
   readonly op: RequestId
   /** The write whose value the replica held just before `op`; null for the initial value. */
   readonly predecessor: RequestId | null
-  /**
-   * The write's position in the node's log, if it has one. A write that is applied again at the same index comes from
-   * re-reading the log after a restart. At another index, it is a duplicate. The type is `Json` because the value is
-   * copied from the note unchecked.
-   */
+  /** The write's position in the node's log, or undefined if the protocol keeps no log. Not validated. */
   readonly index: Json | undefined
   /** Whether the write adds to the old value instead of replacing it, as an append does. */
   readonly keepsOldValue: boolean

@@ -50,8 +50,8 @@ const concerns = (period: TwoLeaderPeriod, op: Operation): boolean => period.sco
 const noRepliers: SplitBrainState['repliersByOp'] = new Map()
 
 /**
- * Adds the leaders that sent a reply in this event while they had a rival. They are recorded as they send it, because a
- * leader may have stepped down by the time its reply reaches the client.
+ * Returns `repliersByOp` plus each leader that sent a reply in this event while another node also claimed to lead. This
+ * cannot wait until the reply arrives, because the leader may have stepped down by then.
  */
 const withRepliers = (
   repliersByOp: SplitBrainState['repliersByOp'],
@@ -74,10 +74,8 @@ const withRepliers = (
 }
 
 /**
- * The node that carried out `op`. `repliers` lists the leaders that sent a reply to `op`, oldest first.
- *
- * Normally the result is `op.servedBy`, the node that answered the client. If that node is missing from `repliers`, it
- * only forwarded a leader's reply, and the last leader to reply is the best guess.
+ * The node that carried out `op`. This is `op.servedBy`, unless that node only forwarded a leader's reply. In that case
+ * it is the last of `repliers`.
  */
 const servingNodeOf = (op: Operation, repliers: readonly RivalLeader[]): NodeId | undefined => {
   const wasForwarded = repliers.length > 0 && !repliers.some(leader => leader.node === op.servedBy)
@@ -96,14 +94,14 @@ const leaderOperationsOf = (
   const repliers = repliersByOp.get(op.id) ?? []
   const node = servingNodeOf(op, repliers)
   if (node === undefined) return []
-  // Use the periods that were in progress when `node` sent its reply. `repliers` is empty if the protocol's replies
-  // carry no operation id, so in that case fall back on the periods that are in progress now.
+  // Find the times of two leaders during which `node` replied. If no reply was recorded (some protocols' replies carry
+  // no operation id), use the current `twoLeaderPeriods`.
   const periods =
     repliers.length === 0
       ? twoLeaderPeriods.filter(({ a, b }) => a === node || b === node)
       : repliers.filter(leader => leader.node === node).map(leader => leader.period)
-  // Ignore a period that started after `op` was invoked, because `op` may have been committed while there was still
-  // only one leader.
+  // Require that there were already two leaders when `op` was invoked. Otherwise `op` may have been committed safely
+  // under a single leader.
   return periods.filter(period => op.invokedUs >= period.sinceUs).map(period => ({ period, node, op }))
 }
 
@@ -114,10 +112,7 @@ const withoutOp = (repliersByOp: SplitBrainState['repliersByOp'], op: RequestId)
   return rest
 }
 
-/**
- * How many past periods with two leaders the detector remembers, to bound its memory use. If a leader's write is
- * delayed until its period has been forgotten, the write does not count towards a split brain.
- */
+/** The maximum length of `SplitBrainState.endedPeriods`, to bound memory. */
 const MAX_ENDED_PERIODS = 16
 
 /** Whether `node` still claims to be the leader, with the same term that it had during the given two-leader period. */
@@ -125,10 +120,9 @@ const isStillInTerm = ({ leaders }: LeadershipState, { a, terms }: TwoLeaderPeri
   leaders.get(node)?.term === (node === a ? terms[0] : terms[1])
 
 /**
- * The writes that a storage node applied in this event on behalf of one of two simultaneous leaders.
- *
- * Delayed writes count too. For example, n1 sends a write while n1 and n2 both claim to lead, and n2 steps down before
- * the write arrives. The write is included as long as n1 is still the leader in the same term.
+ * The writes that a separate storage node, such as `fencedStore`, applied in this event at the request of one of two
+ * rival leaders. A write also counts if it arrives after the other leader has stepped down, provided that the sender's
+ * term has not changed.
  */
 const leaderOperationsAppliedByStore = (
   event: TraceEvent,
@@ -190,7 +184,6 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
     const hasNothingToTrack =
       twoLeaderPeriods.length === 0 && state.endedPeriods.length === 0 && state.repliersByOp.size === 0
     if (hasNothingToTrack && leadership === state.leadership) return state
-    // Note which leader replies to which operation, because it may step down before the client gets the reply.
     let repliersByOp = withRepliers(state.repliersByOp, event, twoLeaderPeriods)
     const ended = state.leadership.twoLeaderPeriods.filter(period => !twoLeaderPeriods.includes(period))
     const endedPeriods =
@@ -203,8 +196,7 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
       repliersByOp = withoutOp(repliersByOp, op.id)
     }
     let { findings, firstOpOfEachRival } = state
-    // Report a split brain once two nodes that claim to lead at the same time have each carried out an operation.
-    // `period` identifies the two nodes and the time during which both claimed to lead.
+    // Report a split brain once both of two simultaneous leaders have carried out an operation.
     for (const { period, node, op } of leaderOperations) {
       const firstOpsOfPeriod = firstOpOfEachRival.filter(first => first.period === period)
       const hasActedBefore = firstOpsOfPeriod.some(first => first.node === node)

@@ -15,14 +15,11 @@ import {
 } from './written-values.ts'
 
 interface StaleReads {
-  /**
-   * For each key, the acknowledged write that was invoked last, followed by the runner-up. A new read is checked
-   * against the first of the two that returned strictly before the read began.
-   */
+  /** For each key, the two most recently invoked writes that have been acknowledged, newest first. */
   readonly latestWrites: ReadonlyMap<string, readonly Operation[]>
   /**
-   * For each pending read (by id), the latest write that was acknowledged before the read began. The read is stale if
-   * it returns a value that this write had definitely overwritten.
+   * For each pending read (by id), the most recently invoked write that was acknowledged before the read began. The
+   * read is stale if it returns a value from before this write.
    */
   readonly requiredWriteByRead: ReadonlyMap<string, Operation>
   readonly findings: FindingList
@@ -34,11 +31,9 @@ const withAcknowledgedWrite = (
   key: string,
 ): StaleReads['latestWrites'] => {
   const known = latestWrites.get(key) ?? []
-  // Put the write that was invoked last first, because that write exposes the most stale reads: it has overwritten
-  // every write that finished before it began.
   const sorted = [...known, write].sort((a, b) => b.invokedUs - a.invokedUs)
-  // Keep `sorted[1]` as a fallback for a read that begins at the very instant at which `sorted[0]` returns, because
-  // that read need not see `sorted[0]`. If both writes return at that instant, the read goes unchecked.
+  // Keep two writes, because a read that begins at the very instant when the newest write returns need not see that
+  // write. The read is then checked against the second write.
   return new Map(latestWrites).set(key, sorted.slice(0, 2))
 }
 

@@ -33,7 +33,6 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
         ops: [],
         // No later event can retract this finding.
         final: true,
-        // `formatNodeId` gives `a` a capital because it starts the sentence.
         evidence: `${formatNodeId(a)} (term ${terms[0]}) and ${b} (term ${terms[1]}) both believed they were in charge${scopeText} ${secondsFormat.at(event.atUs)}.`,
       })
     }

@@ -23,16 +23,12 @@ export interface TrackedWrite {
   readonly writeId: RequestId
   readonly writeInvokedUs: number
   /**
-   * The operation that a finding would be about. That is the write itself, except for a dirty read, where it is the
-   * read that saw the write.
+   * The operation to report if the write is found lost or kept: usually the write itself, or else a read that saw it.
    */
   readonly affectedOp: {
     readonly id: RequestId
     readonly client: NodeId
-    /**
-     * When the operation returned or its client gave up. The replicas' time to settle is counted from then. An
-     * operation that never ended uses its invocation time instead.
-     */
+    /** When the operation returned or its client gave up. If neither had happened, when it was invoked. */
     readonly endedUs: number
   }
 }
@@ -83,10 +79,7 @@ export interface WriteSurvivalDetectorOptions {
   describe(write: TrackedWrite, context: DetectorContext): string
 }
 
-/**
- * Creates one `TrackedWrite` for each key that `op` writes, so that a detector can check whether the writes survive. A
- * finding about any of these writes names `op` itself as the affected operation.
- */
+/** Creates a `TrackedWrite` for each key that `op` writes. */
 export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
   writtenKeys(op).map(key => ({
     key,
@@ -240,8 +233,8 @@ export const createWriteSurvivalDetector = (
     const faultsChanged = replication.faultFreeSinceUs !== state.replication.faultFreeSinceUs
     if (newWrites.length > 0 || faultsChanged)
       next = { ...next, nextCheckUs: earliestCheckUs(replication, next.trackedWrites, context) }
-    // A tentative finding is checked again whenever the live servers' copies may have changed: a replica applies a
-    // write, a node starts, or a fault begins or ends. Faults count because only servers that are up are looked at.
+    // Check again whenever the live servers' data may have changed, because a write that looked lost can reappear, and
+    // a write that looked kept can vanish.
     const copiesMayHaveChanged =
       next.tentativeFindings.length > 0 &&
       (appliedWritesOf(event).length > 0 || event.cause.type === 'start' || faultsChanged)

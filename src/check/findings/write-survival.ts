@@ -16,8 +16,8 @@ interface PredecessorEdge {
   /** The position of `op` in the log of `node`; null if the protocol keeps no log. */
   readonly logIndex: number | null
   /**
-   * True if `op` replaced `predecessor` in the ordinary way, so that `predecessor` does not count as lost. False if the
-   * replica discarded `predecessor` to resolve a conflict.
+   * False if the replica discarded `predecessor` to resolve a conflict, in which case `predecessor` may count as a lost
+   * write. True for any other overwrite.
    */
   readonly supersedes: boolean
 }
@@ -32,10 +32,7 @@ export interface ReplicationHistory {
    * write that the replica held just before.
    */
   readonly predecessorsByKey: ReadonlyMap<string, readonly PredecessorEdge[]>
-  /**
-   * For each key, the time of the newest entry that was dropped from `predecessorsByKey` to save memory. Writes invoked
-   * up to that time cannot be checked for loss.
-   */
+  /** For each key, the time up to which `predecessorsByKey` has been trimmed to save memory. */
   readonly evictedUpToUs: ReadonlyMap<string, number>
   /** When the last fault ended. It is 0 if there has been no fault, and null during a fault. */
   readonly faultFreeSinceUs: number | null
@@ -47,15 +44,12 @@ export const EMPTY_REPLICATION_HISTORY: ReplicationHistory = {
   faultFreeSinceUs: 0,
 }
 
-/**
- * How many overwrites are remembered for each key; a rough choice that bounds memory. Beyond it the oldest is dropped,
- * and writes that were invoked before that overwrite can no longer be checked for loss.
- */
+/** The maximum length of each list in `predecessorsByKey`, to bound memory. */
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
 /**
- * Updates the `ReplicationHistory` with the writes that replicas applied in an event, and with the start or end of a
- * fault. Memoized because several detectors call this function for the same event.
+ * Records which writes replaced which in this event, and since when the cluster has been free of faults. Memoized
+ * because several detectors call this function for the same event.
  */
 export const replicationHistoryAfterEvent = memoizeFold<ReplicationHistory>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
@@ -67,20 +61,16 @@ export const replicationHistoryAfterEvent = memoizeFold<ReplicationHistory>((sta
     const isDuplicateInLog =
       logIndex !== null &&
       known.some(edge => edge.op === op && edge.node === node && edge.logIndex !== null && edge.logIndex < logIndex)
-    // Skip a replica that is merely catching up, which means that some replica has already applied `op` on top of the
-    // same `predecessor`. A retry that was executed twice is not catching up, but a second write.
+    // Record each overwrite only once, however many replicas repeat it.
     const isCatchingUp = !isDuplicateInLog && known.some(edge => edge.op === op && edge.predecessor === predecessor)
     if (isCatchingUp) continue
     const responseUs =
       context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
-    // Decide whether `predecessor` was replaced in the ordinary way, or lost a conflict and so may count as a lost
-    // write. Lagging replicas were skipped above. So if `op` has already returned to its client, this replica must be
-    // choosing between concurrent writes, as last-writer-wins does when a partition heals.
+    // Treat a new overwrite that happens after `op` has returned as conflict resolution, as when last-writer-wins picks
+    // a winner after a partition heals. Appends and retries that ran twice are exempt: neither picks a winner.
     const isLate = event.atUs > responseUs
-    // An append discards nothing and a duplicate runs as a new request, so neither resolves a conflict, even if late.
     const supersedes = !isLate || keepsOldValue || isDuplicateInLog
     const edges = [...known, { op, predecessor, atUs: event.atUs, node, logIndex, supersedes }]
-    // Bound memory by dropping the oldest edge. Note its time, because older writes can no longer be checked for loss.
     if (edges.length > MAX_PREDECESSOR_EDGES_PER_KEY)
       evictedUpToUs = new Map(evictedUpToUs).set(key, edges.shift()?.atUs ?? 0)
     predecessorsByKey = new Map(predecessorsByKey).set(key, edges)
@@ -135,7 +125,10 @@ export const survivingWritesOf = (
   return surviving
 }
 
-/** Whether enough is known to tell if a write of `key`, invoked at `invokedUs`, was lost. */
+/**
+ * Whether the record of overwrites for `key` exists and reaches back to `invokedUs`. Without that record, a write that
+ * was simply overwritten would look lost.
+ */
 export const canCheckWriteForLoss = (replication: ReplicationHistory, key: string, invokedUs: number): boolean => {
   const hasRecordedOverwrites = replication.predecessorsByKey.has(key)
   const doesRecordReachBack = invokedUs > (replication.evictedUpToUs.get(key) ?? -1)

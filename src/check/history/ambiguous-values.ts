@@ -34,7 +34,7 @@ export const rejectAmbiguousValues = (
   const valueTypeByKey = new Map<string, Edn['is']>()
   const kinds = new Set(pairs.map(({ kind }) => kind))
   const onlyTransactionsWrite = kinds.has('txn') && !kinds.has('write') && !kinds.has('cas')
-  // In a `jepsen.independent` test of transactions, `invocation.key` names a subtest with several registers.
+  // A transaction names its registers in its steps. If it also has a `key`, that key identifies a separate test.
   const keysNameSubtests = pairs.some(({ kind, invocation }) => kind === 'txn' && isNonNil(invocation.key))
   for (const pair of pairs) {
     const { kind, invocation } = pair
@@ -63,7 +63,8 @@ export const rejectAmbiguousValues = (
       const reason = `this add is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))} but returns another value; record what was added in both entries`
       throw new HistoryFileError(file, line, reason)
     }
-    // If all writes are in transactions, require a read outside a transaction to name the register that it reads.
+    // Reject a plain read that does not say which register it reads, because the read cannot be matched with the
+    // transactions' writes.
     const namesRegister = invocation.key !== undefined && !keysNameSubtests
     if (isRead && onlyTransactionsWrite && !namesRegister) {
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'

@@ -6,8 +6,8 @@ import { HistoryFileError } from './history-file-error.ts'
 import { type JepsenEntryPair, okCompletionOf } from './pair-entries.ts'
 
 /**
- * Splits an entry's value into a key and a value, if it is one of Jepsen's independent tuples. Such a tuple is a list
- * `[key value]`, or a map with a key and a value. Without `assumesTuples`, only a value tagged as a tuple is split.
+ * Splits an entry's value into a key and a value, for Jepsen tests that record many keys as `[key value]` tuples. A
+ * value is split if `assumesTuples` (`--independent`) is set, or if it has a `#jepsen.independent…` tag.
  */
 const splitTuple = (entry: JepsenEntry, assumesTuples: boolean, file: string): JepsenEntry => {
   const isTagged = entry.value?.is === 'tagged' && entry.value.tag.startsWith('jepsen.independent')
@@ -63,8 +63,7 @@ export const rejectTuplesWithoutIndependentFlag = (operations: readonly JepsenEn
     const isRead = kind === 'read' || kind === 'get'
     const isReadOfKey = isRead && isNil(items[1])
     const hasListAfterKey = (isRead || kind === 'cas' || kind === 'txn') && itemsOfList(items[1]) !== undefined
-    // Look for a shape that only a tuple has, such as the read `[key nil]` or the cas `[key [old new]]`. Having two
-    // items is not enough, because a plain cas is `[old new]`.
+    // Two items alone do not prove a `[key value]` tuple, because a plain cas is `[old new]`.
     const isTuple = isReadOfKey || (allLookLikeTuples && hasListAfterKey)
     if (!isTuple) continue
     const reason = `this ${kind} has a key, as Jepsen's independent tuples [key value] do; check it with --independent`

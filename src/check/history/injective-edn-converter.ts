@@ -22,15 +22,15 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
   }
 
   /**
-   * Converts `value` with the function that was passed to the constructor. Once `resolveCollisions` has been called, a
-   * value whose result collides with another value's result is returned in EDN syntax instead.
+   * Converts `value` to JSON. After `resolveCollisions`, distinct values that would get the same result are returned in
+   * EDN syntax instead.
    */
   convert(value: Edn): PlainResult | string {
     const converted = this.#convertPlainly(value)
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
     const ednText = canonicalEdn(value)
     if (this.#collidingResults.has(text)) {
-      // Tell colliding values apart by returning them in EDN syntax, so that the string `"1"` keeps its quotes.
+      // Use EDN syntax to tell the values apart: the keyword `:a` keeps its colon, and the string `"a"` its quotes.
       const isAlreadyEdnSyntax = ednText === text
       // Never replace null, because the checkers rely on null to mean "no value".
       return isAlreadyEdnSyntax || converted === null ? converted : ednText
@@ -42,14 +42,13 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
   }
 
   /**
-   * Ends the first pass by finding the values that `convert` mapped to the same result. From now on, `convert` returns
-   * a different result for each of these values.
+   * Finds the distinct values to which `convert` has so far given the same result. Later calls to `convert` keep these
+   * values apart.
    */
   resolveCollisions(): void {
     for (const [text, values] of this.#ednTextsByResult) if (values.length > 1) this.#collidingResults.add(text)
-    // `convert` will return each colliding value in EDN syntax, and that text may equal the usual result of a third
-    // value. Mark the text as colliding too, so that the third value also gets EDN syntax. The loop visits the entries
-    // that it adds, so this repeats until no collision is left.
+    // Switching to EDN syntax can cause a new collision: the keyword `:a` becomes the text `:a`, which is also what the
+    // string `":a"` converts to. Mark these texts too. The loop also visits the entries that it adds.
     for (const text of this.#collidingResults)
       for (const ednText of this.#ednTextsByResult.get(text) ?? []) this.#collidingResults.add(ednText)
   }

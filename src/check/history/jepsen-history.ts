@@ -15,14 +15,11 @@ import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
 import { transactionStepsOf, withInferredTransactions } from './transaction-steps.ts'
 
 /**
- * How failures and reads of nil are interpreted.
- *
- * `knossos` is for EDN and JSON, which are read as Jepsen's checker Knossos reads them. A failed operation did not take
- * place, so even a failed cas says nothing about the register's value (`without-failures` in knossos/history.clj). A
- * read of nil has an unknown result (`Register` and `MultiRegister` in knossos/model.clj).
- *
- * `log` is for Jepsen's log and history.txt. A cas that failed without an error found a value other than the expected
- * one. A read of nil saw the empty register.
+ * What failures and reads of nil mean, which depends on the file's format.
+ * - `knossos` (EDN and JSON, following Jepsen's checker Knossos): a failed operation did not take place, and a read of
+ *   nil may have seen any value.
+ * - `log` (Jepsen's log and history.txt): a failed cas with no error message found an unexpected value, and a read of
+ *   nil saw the empty register.
  */
 type Convention = 'knossos' | 'log'
 
@@ -38,15 +35,15 @@ interface Context {
    */
   readonly hasOnlyAddsAndReads: boolean
   /**
-   * The keys that have an `append`, as canonical EDN. Their values bypass `valueConverter`, which may put quotes around
-   * the string "1" to tell it from the number 1. Those quotes would end up inside the concatenated value.
+   * The keys (in canonical EDN) to which strings are appended. Their values bypass `valueConverter`, because it may add
+   * quotes, which would end up in the middle of the joined string.
    */
   readonly appendedKeys: ReadonlySet<string>
 }
 
 /**
- * The fields of an operation that depend on its kind. `nilSteps` counts the steps that were removed from a transaction
- * because they read nil, which Knossos takes as "unknown". The report tells the user how many there were.
+ * The fields of an operation that depend on its kind. `nilSteps` counts a transaction's reads that were dropped because
+ * the file records their result as unknown (nil).
  */
 type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
 
@@ -55,8 +52,8 @@ const isMutex = ({ kind }: JepsenEntryPair): boolean => kind === 'acquire' || ki
 /** Converts the result of a read, or the initial value, to JSON. */
 const stateToJson = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): Json => {
   const bare = stripTags(value)
-  // Convert a set element by element, so that each element equals the value of the `add` that inserted it.
-  // `valueConverter` may put quotes around the string "1" to tell it from the number 1, but never inside a collection.
+  // Convert a set's elements one by one, as the values of the `add` operations were. Otherwise an element could be
+  // encoded differently in the read and in its `add`, and the two would not match.
   return hasOnlyAddsAndReads && 'items' in bare
     ? ednToJson(bare, item => valueConverter.convert(item))
     : valueConverter.convert(value)
@@ -67,15 +64,14 @@ const transactionFieldsOf = (
   { file, convention, keyConverter, valueConverter }: Context,
 ): OperationFields => {
   const allSteps = transactionStepsOf(pair, file)
-  // Knossos's `[:read :x nil]` has an unknown result, whereas Jepsen's `[:r :x nil]` saw the empty register.
+  // Drop steps spelled `[:read :x nil]`, which means "result unknown". Keep `[:r :x nil]`, which saw an empty register.
   const dropsNil = convention === 'knossos' && okCompletionOf(pair) !== undefined
   const independentKey = pair.invocation.key
   const steps = allSteps
     .filter(({ f, value }) => !dropsNil || f !== 'read' || isNonNil(value))
     .map(({ f, key, value }) => ({
       f: f.charAt(0),
-      // With `jepsen.independent`, each independent key has its own registers. A register is then named by the
-      // independent key together with the step's key.
+      // Include `independentKey` in the name, because `:x` in one independent test is not the `:x` of another.
       key: keyConverter.convert(
         isNonNil(independentKey) ? { is: 'list', items: [independentKey, key], line: key.line } : key,
       ),
@@ -146,17 +142,14 @@ const convert = (pairs: readonly JepsenEntryPair[], context: Context): Converted
 }
 
 /**
- * Converts the value of the `--initial` flag in the same way as the file's values, so that a read of the initial value
- * still compares equal to the flag's value.
- * @throws HistoryFileError if no single converted value suits all keys.
+ * Encodes the value of `--initial` like the values in the file, so that the two can be compared.
+ * @throws HistoryFileError if keys with and without appends would need different encodings.
  */
 const convertInitialValue = (initial: Json, context: Context): Json => {
   const value = initialValueToEdn(initial)
   const converted = stateToJson(value, context)
   if (context.appendedKeys.size === 0) return converted
-  // All keys share one initial value, but keys with appends use plain `ednToJson`, while other keys use
-  // `valueConverter`. So require both conversions to agree. They differ if the value looks like another value in the
-  // file: `valueConverter` then puts quotes around the string "1", for example, to tell it from the number 1.
+  // Require both encodings to agree, because all keys share one initial value, but keys with appends use `ednToJson`.
   if (canonicalJson(converted) === canonicalJson(ednToJson(value))) return initial
   const reason = `the initial value ${sanitizeAndElideMiddle(canonicalEdn(value))} looks like another value in this file; check the keys that have appends in a separate file`
   throw new HistoryFileError(context.file, undefined, reason)

@@ -38,10 +38,9 @@ const isStep = (step: Json): boolean => {
 
 /**
  * The error message for a cas or a transaction with a malformed input or output; undefined if there is nothing wrong.
- * An operation that failed with a `reason` did not take place, so it is not checked. A cas that failed without a reason
- * is checked, because such a failure means that it compared the value and found another.
  */
 const shapeError = ({ kind, input, output, outcome, reason }: Operation): string | undefined => {
+  // Skip an operation that failed with an error, because the checkers ignore it.
   if (outcome === 'fail' && reason !== undefined) return undefined
   if (kind === 'cas' && asFields(input)?.to === undefined) return 'the input of a cas has to be {"from": …, "to": …}'
   if (kind !== 'txn') return undefined

@@ -22,9 +22,9 @@ export const historySizeError = (bytes: number, file: string): HistoryFileError 
       )
 
 /**
- * Matches the code fences and comment lines around a pasted history, without their line breaks, so that removing the
- * matches keeps the line numbers right. A line that contains a double quote never matches, because removing it could
- * remove the closing quote of a multi-line EDN string.
+ * Matches the code fences and comment lines around a pasted history. Line breaks are not matched, so line numbers
+ * survive the removal. Lines with a double quote are left alone, because they may really be the last line of a
+ * multi-line string.
  */
 const fenceOrCommentLine = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
 

@@ -39,7 +39,7 @@ export const looksLikeJepsenLog = (text: string): boolean =>
  * the logger's prefix.
  */
 export const looksLikeHistoryTxt = (text: string): boolean =>
-  // `:type` is excluded as a process name, because `:type :ok :f :read` is a line of an EDN map.
+  // Exclude lines that start with `:type`. Otherwise an EDN map printed over several lines could match.
   /^[^\S\n]*(?:"[^"\n]*"|(?!:type\b):?[\p{L}\d_./-]+)[^\S\n]+:(?:invoke|ok|fail|info)[^\S\n]+:/mu.test(text)
 
 /**
@@ -106,11 +106,9 @@ const isWrapped = (row: string, next = ''): boolean => {
 }
 
 /**
- * Whether the `message` of a log line should be parsed as an operation, even if the message is malformed.
- *
- * `OPERATION_START` is conclusive, because it requires a process number or a known type such as `:ok`.
- * `WHOLE_OPERATION` matches any word followed by two keywords, so a match is trusted only at the log level that Jepsen
- * uses for operations, INFO.
+ * Whether the `message` of a log line seems meant as an operation. Malformed operations count, so that they are
+ * reported rather than skipped. `WHOLE_OPERATION` can also match unrelated messages, so it counts only on INFO lines,
+ * where Jepsen logs operations.
  */
 const isMeantAsOperation = (message: string, row: string): boolean =>
   OPERATION_START.test(message) || (WHOLE_OPERATION.test(message) && /\bINFO\b/.test(row))
@@ -149,7 +147,7 @@ export const parseJepsenHistoryTxt = (text: string, file: string): readonly Jeps
     if (/^(?:$|[#;])/.test(row)) continue
     const last = entries.at(-1)
     const mayContinueError = last?.type === 'info' || last?.error !== undefined
-    // `OPERATION_START` also matches a malformed operation, so that `entryOf` gets to report the mistake.
+    // Include malformed operations (`OPERATION_START`). Otherwise they would be skipped as part of a stack trace.
     const looksLikeOperation = WHOLE_OPERATION.test(row) || OPERATION_START.test(row)
     if (!mayContinueError || looksLikeOperation) entries.push(entryOf(row, index + 1, file))
   }

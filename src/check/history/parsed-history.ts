@@ -15,13 +15,7 @@ export interface ParsedHistory {
   /** The type of object under test, such as a register or a mutex, if the file names it or its operations imply it. */
   readonly model?: ObjectModelName
   readonly ignored?: ParserIgnoredEntryCounts
-  /**
-   * The initial value to check `history` against, in place of `HistoryParsingOptions.initial`.
-   *
-   * It is set only if that option was given and the parser had to respell some values to keep them distinct. For
-   * example, the string `":a"` keeps its quotes if the file also has the keyword `:a`. The initial value must then be
-   * spelled in the same way.
-   */
+  /** `HistoryParsingOptions.initial`, encoded like the values in `history`. If set, use it in place of that option. */
   readonly initial?: Json
 }
 

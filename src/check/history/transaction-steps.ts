@@ -37,8 +37,7 @@ export const withInferredTransactions = (pairs: readonly JepsenEntryPair[]): rea
   const storesListsAsValues = pairs.some(
     pair => pair.kind === 'read' && isNil(pair.invocation.value) && hasStep(okCompletionOf(pair), isWriteStep),
   )
-  // Infer no transactions if the history has an `add`, because the object is then a set or a counter. A read that
-  // returns `[[:r x 1]]` has returned a set with one element, which merely looks like a step.
+  // A history with an `add` tests a set or a counter, so the lists that its reads return are data, not transactions.
   const hasAdds = pairs.some(({ kind }) => kind === 'add')
   if (storesListsAsValues || hasAdds) return pairs
   return pairs.map(pair =>

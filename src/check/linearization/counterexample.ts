@@ -27,11 +27,7 @@ const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
 
 const STEPS_PER_YIELD = 250
 
-/**
- * A rough estimate of the cost of setting up a search, in steps per operation, so that setup also counts towards
- * `MAX_STEPS_FOR_ALL_ATTEMPTS`. A search with a lookahead costs more, because it first indexes the results of all
- * reads.
- */
+/** A rough estimate of the cost of setting up a search, in search steps per operation of the history. */
 const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
 
 /**
@@ -135,8 +131,8 @@ const possibleStatesOf = ({ model, initial, operations }: Subhistory): readonly 
 }
 
 /**
- * The history from `startUs` on. An operation in progress at `startUs` may have taken effect before then. That
- * operation therefore loses its response, which leaves a search free to skip it.
+ * The history from `startUs` on. Operations that began earlier and may still be in progress are kept without a
+ * response. That makes them optional for the search, as they may already have taken effect.
  */
 const suffixFrom = (operations: History, startUs: number): History =>
   operations
@@ -150,11 +146,8 @@ interface Segment {
 }
 
 /**
- * Drops as many early operations as it can from `prefix`, the history up to the violation, while keeping the rest
- * non-linearizable. It may drop fewer if `tester` runs out of steps.
- *
- * The dropped operations could have left the object with any value. So the rest must be non-linearizable whichever
- * value the object starts with. Nothing is dropped if the possible values cannot be listed.
+ * Drops early operations from `prefix`, the history up to the violation, to get a shorter counterexample. The rest must
+ * be non-linearizable from every starting value, because the dropped operations could have left any value.
  */
 function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: ViolationTester): Pausable<Segment> {
   const entirePrefix = { operations: prefix, startStates: [subhistory.initial] }
@@ -213,8 +206,8 @@ export function* findViolationEvidence(
   const conflicting =
     findSimpleConflict(firstIllegal, prefix, subhistory) ??
     (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), firstIllegal, tester))
-  // Blame `firstIllegal` if it is part of the conflict, and otherwise the last conflicting operation. When several
-  // responses share a timestamp, `prefix` includes them all, and the conflict may involve only the others.
+  // Fall back on the last conflicting operation, because the conflict may be caused by another response with the same
+  // timestamp as `firstIllegal`.
   const culprit = conflicting.find(op => op.id === firstIllegal.id) ?? conflicting.at(-1) ?? firstIllegal
   return createViolationEvidence(subhistory, culprit, conflicting, firstIllegal, timeFormat)
 }

@@ -35,8 +35,8 @@ const formatResult = (read: Operation): string =>
   formatHistoryValue(read.kind === 'get' ? (read.output ?? '') : read.output)
 
 /**
- * Converts `value` to the text that the object's model stores. A `get` reads from a `kv` object, which holds strings,
- * so 1 and "1" are the same there. Other objects hold JSON, which tells them apart.
+ * Converts `value` to text for comparison. A `get` reads from a store of strings, where 1 and "1" are equal. Other
+ * reads return JSON, where they differ.
  */
 const toObjectState = (value: Json, readKind: OperationKind): ObjectState =>
   readKind === 'get' ? toAppendableString(value) : canonicalJson(value)

@@ -33,9 +33,8 @@ export interface IndexedHistory {
    */
   readonly inProgressAt: readonly (readonly CompletedOperation[])[]
   /**
-   * `writeOnlyMaskAt[i]` combines the `bit` of each operation in `inProgressAt[i]` that changes the object and returns
-   * nothing, such as a write or an append. The search uses the mask to find the operations that may have been
-   * overwritten before any read saw them.
+   * `writeOnlyMaskAt[i]` is a bit mask of the operations in `inProgressAt[i]` that change the object and return
+   * nothing, such as writes and appends.
    */
   readonly writeOnlyMaskAt: readonly bigint[]
   /** The operations that have no response, grouped by their effect on the object. */
@@ -58,9 +57,8 @@ const groupIndeterminate = (operations: readonly RankedOperation[]): readonly In
 }
 
 /**
- * Builds the lookup tables that the linearizability search needs for one object's history. Each operation with a
- * response gets a bit for use in bit masks, and is listed at every response at which it is in progress. Operations
- * without a response are grouped separately. `operations` must be in order of invocation.
+ * Builds the lookup tables that the linearizability search needs for one object's history. `operations` must be in
+ * order of invocation.
  */
 export const indexHistory = (operations: readonly RankedOperation[]): IndexedHistory => {
   const completedByInvocation = operations.filter(operation => operation.responseRank !== Number.POSITIVE_INFINITY)
@@ -99,10 +97,8 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
 }
 
 /**
- * Whether `group` has an unused operation that was invoked before `history.completed[responseIndex]` returned.
- *
- * A group's operations all lack a response and have the same effect, such as timed-out writes of one value. Being
- * interchangeable, they are used in order of invocation, and the first `linearizedCount` are already used.
+ * Whether the next operation of `group` was invoked before `history.completed[responseIndex]` returned. The group's
+ * first `linearizedCount` operations, in order of invocation, are already linearized.
  */
 export const canLinearizeNextInGroup = (
   history: IndexedHistory,

@@ -33,11 +33,11 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
 }
 
 /**
- * A quick linearizability check for transactions over registers, on which a full search is slow. It replays the
- * operations in order of invocation, but postpones a write without a response until a read needs its value.
+ * A quick linearizability check for transactions over registers, which replays the operations in order of invocation. A
+ * write without a response is postponed until a read needs its value.
  *
- * Returns `holds` if every response is legal in that order. An illegal response gives `violated` if no other order is
- * possible, because no operations have overlapped so far. Otherwise the answer is `unknown`.
+ * Returns `holds` if every response is legal in that order. Otherwise it returns `violated` if that order was the only
+ * possible order, and `unknown` if not.
  */
 export const checkInInvocationOrder = (operations: History, initialState: ObjectState): OnePassCheckResult => {
   const registers = new Map<string, { readonly state: ObjectState; readonly writer: Operation }>()
@@ -80,8 +80,8 @@ export const checkInInvocationOrder = (operations: History, initialState: Object
     overlapped ||= next !== undefined && next.invokedUs <= (op.returnedUs ?? Number.POSITIVE_INFINITY)
     for (let illegalAccess = tryApply(op); illegalAccess !== undefined; illegalAccess = tryApply(op)) {
       const lastWriter = registers.get(illegalAccess.key)?.writer
-      // Report a violation if the register cannot hold any other value. That is certain when no operations have
-      // overlapped, so their order is fixed, and every write to the register has a response.
+      // `op` read a value that the register does not hold. This is a definite violation if no operations have
+      // overlapped and no write without a response could have supplied the value.
       if (!overlapped && !indeterminateWrites.has(illegalAccess.key))
         return { answer: 'violated', culprit: op, conflictsWith: lastWriter === undefined ? [] : [lastWriter] }
       const writer = findEnablingWriter(illegalAccess)

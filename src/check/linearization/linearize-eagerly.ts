@@ -3,11 +3,10 @@ import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
 
 /**
- * Extends `partial` with the operations that can safely come next, so that the search need not branch on them. It
- * considers those in progress at `responseIndex`, the response that the search has reached. Two kinds are safe:
- * - A read-only operation that is legal in the current state, because it changes nothing.
- * - An add to a set, if all reads that are not yet linearized returned its element. Adding it now cannot make one of
- *   them illegal. Only `lookahead` knows the results of later reads, so without it adds are left to the search.
+ * Extends `partial` with the operations in progress at `responseIndex` that can always go next, so that the search need
+ * not branch on them:
+ * - a read-only operation that is legal in the current state;
+ * - an add to a set, if `lookahead` shows that every remaining read contains the added element.
  */
 export const linearizeEagerly = (
   history: IndexedHistory,
@@ -69,8 +68,8 @@ const linearizeReadsAndAdds = (
     }
   }
   if (state === lookahead.unobservableState) {
-    // Mark the puts and appends in progress as optional, because they could all take effect right now without being
-    // noticed. No remaining read can observe the current string, so any read that follows must see a later overwrite.
+    // No remaining read sees `state`, so the writes in progress could take effect now without being noticed. Let the
+    // search skip them.
     skippableMask = (skippableMask | (history.writeOnlyMaskAt[responseIndex] as bigint)) & ~linearizedMask
   }
   const isUnchanged =

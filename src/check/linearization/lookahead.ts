@@ -19,8 +19,8 @@ export interface Lookahead {
    */
   readonly unobservableState: ObjectState
   /**
-   * Returns `unobservableState` in place of a `state` that no remaining read can observe. This lets the search merge
-   * branches that differ only in a value that nobody will read.
+   * Returns `this.unobservableState` if no read that returns at or after `responseIndex` can observe `state`, and
+   * otherwise `state`. This lets the search merge branches that differ only in a value that nobody reads.
    */
   normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
@@ -29,8 +29,8 @@ export interface Lookahead {
    */
   isDeadEnd(responseIndex: number, state: ObjectState, linearizedMask: bigint): boolean
   /**
-   * Whether `operation`, which adds an element to a set, can safely be linearized now. True if every read whose result
-   * lacks that element has already been linearized.
+   * Whether every read that is not yet linearized contains the element that `operation` adds to a set. If so,
+   * linearizing `operation` now cannot make any read illegal.
    */
   canLinearizeAdd(responseIndex: number, operation: RankedOperation, linearizedMask: bigint): boolean
   /** Whether some read returned the element that `operation` adds to a set. */
@@ -114,11 +114,11 @@ const createLastReadLookup = (history: IndexedHistory, canGrowInto: NonNullable<
 }
 
 /**
- * Creates the placeholder with which the search replaces all strings that no remaining read can observe. No read may be
- * able to observe the placeholder either, so it must not be a prefix of any value that a read returned.
+ * Creates a string that no read in `history` could have seen, even after appends. In other words, no read's result
+ * starts with this string.
  */
 const createUnobservableState = (history: IndexedHistory): ObjectState => {
-  // Start with a lone surrogate, which is rare in real data, and lengthen the text if a read does start with it.
+  // The character is arbitrary; a lone surrogate is merely unlikely to occur in real data.
   let text = '\ud800'
   while (history.completed.some(operation => operation.transition.observedState?.startsWith(text))) text += '\ud800'
   return text
@@ -152,12 +152,10 @@ const indexReadsByElement = (history: IndexedHistory, operations: readonly Ranke
 export const supportsLookahead = (model: ObjectModel): boolean => model.canGrowInto !== undefined
 
 /**
- * Creates a `Lookahead`, which lets the linearizability search abandon a state that contradicts a later read. For
- * example, if the state is "b", a later read returns "ab", and no put is left to replace the "b", the search can give
- * up on that state at once.
+ * Creates a `Lookahead`, which lets the linearizability search abandon a state that contradicts a later read. Returns
+ * undefined unless `model` is a set or an appendable string.
  *
- * Returns undefined unless `model` is a set or an appendable string. `history` must be complete, because an operation
- * added later could make an abandoned state valid.
+ * No operations may be added to `history` afterwards, because a new operation could make an abandoned state valid.
  */
 export const createLookahead = (
   history: IndexedHistory,
@@ -180,11 +178,8 @@ export const createLookahead = (
   ): boolean => {
     if (canGrowInto(state, read.transition.observedState as ObjectState)) return false
     const currentRank = (history.completed[responseIndex] as CompletedOperation).responseRank
-    // No appends or adds can turn `state` into what `read` returned. So the read is possible only if the state is first
-    // replaced by a put that has not been linearized yet.
-    //
-    // A put without a response is always assumed to be still available. At worst, the search then explores a branch
-    // that it could have dropped.
+    // `state` cannot grow into the result of `read`, so the read needs a write that is still to come to replace
+    // `state`. Writes without a response have no bit in `linearizedMask`, so assume that they are all still to come.
     const isStillToCome = (operation: RankedOperation, bit: bigint) =>
       operation.responseRank === Number.POSITIVE_INFINITY ||
       operation.invocationRank > currentRank ||
@@ -194,8 +189,7 @@ export const createLookahead = (
   return {
     unobservableState,
     normalize(responseIndex, state) {
-      // Skip the replacement with `unobservableState` if the history has no puts. Without a put to overwrite it, a
-      // state that no read can observe makes the next read fail, so `isDeadEnd` drops that state anyway.
+      // If nothing ever overwrites the state, merging states gains nothing: `isDeadEnd` drops the unobservable ones.
       if (!hasPuts || responseIndex >= history.completed.length) return state
       return rankOfLastReadObserving(state) < (history.completed[responseIndex] as CompletedOperation).responseRank
         ? unobservableState

@@ -27,12 +27,8 @@ export interface PartialLinearization {
    */
   readonly indeterminateCounts: readonly number[]
   /**
-   * True if the last operation linearized is a write or an append that no read has seen, and whose response is not yet
-   * due.
-   *
-   * The search uses this flag to avoid trying `write(1)` directly followed by `write(2)`. That order is redundant:
-   * linearizing `write(2)` alone gives the same state, and `skippableMask` then treats `write(1)` as overwritten
-   * unseen.
+   * True if the last operation linearized is a write or an append that is still in progress and that no read has seen.
+   * The search does not try to overwrite this operation straight away, because leaving it out gives the same state.
    */
   readonly endsInUnreadWrite: boolean
 }

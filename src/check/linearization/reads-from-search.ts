@@ -2,12 +2,11 @@ import type { ObjectState } from '../model.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 
 /**
- * The earliest response and the latest invocation in a group of operations, as ranks (see `RankedOperation`). Gibbons
- * and Korach call this pair a zone.
+ * The earliest response and the latest invocation among some operations, such as a write and its reads. Gibbons and
+ * Korach call this pair a zone.
  *
- * Suppose that the earliest response is at 3 and the latest invocation at 8. One operation must take effect by 3 and
- * another after 8, so the group occupies at least the time from 3 to 8 in every linearization. If the earliest response
- * is the later of the two, all the operations overlap, and the group may take effect in a single moment.
+ * With a response at time 3 and an invocation at time 8, one operation takes effect by 3 and another after 8. So the
+ * operations span at least 3 to 8 in every linearization.
  */
 interface TimeBounds {
   readonly earliestResponse: number
@@ -26,10 +25,7 @@ interface CasChain extends TimeBounds {
 /** A write or the writing half of a cas. The initial value is modelled as a write before all operations. */
 interface Write {
   readonly ownBounds: TimeBounds
-  /**
-   * The earliest response and the latest invocation among this write and the reads matched with it so far. Gibbons and
-   * Korach call such a group a cluster.
-   */
+  /** The combined `TimeBounds` of this write and the reads that are known to have seen it. */
   boundsWithReads: TimeBounds
   casChain: CasChain
   /** The reading half, if this write is part of a cas. */
@@ -43,10 +39,8 @@ interface Read extends TimeBounds {
   /** The writing half, if this read is part of a cas whose comparison did not fail. */
   readonly casWrite: Write | undefined
   /**
-   * False while the search still has to find the write that this read saw.
-   *
-   * A cas without a response may never have happened, so its reading half starts out resolved. It becomes unresolved if
-   * another read turns out to have seen the value that the cas wrote.
+   * False while the search still has to find the write that this read saw. Starts as true for a cas without a response,
+   * which needs no match unless it turns out to have taken effect.
    */
   isResolved: boolean
 }
@@ -72,10 +66,8 @@ const covers = (a: TimeBounds, b: TimeBounds): boolean =>
 const lengthOf = ({ earliestResponse, latestInvocation }: TimeBounds): number =>
   Math.max(0, latestInvocation - earliestResponse)
 /**
- * Whether two blocks of operations, such as two `CasChain`s, would each have to precede the other. A block must precede
- * another if any of its operations returned before an operation of the other block was invoked.
- *
- * Testing pairs is enough, because with intervals of real time every longer cycle also contains a cycle of two.
+ * Whether real time requires each of two groups of operations to come before the other. A group must come first if any
+ * of its operations returned before an operation of the other group was invoked.
  */
 const conflicts = (a: TimeBounds, b: TimeBounds): boolean =>
   a.earliestResponse < b.latestInvocation && b.earliestResponse < a.latestInvocation
@@ -89,15 +81,9 @@ const createWrite = (ownBounds: TimeBounds): Write => {
 
 /** The most operations that `ReadsFromSearch` accepts, because it takes at least quadratic time. */
 const MAX_OPERATIONS = 10_000
-/**
- * The search's budget is counted in steps, and a step is the work of examining one read. This many comparisons of two
- * `TimeBounds` also count as a step, because they take roughly as long.
- */
+/** How many timestamp comparisons count as one step of the search's budget. A rough estimate. */
 const COMPARISONS_PER_STEP = 300
-/**
- * The cost of examining one candidate write for a read, as charged to the search's budget. The unit is one comparison
- * of two `TimeBounds` (see `COMPARISONS_PER_STEP`), and the value is an estimate.
- */
+/** The estimated cost of checking whether a read may have seen a write, in timestamp comparisons. */
 const COMPARISONS_PER_CANDIDATE_WRITE = 2
 /** The memory that one entry of `Read.candidateWrites` takes. */
 const BYTES_PER_CANDIDATE_WRITE = 8
@@ -120,15 +106,12 @@ export class ReadsFromSearch {
    * `TimeBounds`.
    */
   steps = 0
-  /** The comparisons that have been made but not yet added to `steps`. */
+  /** Work that is still to be added to `steps`, at the rate of `COMPARISONS_PER_STEP`. */
   #comparisonsNotYetInSteps = 0
   /** The approximate memory use, counting each read's list of the writes that it may have seen. */
   bytes = 0
   readonly #reads: Read[] = []
-  /**
-   * The chains that are known to have taken effect, because one of their writes has a response or has been read. Chains
-   * are immutable, so `#match` extends a chain by replacing it here.
-   */
+  /** The `CasChain`s that certainly took effect, because one of their writes has a response or has been read. */
   readonly #confirmedChains = new Set<CasChain>()
   readonly #undoLog: (() => void)[] = []
   /** The generator that runs the search. It keeps the search's position between calls. */
@@ -242,10 +225,10 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Rules out the candidate writes that have become impossible now that `changedChains` have gained reads or writes. A
-   * read with only one candidate left is matched with it, which may rule out further candidates.
+   * Rules out the writes that each read can no longer have seen, given the changes to `changedChains`. A read with only
+   * one candidate write left is matched with that write, and the process repeats.
    *
-   * Returns `found` if all reads are resolved, and `none` if some read has no candidate left. Otherwise it returns a
+   * Returns `found` if no read needs a match any more, `none` if some read has no candidate left, and otherwise a
    * choice point for the read with the fewest candidates.
    */
   *#propagate(changedChains: ReadonlySet<CasChain>): Generator<void, 'found' | 'none' | ChoicePoint> {
@@ -286,12 +269,11 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Whether `read` can be assumed to have seen some write without constraining the order of operations any further.
-   * That holds if the write certainly happened, and adding `read` leaves the time bounds of the write and its reads
-   * unchanged. The search then need not try the read's other candidate writes.
+   * Whether `read` can be matched with one of its candidate writes without constraining the order of operations any
+   * further. If so, the search need not try the other candidates.
    */
   #hasHarmlessMatch(read: Read): boolean {
-    // A cas always adds a constraint, because no other write may come between the cas and the write that it saw.
+    // Matching a cas is never harmless, because it forces the cas to directly follow the write that it saw.
     if (read.casWrite !== undefined) return false
     return read.candidateWrites.some(write => {
       const isKnownToHaveHappened = this.#confirmedChains.has(write.casChain)
@@ -300,27 +282,23 @@ export class ReadsFromSearch {
   }
 
   /**
-   * A faster `#canMatch`, for a `read` and `write` that have passed that test before. `changedChains` holds the
-   * `CasChain`s that have gained operations since then, which are the only possible source of a new contradiction.
+   * A faster `#canMatch` for a `read` and `write` that have passed it before. Rechecks only what `changedChains` can
+   * have affected.
    */
   #canStillMatch(read: Read, write: Write, changedChains: ReadonlySet<CasChain>): boolean {
-    // If the chain of `write` has changed, it may now conflict with any other chain, so compare it with all of them.
-    // The same goes for the chain of `read.casWrite`, if the read is part of a cas.
+    // Comparing with `changedChains` is enough, unless the operations being matched are themselves in a changed chain.
     const hasOwnChainChanged =
       changedChains.has(write.casChain) || (read.casWrite !== undefined && changedChains.has(read.casWrite.casChain))
     return this.#canMatch(read, write, hasOwnChainChanged ? this.#confirmedChains : changedChains)
   }
 
   /**
-   * Whether `read` can have seen `write`, given the reads that have been matched with writes so far.
-   *
-   * The read would join `write.casChain`, a block of operations that must be adjacent in a linearization. The result is
-   * false if the read does not fit into that block, or if real time would require the enlarged block to come both
-   * before and after one of the blocks in `chainsToCheck`.
+   * Whether `read` can have seen `write`, given the matches made so far. False if adding `read` to the write's
+   * `CasChain` would break the order within that chain, or make the chain conflict with one of `chainsToCheck`.
    */
   #canMatch(read: Read, write: Write, chainsToCheck: ReadonlySet<CasChain>): boolean {
     const { casChain } = write
-    // If `read` is the reading half of a cas, matching it with `write` appends the cas's own chain to `casChain`.
+    // For a cas, test whether the writes that start with the cas can directly follow `write`.
     const appendedChain = read.casWrite?.casChain
     if (appendedChain !== undefined) {
       const wouldFormCycle = appendedChain === casChain
@@ -337,8 +315,7 @@ export class ReadsFromSearch {
     const bounds = union(casChain, appendedChain ?? read)
     this.#comparisonsNotYetInSteps += chainsToCheck.size
     for (const other of chainsToCheck) {
-      // Ignore `other` if it is out of date. `chainsToCheck` can hold a chain that has since been replaced with a
-      // longer chain in `#confirmedChains`, and the longer chain is checked later.
+      // Ignore a chain that is no longer in `#confirmedChains`, because a longer chain has replaced it.
       if (other !== casChain && other !== appendedChain && conflicts(bounds, other) && this.#confirmedChains.has(other))
         return false
     }
@@ -346,15 +323,14 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Records that `read` saw `write`, which means that no other write may come between the two. Replaces the write's
-   * `CasChain` with a new chain whose time bounds also cover the read, and returns the new chain. If `read` is part of
-   * a cas, the writes of the cas's own chain are appended to the new chain.
+   * Records that `read` saw `write`. Replaces `write.casChain` with a new chain that includes the read, and returns the
+   * new chain.
    */
   #match(read: Read, write: Write): CasChain {
     const { casChain } = write
     const appendedChain = read.casWrite?.casChain
-    // If `write` belongs to a cas that was not yet known to have taken effect, `read` proves that it did. So the search
-    // must now also find the write that the cas saw.
+    // If `write` comes from a cas without a response, `read` proves that the cas took effect. So the search must now
+    // also find the write that the cas saw.
     const wasKnownToHaveHappened = this.#confirmedChains.has(casChain)
     if (write.casRead !== undefined && !wasKnownToHaveHappened) this.#markUnresolved(write.casRead)
     if (appendedChain === undefined) this.#setWithUndo(write, 'boundsWithReads', union(write.boundsWithReads, read))
@@ -370,9 +346,7 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Marks `read` as unresolved, so that the search must find the write that it saw, and drops the candidate writes that
-   * are no longer possible. `read` is the reading half of a cas without a response. The search ignores this kind of cas
-   * until another read proves that the cas took effect.
+   * Makes the search look for the write that `read` saw. Drops the candidate writes that contradict the matches so far.
    */
   #markUnresolved(read: Read): void {
     this.#setWithUndo(read, 'isResolved', false)
