@@ -21,14 +21,13 @@ export type PageTask =
   | { readonly kind: 'puzzle' }
 
 /**
- * The words that an author can list after a page's `show:` with any lab. Lesson files contain them, so they cannot be
- * renamed. Each adds a section to the stage, or changes how the story is told. `map` and `story` are the default, and
- * the others are:
+ * The built-in values for a page's `show:` line, which chooses what the stage displays. The default is `map` and
+ * `story`. Lesson files contain these values, so do not rename them.
  * - `lanes`: a space-time diagram, with a lane for each machine.
  * - `bars`: the lab's charts.
  * - `tradeoff`: latency plotted against stale reads.
- * - `logs`: the story as the machines' merged logs would tell it, sorted by each machine's own clock.
- * - `ids`: together with `logs`, groups the lines by request id instead.
+ * - `logs`: the machines' merged logs, sorted by each machine's own clock.
+ * - `ids`: makes `logs` group its lines by request id.
  * - `causes`: the story, marking the lines that may have led to the current line.
  */
 export const BUILT_IN_SHOW_ENTRIES = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
@@ -43,9 +42,8 @@ export interface Page {
    */
   readonly id: string
   /**
-   * A number by which workshop files and `--page` can refer to the page, instead of by `id`. It defaults to the page's
-   * position in the file, and can differ from the number on the screen. An author can fix it with `number:`, so that
-   * inserting a page does not renumber the others.
+   * The number by which workshop files and `--page` refer to this page. Defaults to the page's position in `lesson.md`.
+   * An author can set `number:` explicitly, to keep the number stable when pages are inserted.
    */
   readonly number: number
   readonly title: string

@@ -15,9 +15,9 @@ export interface InlineText {
    * the lab's `colours` have no entry for n1.
    */
   readonly colour?: CategoricalColour
-  /** The target of a `term` link to the glossary: the entry's id. */
+  /** If the text links to a glossary entry, the id of that entry. */
   readonly term?: string
-  /** The target of a `term` link to a real system: its id in the atlas. */
+  /** If the text links to a real-world system, such as etcd, the id of that system's entry in the atlas. */
   readonly system?: string
 }
 

@@ -5,8 +5,7 @@ import type { Page } from './page.ts'
 import { type InlineText, inlinesOfBlock, transformBlockText } from './prose.ts'
 
 /**
- * The target of a stage link that is still in the text as `[...](stage:...)`. The Markdown parser has consumed every
- * valid link, and the usual reason for it to leave one is a space in the target.
+ * Finds a malformed `[text](stage:target)` link that the Markdown parser left as plain text, and returns its target.
  */
 const unparsedLinkTargetOf = ({ text, style }: InlineText): string | undefined =>
   style === 'code' ? undefined : /\]\(stage:([^)]*)\)/.exec(text)?.[1]
@@ -18,7 +17,6 @@ const unparsedLinkTargetOf = ({ text, style }: InlineText): string | undefined =
 export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
   const inlines = [...page.blocks, ...page.more].flatMap(inlinesOfBlock).flat()
   const [unparsedTarget] = inlines.flatMap(inline => unparsedLinkTargetOf(inline) ?? [])
-  // Assume that the target contains a space, which is the usual reason why the Markdown parser rejects a link.
   if (unparsedTarget !== undefined)
     throw new ContentError(
       { file, line: page.line },

@@ -85,8 +85,8 @@ export const checkLesson = (
 }
 
 /**
- * A short workshop may put an introduction above a page's prose. This adds those introductions to the lesson, for
- * checking that the pages fit the screen: a page that fits with its introduction also fits without it.
+ * Returns the lesson with the extra paragraphs that a short workshop adds to its core pages. Used to check that each
+ * page fits the screen even at its longest.
  */
 const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
   const { pages } = excerptOf(lesson, corePagesOf(lesson))

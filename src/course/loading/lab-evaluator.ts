@@ -43,7 +43,7 @@ export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvalu
   }
   return {
     checkClaim: checkClaimWithCache,
-    // Resolving throws if the lab is invalid. The caller needs the lab's `names`, such as node ids, to parse scripts.
+    // `resolveLabWithBuiltIns` throws if the lab is invalid.
     validate: definition => resolveLabWithBuiltIns(definition).names,
     measureFigure: (definition, id, selector) => {
       const [name = '', label] = selector.split(':')

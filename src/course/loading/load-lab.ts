@@ -26,9 +26,8 @@ const toValidatedDefinition = (
 })
 
 /**
- * Parses a lab file in the current or the legacy format. `identity` supplies the lab's id and default title.
- * `labEvaluator` checks that the lab can run, and simulates any figures that the lab's charts show. Throws
- * ContentError.
+ * Parses and validates a lab file in the current or the legacy format. `identity` supplies the lab's id and default
+ * title. Throws ContentError if the lab is invalid.
  */
 export const loadLabDefinition = (
   labFile: TextFile,

@@ -16,22 +16,21 @@ const HASH_SEPARATOR = '.'
  * working. Returns undefined if no lab matches the code's lab id and hash.
  */
 export const findFirstReleaseLab = (code: ParsedRunCode, labs: readonly FirstReleaseLab[]): Lab | undefined => {
-  // Match on the start of `labHash`, which is either `OLD_HASH` alone or `OLD_HASH.NEW_HASH`.
+  // Compare only the prefix, because `labHash` may have a second hash appended (see below).
   const found = labs.find(({ hash, lab }) => lab.id === code.lab && code.labHash.startsWith(hash))
   if (found === undefined) return undefined
   const lab = resolveLabWithBuiltIns(found.lab)
-  // Put both hashes into any new run code for this lab. The old hash lets this function find the lab again, and the new
-  // hash reveals whether the migrated lab has changed since the code was made.
+  // Identify the lab by two hashes when the learner shares a run. `found.hash`, from the first release, lets this
+  // function find the lab again. `lab.hash()` detects later changes to the lab.
   return { ...lab, hash: () => `${found.hash}${HASH_SEPARATOR}${lab.hash()}` }
 }
 
 /**
- * Checks that an old run code can still be replayed. Throws InvalidRunCodeError if the code uses a knob value or key
- * binding that was dropped when its lab was migrated to the current format.
+ * Checks that a run code for a legacy lab can still be replayed. Throws InvalidRunCodeError if the run uses a knob
+ * value or a key that netsplit no longer supports.
  */
 export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLabDefinition): void => {
-  // Skip a code that was made with the migrated lab, because that lab no longer offers the dropped values. Such a
-  // code's `labHash` joins two hashes: one to find the legacy lab, and one to detect changes to the migrated lab.
+  // Check only run codes from before the migration, because newer run codes cannot contain unsupported inputs.
   const wasMadeAfterMigration = code.labHash.includes(HASH_SEPARATOR)
   if (migration === undefined || wasMadeAfterMigration) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)

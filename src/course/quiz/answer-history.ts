@@ -21,10 +21,8 @@ export const answersTo = (
     .sort(compareProgressEventsByTime)
 
 /**
- * Returns the learner's answers from their latest pass through a quiz, oldest first.
- *
- * `quizId` is the id of the quiz's topic, or undefined for the questions within a lesson. Retries of mistakes are left
- * out, because they are saved under the separate quiz id `'retry'`.
+ * Returns the learner's answers since they last started a quiz from the beginning, oldest first. `quizId` is the id of
+ * the quiz's topic, or undefined for the questions within a lesson.
  */
 export const answersSinceQuizRestart = (
   sets: readonly Pick<QuestionSet, 'id' | 'questionIds'>[],

@@ -142,7 +142,7 @@ export const remainingTopicQuestions = (
       const all = questionsInAskingOrder(set, progress)
       const remaining = all.filter(ref => !done.some(answered => isDeepStrictEqual(answered, ref)))
       const doneCount = all.length - remaining.length
-      // The next question always comes from the set of which the smallest share has been asked.
+      // Interleave the question sets evenly, by sorting on how far through its own set each question comes (0 to 1).
       return remaining.map((ref, at) => ({ ref, shareAskedBefore: (doneCount + at) / all.length }))
     })
     .sort((a, b) => a.shareAskedBefore - b.shareAskedBefore)

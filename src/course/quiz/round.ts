@@ -46,10 +46,9 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
 }
 
 /**
- * Returns how many more questions are needed before `picked` makes a balanced round of a track's quiz.
- * `lessonTitleQuestions` describe a failure and ask which lesson it belongs to. A balanced round has:
- * - `HALF_ROUND` of the `lessonTitleQuestions`, or all of them if there are fewer;
- * - at least one question about each lesson that they cover.
+ * Returns a lower bound on how many questions must be added to `picked` to meet both of these minimums:
+ * - At least `HALF_ROUND` of the `lessonTitleQuestions` are picked, or all of them if there are fewer.
+ * - Every lesson that appears in `lessonTitleQuestions` has at least one picked question, of any kind.
  */
 const questionsNeededForMinimums = (
   lessonTitleQuestions: readonly Candidate[],
@@ -60,7 +59,7 @@ const questionsNeededForMinimums = (
   const missingLessonTitleQuestions =
     Math.min(HALF_ROUND, lessonTitleQuestions.length) -
     picked.filter(({ isLessonTitleQuestion }) => isLessonTitleQuestion).length
-  // Take the maximum rather than the sum, because one question can count towards both minimums.
+  // Do not add the two counts, because a single new question can reduce both.
   return Math.max(missingLessons.size, missingLessonTitleQuestions)
 }
 
@@ -88,9 +87,8 @@ const penaltiesOf = (
   const isMissed = candidate.status === 'missed'
   const isMissedBeyondHalf = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND
   const rank = RANKS[isMissedBeyondHalf ? 'missedBeyondHalf' : candidate.status]
-  // Prefer tracks and lessons with few picks so far, unless the quiz asks "Which lesson does this failure belong to?"
-  // If such a quiz picked one question per lesson, the learner could rule out every lesson that had already been the
-  // answer.
+  // Spread the questions across tracks and lessons, except when some questions have lesson titles as their options.
+  // There, an even spread would let the learner rule out any lesson that has already been the answer.
   const picksFromSameTrackAndLesson =
     lessonTitleQuestions.length > 0
       ? []
@@ -124,10 +122,9 @@ export const pickQuizRound = (
   seed: string,
 ): readonly HandWrittenQuestionRef[] => {
   const all = shuffle(candidatesOf(course, topic, answers), seed)
-  // These questions describe a failure and offer the titles of lessons as their options.
   const lessonTitleQuestions = all.filter(({ isLessonTitleQuestion }) => isLessonTitleQuestion)
   const picked: Candidate[] = []
-  // Pick one question at a time, and rank the rest afresh, because the penalties depend on what is already picked.
+  // Pick greedily, ranking the remaining candidates against the questions picked so far.
   while (picked.length < Math.min(QUESTIONS_PER_ROUND, all.length)) {
     const ranked = all
       .filter(candidate => !picked.includes(candidate))

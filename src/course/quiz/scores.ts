@@ -32,8 +32,7 @@ export interface LessonOrTrackScore {
 }
 
 /**
- * Converts a saved answer into the form that scoring uses. Only hand-written questions, which come from a `quiz.yaml`,
- * are supported.
+ * Converts a saved answer into the form that scoring uses. The caller must pass only answers to hand-written questions.
  */
 export const toScorableAnswer = ({
   lesson: lessonOrTrackId,
@@ -126,10 +125,9 @@ export const latestLessonScores = (course: CourseIndex, progress: Progress): rea
 export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 
 /**
- * Finds the lessons that the learner seems to know without having started them, and returns their scores. A lesson
- * qualifies if the quiz that has just ended asked about the lesson, and the learner has never missed or guessed any of
- * its questions. The result screen advises skipping a lesson only if its score also reaches
- * `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON`.
+ * Finds lessons that the learner seems to know without having started them. A lesson qualifies if it appears in
+ * `endedQuizScores` and the learner has never missed or guessed a question about that lesson. The returned scores cover
+ * all quizzes so far.
  */
 export const perfectScoresOfUnstartedLessons = (
   course: CourseIndex,
@@ -139,10 +137,9 @@ export const perfectScoresOfUnstartedLessons = (
   const answers = answersTo(questionSets(course.tracks), progress)
   const isPerfectIn = (scores: readonly LessonOrTrackScore[], id: string): boolean =>
     scores.some(score => score.id === id && score.rightWithoutGuessing === score.asked)
-  // Leave out the scores of tracks. `lessonScores` creates those scores for questions that belong to no lesson.
+  // A question that belongs to no particular lesson is scored under its track's id.
   const isTrackScore = ({ id }: LessonOrTrackScore): boolean => course.tracks.some(track => track.id === id)
-  // Include earlier attempts when looking for mistakes, because a learner who missed a question was then shown the
-  // answer.
+  // Require every attempt to be right, because after a mistake the learner may simply remember the revealed answer.
   const scoresOfAllAttempts = lessonScores(course, answers.map(toScorableAnswer))
   const scoresCountingEachQuestionOnce = lessonScores(course, latestScorableAnswers(answers))
   return scoresCountingEachQuestionOnce

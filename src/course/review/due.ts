@@ -10,8 +10,7 @@ export interface ScheduledQuestion {
   /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
   /**
-   * True if the learner answered wrongly while claiming to be "sure", on the last day on which they attempted the
-   * question. If they made several mistakes that day, the first mistake decides.
+   * True if the learner got the question wrong despite saying that they were "sure". Such questions are reviewed first.
    */
   readonly wasConfidentlyWrong: boolean
 }

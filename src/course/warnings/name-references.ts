@@ -44,7 +44,7 @@ export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly stri
   // Try every parser, because `text` may be a condition, a measure or a script.
   return [parseCondition, parseMeasureExpression, parseKnobsAndScript].flatMap(parse => {
     try {
-      // The parsers store the label in a property named `fact`, for both the `fact` and the `shows` keyword.
+      // Collect every `fact` property in the syntax tree, such as `commitIndex` in `n1 shows commitIndex=3`.
       return stringsIn(parse(expression, names)).flatMap(([path, name]) => (path.at(-1) === 'fact' ? name : []))
     } catch (error) {
       if (error instanceof ScriptError) return []

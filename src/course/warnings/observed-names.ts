@@ -38,8 +38,8 @@ export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): rea
 ]
 
 /**
- * Generates runs that press each of the lab's command keys once, at evenly spaced times. This reveals facts and notes
- * that appear only after a key press. There is one run with the initial settings, and one for each value of each knob.
+ * Generates runs that press each of the lab's `keys` once, to discover facts and notes that appear only after a key
+ * press. There is one run with the initial settings, and one for each value of each knob.
  */
 const keyPressRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly RunInputs[] => {
   const gapMs = Math.max(0, untilUs / 1000 - openAtMs) / (keys.length + 1)
@@ -57,8 +57,7 @@ const recordNames = (names: ObservedNames, { cause, effects }: TraceEvent, run: 
     const { facts, values, clockCorrectionUs } = run.view(node)
     for (const { label } of facts) names.facts.add(label)
     for (const key of Object.keys(values)) names.keys.add(key)
-    // A card template can show the placeholder `{clock}` if the node corrects its clock. It is written like a data key,
-    // so count it as one, although the screen supplies its value.
+    // Treat `clock` as a known key, so that the placeholder `{clock}` on a card does not cause an unknown-name warning.
     if (clockCorrectionUs !== undefined) names.keys.add('clock')
   }
 }

@@ -190,9 +190,8 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
         return lesson.pages.indexOf(page)
       }),
     )
-    // Give each page listed under `locked` its own unlock code, which the instructor will announce. Every other page
-    // inherits the code of the nearest locked page before it. Assign the codes before `inReadingOrder` moves optional
-    // pages to the end, so that an optional page inherits from its original position.
+    // Lock everything from each `locked` page onwards, up to the next `locked` page, with the same unlock code. Do this
+    // before `inReadingOrder` reorders the pages, so that optional pages get the code of their original position.
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageShown(page, at, wanted)
       if (locked?.includes(at)) {
@@ -290,8 +289,8 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
  * Narrows a course to the lessons and exercises in `selectionText`. For example, `2.4-6.e1` selects lesson 2, lessons 4
  * to 6, and exercise 1.
  *
- * Throws ContentError if the text is invalid, or if a workshop file or route has already fixed the course's pages
- * (`hasFixedSequence`). In place of a file name, the error shows `wholeArgument`, such as `fallacies:2.4-6.e1`.
+ * Throws ContentError if the text is invalid or the course `hasFixedSequence`. The error quotes `wholeArgument`, the
+ * command-line argument as the user typed it.
  */
 export const narrowCourseToSelection = (
   course: ChosenCourse,

@@ -2,8 +2,8 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { Page } from '../lesson/page.ts'
 
 /**
- * Returns the pages that make up the 9 in the screen's "page 3 of 9". If `isRenumbered` is set, as on a route, skipped
- * pages are not counted. Otherwise every page counts, so the numbers on the screen may have gaps.
+ * Returns the pages that count towards the total in "page 3 of 9". Pages that the learner is not shown (`skipped`)
+ * still count, unless the lesson `isRenumbered`.
  */
 export const pagesCountedForNumbering = ({ pages, isRenumbered }: Lesson): readonly Page[] =>
   isRenumbered ? pages.filter(({ skipped }) => !skipped) : pages

@@ -25,15 +25,12 @@ export interface WorkshopPlan {
   readonly minutes: number
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly schedule: readonly ScheduledActivity[]
-  /**
-   * The lessons, puzzles and exercises for which there is no time. This includes the second part of a lesson that was
-   * split because time ran out. Pages that `selection` omits from a scheduled lesson are not listed.
-   */
+  /** The lessons, remainders of lessons, puzzles and exercises for which there is no time. */
   readonly leftOut: readonly WorkshopActivity[]
   readonly spareMinutes: number
   /**
-   * The lessons, pages and exercises that the plan keeps, as participants type them on the command line. For example,
-   * `1c` is the core pages of the course's first lesson. Set only if the planner chose pages to leave out.
+   * The text that tells `netsplit learn` which pages to show, such as `1c` (the core pages of lesson 1) in `netsplit
+   * learn fallacies:1c`. Set only if the plan leaves out some pages.
    */
   readonly selection?: string
   /**
@@ -237,9 +234,8 @@ export const planWorkshop = (
   const leftOut = without(candidates, selectedActivities)
   const dropsOnlyExercises = pageCount(selectedActivities) === pageCount(candidates)
   if (dropsOnlyExercises) {
-    // Leave `selectionText` out of the plan, because every page is kept and participants can open the whole course. Use
-    // `candidates` so that the plan shows the same exercise numbers as the participants will see. `selectedActivities`
-    // renumbers the exercises from 1.
+    // No pages are dropped, so participants will open the whole course. Take the activities from `candidates`, which
+    // numbers the exercises as the whole course does.
     return buildPlanAndFillSpareTime({
       taken: candidates.filter(activity => isAmong(activity, selectedActivities)),
       leftOut,

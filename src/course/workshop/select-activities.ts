@@ -87,11 +87,10 @@ class WorkshopSelectionBuilder {
   }
 
   /**
-   * Selects as many of a lesson's first pages as the budget allows. They never include the puzzle, and never end
-   * between a prediction and its answer. With `withCorePages`, the core pages further on in the lesson are selected
-   * too.
+   * Selects as many pages from the start of a lesson as the budget allows, excluding the puzzle. The last page is never
+   * a prediction, because its answer would be cut off. `withCorePages` also selects the later core pages.
    *
-   * Returns false, and changes nothing, if this would add too few minutes to the workshop to be worth it.
+   * Returns false, and changes nothing, if fewer than `minLessonPart` minutes would be added.
    */
   trySelectFirstPages(entry: NumberedLesson, { withCorePages }: { readonly withCorePages: boolean }): boolean {
     const pagesBeforePuzzle = mainPathWithoutPuzzle(entry.lesson.pages)
@@ -147,9 +146,9 @@ export const selectActivitiesWithinBudget = (
     // Select nothing more, because later lessons build on the lesson that did not fit.
     return builder.selection
   }
-  // Reserve time for one exercise. Choose the shortest, because participants may have read only the core pages.
+  // Reserve time for the shortest exercise before the remaining pages use up the budget.
   const [shortest] = mainLessons.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
-  // Reserve nothing if the course has only one lesson. The time then goes to that lesson's remaining pages first.
+  // In a single-lesson course, finishing the lesson takes priority over an exercise.
   const isSingleLessonCourse = lessons.length <= 1
   if (shortest !== undefined && !isSingleLessonCourse) builder.selectExerciseIfItFits(shortest)
 
@@ -163,7 +162,7 @@ export const selectActivitiesWithinBudget = (
     if (fitsInFull) for (const exercise of exercisesOf(entry)) builder.selectExerciseIfItFits(exercise)
     else withOnlyCorePages.push(entry)
   }
-  // Spend the remaining time on one of the lessons that have only their core pages, by adding its first pages.
+  // Use any remaining time to extend one shortened lesson with as many of its opening pages as will fit.
   for (const entry of withOnlyCorePages) if (builder.trySelectFirstPages(entry, { withCorePages: true })) break
   return builder.selection
 }

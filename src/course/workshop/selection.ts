@@ -16,7 +16,7 @@ export interface SelectedLesson {
   readonly number: number
   /** Includes the core pages, which are the lesson's short version. */
   readonly withCorePages?: boolean
-  /** Includes all pages from the start of the lesson up to and including the one with this `Page.number`. */
+  /** If set, selects the lesson's pages from the start up to and including the page with this `Page.number`. */
   readonly upToPage?: number | undefined
 }
 
@@ -26,7 +26,7 @@ export interface SelectedLesson {
  */
 export interface WorkshopSelection {
   readonly lessons: readonly SelectedLesson[]
-  /** The exercises' 1-based positions among the exercises being selected from, such as those of a track. */
+  /** The selected exercises, as 1-based positions in the course's `index.exercises`. */
   readonly exercises: readonly number[]
 }
 

@@ -76,7 +76,9 @@ export class ExecutionMonitor {
    */
   onStatement: ((line: number) => void) | null = null
   #stepLimit = 0
-  /** The simulated second in which the latest event began. The watchdog gets a heartbeat whenever it advances. */
+  /**
+   * The simulated time of the latest event, in whole seconds. Used to send a heartbeat once per simulated second.
+   */
   #latestSimulatedSecond = 0
   /**
    * The TypeErrors and ReferenceErrors that the solution has caught while handling the current event. These errors
@@ -84,9 +86,7 @@ export class ExecutionMonitor {
    * the same bug for ever.
    */
   readonly #caughtInEvent = new Set<Error>()
-  /**
-   * The loop to report as endless if the step limit is reached: the outermost one that still iterates near the limit.
-   */
+  /** The location of the loop to report as endless if the code exceeds `#stepLimit`. */
   #suspectLoop: CodeLocation | null = null
   readonly #watchdogMemory: Int32Array
 
@@ -106,8 +106,8 @@ export class ExecutionMonitor {
   }
 
   /**
-   * Prepares for the code to handle one event. The event may take `MAX_STEPS_PER_EVENT` steps, or what is left of the
-   * run's budget if that is less. The budget grows with every ten seconds of simulated time.
+   * Sets the limit on steps (loop iterations and function calls) for the event that is about to run. The limit is
+   * `MAX_STEPS_PER_EVENT`, or the rest of the run's budget if that is less.
    */
   startEvent(tenSecondPeriodsBegun: number, nowMs: number): void {
     // Send a heartbeat once per simulated second, so that the watchdog does not kill a long run that is still making
@@ -189,9 +189,8 @@ export class ExecutionMonitor {
   }
 
   /**
-   * The hooks for one file. `Realm` adds `enterCatch`, because that hook has to know which machine is running. Only the
-   * learner's file (`isSolution`) reports its current line number. That number goes to `onStatement`, and into the
-   * error message after a hang.
+   * Creates the callbacks that the instrumented code in `file` calls as it runs, to count steps and track line numbers.
+   * `isSolution` is true for the learner's own file.
    */
   hooksFor(file: string, isSolution: boolean): Omit<InstrumentationHooks, 'enterCatch'> {
     const step = (line: number): void => {
@@ -206,9 +205,8 @@ export class ExecutionMonitor {
     return {
       enterFunction: step,
       enterLoopBody: line => {
-        // Find the loop to blame. Loops inside the endless loop keep iterating too, whereas loops around it are stuck
-        // in one iteration. So of the loops that still iterate near the limit, the endless loop is the outermost, with
-        // the lowest line number.
+        // Guess which loop is endless. Of the loops that still iterate just before `#stepLimit`, blame the one with the
+        // lowest line number, because the others are probably nested inside that loop.
         const isNearLimit = this.steps > this.#stepLimit - MAX_STEPS_PER_EVENT / 10
         if (isNearLimit && line < (this.#suspectLoop?.line ?? Infinity)) this.#suspectLoop = { file, line }
         step(line)

@@ -12,7 +12,7 @@ const OPTIONS = { customInspect: false }
  */
 export const formatConsoleArguments = (monitor: ExecutionMonitor, values: readonly unknown[]): string => {
   const errorToNameAndMessage = (value: unknown): unknown => (types.isNativeError(value) ? `${value}` : value)
-  // Format inside `withCodeBlocked`, which makes any call to the learner's code throw, and then returns undefined.
+  // `formatted` is undefined if formatting throws or tries to call the learner's code.
   const formatted = monitor.withCodeBlocked(() => formatWithOptions(OPTIONS, ...values.map(errorToNameAndMessage)))
   if (formatted !== undefined) return formatted
   // Fall back to inspecting each value separately. Formatting has thrown, usually because it tried to call the

@@ -37,8 +37,8 @@ const createRealmIntrinsics = () => ({
   protectedGlobalNames: Object.freeze(
     Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name)),
   ),
-  // Wraps a function in a function that belongs to the realm. As a promise callback, the wrapper goes into the realm's
-  // microtask queue, which `Realm.drain` runs, rather than into Node's queue.
+  // Wraps a function so that, as a promise callback, it runs when `Realm.drain` is called. V8 queues a callback in the
+  // context that created the callback, and this wrapper is created inside the realm.
   wrapInRealm:
     <Values extends unknown[], Result>(action: (...values: Values) => Result) =>
     (...values: Values): Result =>
@@ -134,8 +134,8 @@ export class Realm {
     const names = this.intrinsics.protectedGlobalNames.join()
     // Wrap the file in a function, as CommonJS does. Keep `code` on the first line, to preserve its line numbers.
     const moduleFactorySource = `(__hooks, module, exports, require, globalThis, global) => function () {${code}\n}`
-    // Redeclare every global as a `const` around the file, so that an assignment such as `Map = null` throws. The
-    // script evaluates to a pair: an object with the globals, and the module factory.
+    // Redeclare the protected globals as `const` around the file, so that an assignment such as `Map = null` throws.
+    // Also return them as an object, from which the file's `globalThis` is built.
     const script = `(() => { const {${names}} = this; return [{${names}}, ${moduleFactorySource}] })()`
     try {
       const [globals, moduleFactory] = runInContext(script, this.#context, { filename })

@@ -50,8 +50,7 @@ export const toJudgeApiRun = ({
   linearizable: (accesses, { model = 'register', initial } = {}) => {
     const history = accesses.map(operationOf).sort((a, b) => a.invokedUs - b.invokedUs)
     const isRecordedForLearner = recorder !== null
-    // Search for a counterexample only if the learner will see this run. Without the search, `verdict.evidence` is
-    // empty.
+    // Skip the costly search for a counterexample unless the learner will see this run.
     const verdict = checkLinearizable(history, objectModels[model], {
       initial,
       findsCounterexample: isRecordedForLearner,

@@ -106,8 +106,8 @@ const distinctReplays = (replays: readonly JudgedRecording[]): JudgedRecording[]
 const FAULTY_SCENARIOS_TO_COMPARE = 10
 
 /**
- * Finds a scenario for the learner to watch once their solution has passed. It tries the first scenarios after the
- * fault-free ones, and picks the smallest in which a fault strikes, or else the smallest of all.
+ * Picks a scenario for the learner to watch once their solution has passed. Runs a few scenarios and returns the
+ * smallest by `scenarioSizeOf`, preferring those in which a fault occurs.
  */
 const findScenarioToShowOnPass = async (runner: SolutionRunner, seed: number): Promise<ExerciseScenario> => {
   const scenarios: ExerciseScenario[] = []
@@ -119,7 +119,7 @@ const findScenarioToShowOnPass = async (runner: SolutionRunner, seed: number): P
 
 /** How many failures of each rule are kept as candidates for shrinking. */
 const MAX_FAILURES_PER_RULE = 100
-/** How many replays each broken rule may add to the verdict. The number is a rough choice. */
+/** The most failing runs to offer the learner as examples of each broken rule. */
 const MAX_REPLAYS_PER_RULE = 3
 
 /**

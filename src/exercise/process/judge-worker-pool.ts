@@ -5,10 +5,7 @@ import type { JudgeJob } from './job.ts'
 /** A worker's report on one run. It has no details of a failure, so the judge repeats a failing run itself. */
 interface JudgeWorkerResult {
   readonly runIndex: number
-  /**
-   * The computing effort of the run, roughly in simulated events, if it passes. Null if it breaks a rule or ends in a
-   * code error. No cost is needed then, because the judge measures it when it repeats the run.
-   */
+  /** The run's approximate computing cost, measured in simulated events, or null if the run failed. */
   readonly costInEvents: number | null
 }
 
@@ -33,7 +30,8 @@ export class JudgeWorkerPool implements JudgeWorkers {
   readonly #count: number
   readonly #children: ChildProcess[] = []
   /**
-   * Each assigned run's cost in simulated events, by run index. Null if the solution fails the run or the worker dies.
+   * The pending result of each run that was given to a worker, by run index. Resolves to the run's `costInEvents`, or
+   * to null if the judge must execute the run itself because the run failed or the worker died.
    */
   readonly #assignedRuns = new Map<number, Promise<number | null>>()
   #judgeRunIndex = 0
@@ -61,9 +59,8 @@ export class JudgeWorkerPool implements JudgeWorkers {
   }
 
   /**
-   * Returns the index of the next run to give to a worker. The judge goes through the runs in order, so the index is at
-   * least `MIN_RUNS_AHEAD` beyond the judge's current run. That gives the worker time to finish before the judge needs
-   * the result.
+   * Returns the index of the next run to give to a worker. Stays at least `MIN_RUNS_AHEAD` runs ahead of the judge, so
+   * that the worker has time to finish before the judge needs the result.
    */
   #assignNextRun(): number {
     this.#lastAssignedIndex = Math.max(this.#lastAssignedIndex + 1, this.#judgeRunIndex + MIN_RUNS_AHEAD)

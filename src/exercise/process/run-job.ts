@@ -71,9 +71,8 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       errorText += error
     }
     createInterface({ input: child.stdout }).on('line', line => {
-      // Ignore the watchdog thread's report of a hang or of excessive memory use if the child is collecting variables
-      // for display. The culprit may be a `machine.inspect` callback, so the `close` handler retries without the
-      // callbacks.
+      // Do not record a hang or memory overflow as the verdict once `machine.inspect` callbacks have begun to run.
+      // Those callbacks may be the cause, so the `close` handler below retries without them.
       if (!(isFromWatchdog(line) && report.hasBegunInspecting)) apply(parseUpdate(line))
     })
     child.stderr.on('data', appendToErrorText)

@@ -41,10 +41,7 @@ const createReporter = (
   }
 }
 
-/**
- * The main loop of a worker in the search for a failing run. It executes each run that the judge asks for, and reports
- * the cost of a passing run, or null for a failing one.
- */
+/** The main loop of a worker process. Executes each run that the judge asks for, and sends back the result. */
 const serveAsWorker = async (runner: SolutionRunner, seed: number): Promise<void> => {
   const messages = on(process, 'message')
   process.send?.('ready' satisfies JudgeWorkerMessage)

@@ -55,8 +55,8 @@ export const startWatchdog = (solutionFile: string): Int32Array => {
   const byteCount = Object.keys(WATCHDOG_MEMORY_INDEXES).length * Int32Array.BYTES_PER_ELEMENT
   const sharedMemory = new Int32Array(new SharedArrayBuffer(byteCount))
   const code = `(${watch})(require('node:fs'), ...require('node:worker_threads').workerData)`
-  // The `stdout` and `stderr` options stop Node.js from piping the thread's output to `process.stdout`. Opening that
-  // stream makes standard output non-blocking, and the synchronous write of a long report could then fail with EAGAIN.
+  // Pass `stdout: true` and `stderr: true` to give the thread its own streams. Otherwise, Node.js would make this
+  // process's standard output non-blocking, and large synchronous writes could fail with EAGAIN.
   new Worker(code, { eval: true, workerData: [sharedMemory, solutionFile, LIMITS], stdout: true, stderr: true }).unref()
   return sharedMemory
 }

@@ -34,7 +34,7 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries)
     if (entry.importance === 'scenario' || index >= entries.length - FINAL_ENTRIES_ALWAYS_KEPT) return RANKS.alwaysKept
     if (summary.has(entry)) return RANKS.inSummary
     if (entry.kind === 'change') return RANKS.variableChange
-    // A fault that can be told in bulk, as in "12 messages are delayed", matters less than one with its own sentence.
+    // Exclude routine message faults (those with a `faultGroup`), which get the lower rank `messageFault` below.
     if (entry.importance === 'main' && entry.faultGroup === undefined) return RANKS.important
     const next = entries[index + 1]
     const leadsToFault = next?.kind === 'fault' && next.packet === entry.packet
@@ -116,7 +116,7 @@ export const buildAbridgedRecording = (
   let latestState: RunLogEntry['clusterState'] | null = null
   for (const entry of entries) {
     const { atUs, kind, line, machine, packet, latenciesMs = [], arrowKind, clusterState } = entry
-    // Keep the flight of a packet that the summary mentions, even if the entry that sends the packet was dropped.
+    // Animate every packet that the summary mentions, even if this entry is not in `kept`.
     if (packet !== null && (kept.has(entry) || summaryPackets.has(packet))) {
       const isReplyToSummaryPacket = packet.call !== null && summaryPackets.has(packet.call)
       const isHiddenInSummary = !summaryPackets.has(packet) && !isReplyToSummaryPacket

@@ -24,8 +24,8 @@ const linesOnStack = (): readonly number[] => {
 export class CallerLineFinder {
   readonly #lines: readonly string[]
   /**
-   * The line that most recently called each of the learner's wrapper functions, such as the line `retry('charge')`.
-   * `find` falls back on this line when an `await` inside the wrapper has removed the caller from the stack.
+   * The line that last called each of the learner's own functions around the `machine` API, such as `retry('charge')`.
+   * Remembered because the calling line can vanish from the stack after an `await`.
    */
   readonly #lastCallerOfWrapper = new Map<string, number>()
   /**
@@ -33,7 +33,7 @@ export class CallerLineFinder {
    * several lines contain it, or none.
    */
   readonly #onlyLineByTypeOrKey = new Map<string, number | null>()
-  /** Caches the line numbers that `find` returns, keyed by its two arguments: `${activityId} ${typeOrKey}`. */
+  /** A cache for `find`, which is slow when it has to take a stack trace. */
   readonly #cachedLines = new Map<string, number>()
 
   constructor(source: string) {
@@ -41,12 +41,11 @@ export class CallerLineFinder {
   }
 
   /**
-   * Returns the number of the solution's line that is responsible for the current `machine` API call. To skip the
-   * learner's own wrapper functions, prefers a line on the stack that contains `typeOrKey` as a string literal, such as
-   * `retry('charge')`.
+   * Returns the number of the solution's line that caused the current `machine` API call. Prefers a line on the stack
+   * that contains `typeOrKey` in quotes, such as `retry('charge')`, to a generic line such as `machine.send(to, type)`.
    *
-   * `typeOrKey` is the type of the message being sent, or the disk key being accessed. `activityId` identifies the
-   * machine and its current request. Results are cached separately for each `activityId`.
+   * `typeOrKey` is the message type or disk key of the call. `activityId` identifies the calling machine and the
+   * request that the machine is working on.
    */
   find(typeOrKey: string | undefined, activityId: string): number | null {
     // Without this cache, recording a long run with many messages would spend a third of its time on stack traces.
@@ -57,8 +56,8 @@ export class CallerLineFinder {
     if (typeOrKey === undefined || innermost === null) return innermost
     const caller = lines.find(line => this.#mentions(line, typeOrKey))
     if (caller === innermost) {
-      // Cache the line number if the string literal (such as `'charge'`) appears on no other line of the solution,
-      // because searching the stack again would give the same answer.
+      // Cache the result only if no other line contains `typeOrKey` in quotes. Otherwise, the next call might come from
+      // one of those other lines.
       if (caller === this.#onlyLineWith(typeOrKey)) this.#cachedLines.set(`${activityId} ${typeOrKey}`, caller)
       return caller
     }
@@ -70,7 +69,7 @@ export class CallerLineFinder {
     return this.#lastCallerOfWrapper.get(key) ?? innermost
   }
 
-  /** The one line of the solution that has `typeOrKey` as a string literal. Null if several lines have it, or none. */
+  /** Finds the only line that contains this message type or disk key in quotes. Null if several lines do, or none. */
   #onlyLineWith(typeOrKey: string): number | null {
     if (!this.#onlyLineByTypeOrKey.has(typeOrKey)) {
       const lines = this.#lines.flatMap((_, index) => (this.#mentions(index + 1, typeOrKey, 0) ? index + 1 : []))

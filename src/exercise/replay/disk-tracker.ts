@@ -52,8 +52,8 @@ export class DiskTracker {
 
   /** Records a crash: reverts each unsynced key to its durable value, and returns the keys whose writes were lost. */
   recordCrash(): readonly string[] {
-    // Refresh first, because the tracker is not notified of a sync that finishes while the machine is paused. Otherwise
-    // keys that are already durable would be reported as lost.
+    // Bring `#unsynced` up to date first. Otherwise, keys whose sync finished while the machine was paused would be
+    // reported as lost.
     this.refreshUnsynced()
     const keys = [...this.#unsynced]
     for (const key of keys)
@@ -66,8 +66,8 @@ export class DiskTracker {
   }
 
   /**
-   * Sets `key` to `json`, or deletes `key` if `json` is undefined. The key counts as unsynced while `json` differs from
-   * the durable value. After a crash, `lost` holds the value that the crash wiped, for display.
+   * Sets `key` to `json`, or deletes `key` if `json` is undefined. Pass `lost` only when recording a crash, to display
+   * the value that the crash wiped.
    */
   #put(key: string, json: JsonText, lost?: DiskEntry['lost']): void {
     const durable = this.#readDurable(key)

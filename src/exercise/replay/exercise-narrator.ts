@@ -6,10 +6,7 @@ import { DAY_MS } from '../../kernel/time.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 
-/**
- * Formats a value on one line. A string of over 40 characters keeps only its first ten, so that it does not hide the
- * fields after it: `inspect` cuts it to 40, and the regular expression removes 30 more.
- */
+/** Formats a value on one line. Strings of up to 40 characters stay whole, and longer strings are cut to ten. */
 const formatInline = (value: unknown): string =>
   inspect(value, { breakLength: Infinity, compact: true, maxStringLength: 40 }).replace(
     /.{30}(['"`])\.{3} \d+ more characters?/g,

@@ -1,10 +1,8 @@
 import type { RunLogEntry } from './run-log-entry.ts'
 
 /**
- * Marks the log entries that do not help to explain a broken rule as `background`, which hides them from the run's
- * summary. Two kinds of entry are relevant, and stay unchanged:
- * - requests and notes whose type is in `relevantTypes`, or all requests and notes if `relevantTypes` is undefined;
- * - faults, except for messages lost at a cut link or a crashed machine.
+ * Hides the log entries that do not help to explain a broken rule, by marking them as `background`. `relevantTypes`
+ * lists the types of requests and notes to keep. If undefined, all requests and notes are kept.
  */
 export const markIrrelevantEntriesAsBackground = (
   entries: readonly RunLogEntry[],

@@ -41,8 +41,8 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
    */
   readonly repeatKey: string
   /**
-   * A finer key than `repeatKey`, such as the message's body. Repeats that share both keys are counted as "N more
-   * times", and others as "N more like it".
+   * Tells identical repeats from similar ones, among entries with the same `repeatKey`. Typically the message's body.
+   * The summary says "N more times" if this key also matches, and "N more like it" otherwise.
    */
   readonly exactRepeatKey: string
   /**

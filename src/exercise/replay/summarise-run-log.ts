@@ -7,8 +7,8 @@ import { type FaultGroupTag, type RunLogEntry, textOfRunLogEntry } from './run-l
 /** The summary replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
 /**
- * When the summary replaces retries with a count, it also hides their outcomes, such as timeouts, if the same outcome
- * occurs at least this often. Subtracts 1 because N attempts that end in success have only N - 1 timeouts.
+ * How often the same outcome of a retry, such as a timeout, must occur before the summary may hide that outcome. This
+ * is `MIN_REPEATS - 1` because four attempts that end in success have only three timeouts.
  */
 const MIN_ROUTINE_OUTCOMES = MIN_REPEATS - 1
 /** If at least this many faults share a `FaultGroupTag`, the summary merges them into one sentence. */
@@ -50,8 +50,8 @@ const addSegment = (segment: readonly RunLogEntry[], summary: SummaryEntries): v
   const retries = groupsOfSimilarEntries.filter(group => group.length >= MIN_REPEATS && sendsRequestPacket(group[0]!))
   const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(requestPacketOf)))
   for (const group of groupsOfSimilarEntries) {
-    // Hide the routine outcomes, such as timeouts, of the retries that the summary replaces with "5 more times". Keep a
-    // rare outcome, such as a single error reply among the timeouts.
+    // When retries are collapsed into "5 more times", hide their timeouts and replies too. Keep rare outcomes, such as
+    // a single error reply among many timeouts.
     const isRare = group.length < MIN_ROUTINE_OUTCOMES
     const visible = isRare
       ? group

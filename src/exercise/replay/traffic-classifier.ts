@@ -5,8 +5,8 @@ import type { FaultGroupTag, RunLogEntry } from './run-log-entry.ts'
 const repeatKeyOf = ({ kind, from, to, type }: ExercisePacket): string => `${from} ${to} ${kind} ${type}`
 
 /**
- * Returns one shared tag object per phrase, such as "are delayed", and stores `tag` if its phrase is new. The object
- * must be shared because the run's summary compares tags by reference, to count similar faults in one sentence.
+ * Returns the stored object with the same `verbPhrase` as `tag`, storing `tag` first if there is none. Callers need the
+ * same object each time, because the summary groups faults by object identity.
  */
 const internTag = (tagsByPhrase: Map<string, FaultGroupTag>, tag: FaultGroupTag): FaultGroupTag => {
   const sharedTag = tagsByPhrase.get(tag.verbPhrase) ?? tag
@@ -25,16 +25,9 @@ export class TrafficClassifier {
   readonly #machines: Exercise['machines']
   /** The body of the last message of each sort, such as "gossip from n1 to n2". Used to detect repeats. */
   readonly #latestBodies = new Map<string, string>()
-  /**
-   * Groups the messages that could not reach their receiver since the last `onReachabilityChange`. Maps a phrase, such
-   * as "are lost at the cut", to a tag object that the group's log entries share. The summary prints one sentence per
-   * tag object: "12 messages are lost at the cut".
-   */
+  /** The current `FaultGroupTag` for each way in which a receiver can be unreachable, keyed by `verbPhrase`. */
   readonly #unreachableReceiverTags = new Map<string, FaultGroupTag>()
-  /**
-   * Groups the random losses, delays and duplicates since the last `resetRandomFaultTags`. Maps a phrase, such as "are
-   * delayed", to a tag object that the group's log entries share.
-   */
+  /** The current `FaultGroupTag` for random losses, for delays and for duplicates, keyed by `verbPhrase`. */
   readonly #randomFaultTags = new Map<string, FaultGroupTag>()
 
   constructor({ machines }: Exercise) {
@@ -79,20 +72,17 @@ export class TrafficClassifier {
   }
 
   /**
-   * Returns the tag to put on the log entry of a message that is lost at a cut link or a crashed machine. Entries with
-   * the same `verbPhrase` share a tag until the next `onReachabilityChange`. The summary merges them into one sentence,
-   * such as "12 messages are lost at the cut".
+   * Returns the `faultGroup` for the log entry of a message that cannot reach its receiver. The summary merges entries
+   * with the same `faultGroup` object into one sentence, such as "12 messages are lost at the cut".
    */
   unreachableReceiverTag(verbPhrase: string): FaultGroupTag {
     return internTag(this.#unreachableReceiverTags, { verbPhrase, cause: 'unreachable-receiver' })
   }
 
   /**
-   * Returns the tag to put on the log entry of a packet that is randomly lost, delayed or duplicated. Entries with the
-   * same `verbPhrase` share a tag until the next `resetRandomFaultTags`. The summary merges them into one sentence,
-   * such as "12 messages are delayed".
-   *
-   * Returns undefined, so that the entry keeps its own sentence, unless both sender and receiver run the solution.
+   * Returns the `faultGroup` for the log entry of a randomly lost, delayed or duplicated packet. The summary merges
+   * entries with the same `faultGroup` object into one sentence, such as "12 messages are delayed". Returns undefined
+   * unless both sender and receiver run the learner's solution.
    */
   randomFaultTag(packet: ExercisePacket, verbPhrase: string): FaultGroupTag | undefined {
     return this.isBetweenSolutionMachines(packet)
@@ -105,8 +95,7 @@ export class TrafficClassifier {
    * run's summary then reports the traffic before and after the change separately.
    */
   onReachabilityChange(machine?: string): void {
-    // Start new groups of lost messages. The summary prints one sentence per tag, so messages that are lost from now on
-    // will get a new tag and a sentence of their own.
+    // Make the summary count messages that are lost from now on separately from those lost earlier.
     this.#unreachableReceiverTags.clear()
     if (machine === undefined) return
     // Forget the messages that `machine` has sent so far. Otherwise, the summary would hide its first heartbeat after a
@@ -116,8 +105,8 @@ export class TrafficClassifier {
   }
 
   /**
-   * Makes later random faults get new tags, so that the summary counts them separately from earlier faults. For
-   * example, a reset at a crash gives "5 messages are delayed", "n1 crashes", "7 messages are delayed".
+   * Makes the summary count later random faults separately from earlier ones. For example, calling this method when n1
+   * crashes gives "5 messages are delayed", "n1 crashes", "7 messages are delayed".
    */
   resetRandomFaultTags(): void {
     this.#randomFaultTags.clear()

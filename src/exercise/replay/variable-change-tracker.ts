@@ -44,8 +44,8 @@ export class VariableChangeTracker {
           this.#changes.set(key, { fingerprint, line })
       }
     } catch {
-      // The callback may throw while the variables are only half updated. `VariableInspector` reports a callback that
-      // still throws once the event is over.
+      // Ignore errors from the learner's `machine.inspect` callback. We call the callback in the middle of an event
+      // handler, when the machine's state may be inconsistent.
     } finally {
       this.#isReading = false
     }

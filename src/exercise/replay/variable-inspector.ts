@@ -60,15 +60,15 @@ export class VariableInspector {
     if (this.#callbackSteps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN)
       return this.#stop(MACHINE_INSPECT_PROBLEMS.resultTooLarge)
     if (variables === null || variables === before) return variables
-    // Check for a side effect by taking a second snapshot at once. If the `machine.inspect` callback only reads,
-    // nothing has changed, and so the snapshot is the very same `variables` object.
+    // Take a second snapshot to check that the `machine.inspect` callback has no side effects. `#takeSnapshot` returns
+    // the same `variables` object if nothing has changed.
     const repeated = this.#takeSnapshot(machineProcess, variables)
     return 'variables' in repeated && repeated.variables === variables
       ? variables
       : this.#stop(MACHINE_INSPECT_PROBLEMS.hasSideEffect)
   }
 
-  /** Turns off inspection for the rest of the run. Overwrites any earlier problem, so that the learner sees why. */
+  /** Turns off inspection for the rest of the run. `problem` is the explanation that the learner will see. */
   #stop(problem: string): null {
     this.#hasStopped = true
     this.#problem = problem

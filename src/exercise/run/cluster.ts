@@ -104,8 +104,8 @@ export class ExerciseCluster {
   }
 
   /**
-   * Runs the simulation until the scenario's requests and faults are over, and then for `settleMs` more, so that the
-   * system can recover.
+   * Runs the scenario's requests and faults, and then gives the system `settleMs` to recover. Stops early if the code
+   * fails, an invariant is broken, or requests take too long to finish.
    */
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this
@@ -113,9 +113,8 @@ export class ExerciseCluster {
     const limitUs = simulation.world.nowUs + msToUs(this.scenario.limitMs ?? exercise.limitMs)
     const patienceUs = (exercise.patienceMs ?? Infinity) * 1000
     while (realm.monitor.codeError === null && !this.invariantMonitor?.breach) {
-      // Wait for the scenario's last request or fault (`scenarioEndUs`), but not beyond `limitUs`.
-      // - If all requests have finished, then add `settleMs` for the system to recover, even beyond `limitUs`.
-      // - Otherwise, allow the unfinished requests another `patienceUs`, within `limitUs`.
+      // Allow `settleMs` for recovery if all requests have finished. Otherwise, give the unfinished requests up to
+      // `patienceUs` after the scenario's end. The time for recovery does not count towards `limitUs`.
       const endUs = this.requests.isIdle
         ? Math.min(limitUs, simulation.scenarioEndUs) + msToUs(settleMs)
         : Math.min(limitUs, simulation.scenarioEndUs + patienceUs)

@@ -11,10 +11,8 @@ import type { ExerciseSimulation } from './simulation.ts'
 export interface InvariantBreach extends Breach {
   readonly rule: string
   /**
-   * The line of the solution that last changed the variable at fault. Null if the exercise's check does not name a
-   * variable.
-   *
-   * Only the rerun in `SolutionRunner.inspect` tracks such lines. In every other run this is null.
+   * The line of the solution that last changed the offending variable, or null if unknown. Lines are tracked only in
+   * runs that record variables for the replay screen.
    */
   readonly line: number | null
   /**
@@ -63,9 +61,8 @@ export class InvariantMonitor {
   }
 
   /**
-   * Tracks which lines of the solution change the machine's variables during the next event, so that an invariant
-   * violation can cite the line at fault. Only the replay screen shows that line, so tracking is off except in the
-   * rerun that records variables for the screen.
+   * Starts tracking which lines of the solution change this machine's variables, so that an invariant violation can
+   * cite the line at fault. Does nothing unless the run records variables for the replay screen.
    */
   trackVariableChanges(machineProcess: MachineProcess): void {
     const isInspectRerun = Boolean(this.#recorder?.inspector)

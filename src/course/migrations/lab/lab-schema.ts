@@ -69,7 +69,7 @@ export const legacyLabSchema = labSchema
     views: names.optional(),
     /** A legacy option for the layout of cards. It is accepted so that old files still load, but has no effect. */
     factsFirst: z.boolean().optional(),
-    /** Legacy indicator lights, which are no longer drawn. `say` is the label, and `out` is the off condition. */
+    /** Legacy indicator lights, which are no longer drawn. */
     lamps: z.array(z.strictObject({ say: z.string(), out: z.json() })).default([]),
     /** The facts on a node's card, by role. */
     show: byName(names).default({}),

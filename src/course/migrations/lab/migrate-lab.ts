@@ -57,9 +57,8 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
   const placed = Object.values(nodesByPlace).flat()
   const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // List the nodes of each place (a legacy region, such as `eu`) for use in `links`. If both n1 and a client with `at:
-  // n1` are in `eu`, omit the client. Otherwise the slower `eu` to `eu` link would replace the client's direct
-  // connection to n1.
+  // Leave a client out of its region's links if the client sits next to a server in that region (`at: n1`). Otherwise,
+  // the region's latency would also apply between the client and that server.
   const endpoints = new Map(
     Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
@@ -78,11 +77,10 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
 }
 
 /**
- * Builds the `cards` section, whose templates reproduce the legacy cards. A card gets a line for each data key that the
- * lab uses, such as `x`, and a line for each fact that `show` lists for the node's role.
+ * Builds the `cards` section for a legacy lab. Each node's card gets a line for each data key that the lab uses, such
+ * as `x`, and for each fact that `show` lists for the node's role.
  *
- * A current card prints "no x" if x is missing, where a legacy card hid the line. So this also builds a `words`
- * section, which replaces the text "no x" with nothing.
+ * Also builds a `words` section (text replacements) that hides "no x", because legacy cards omitted missing keys.
  */
 const migrateCards = (lab: LegacyLabDefinition): object => {
   const scripts = [

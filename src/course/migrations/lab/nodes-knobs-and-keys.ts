@@ -17,10 +17,7 @@ const IDLE_PROTOCOL = 'name-registry'
 interface Context {
   readonly lab: LegacyLabDefinition
   readonly log: MigrationLog
-  /**
-   * Called when the YAML at `path` uses a feature that netsplit no longer has. Normally it throws, which rejects the
-   * whole lab. If only a knob's non-initial value uses the feature, it drops that value instead.
-   */
+  /** Called when the YAML at `path` uses a feature that netsplit no longer has. May throw to reject the lab. */
   readonly onRemovedFeature: (path: YamlKeyPath, feature: string) => void
 }
 

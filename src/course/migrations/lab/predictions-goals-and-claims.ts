@@ -34,9 +34,8 @@ const whyUnsupported = (
 }
 
 /**
- * A claim can repeat its `run` with several values of a knob, or of a `$name` placeholder in the script. Returns the
- * knob setting or the script that results when `name` has this `value`, so that the caller can search it for removed
- * features.
+ * Returns the inputs to check for support when a claim repeats its `run` with `name` set to `value`. `name` is either a
+ * knob or a `$name` placeholder in the script.
  */
 const inputsOfClaimVariant = (
   lab: LegacyLabDefinition,
@@ -44,7 +43,7 @@ const inputsOfClaimVariant = (
   name: string,
   value: string,
 ): LegacyRunDefinition => {
-  // Return just the knob's setting. The caller has already found that the rest of `run` uses no removed feature.
+  // Check only this knob, because the rest of `run` has already been checked.
   if (Object.hasOwn(lab.knobs, name)) return { knobs: { [name]: value } }
   return { ...run, do: run.do?.replaceAll(`$${name}`, value) }
 }
@@ -59,7 +58,10 @@ export const migratePredictionsGoalsAndClaims = (
   unsupportedInputs: UnsupportedInputs,
 ): { predictions: object[]; goals: object[]; claims: object[]; dropReasons: DropReasons } => {
   const dropReasons: DropReasons = new Map()
-  /** Returns whether `what` is unsupported, and if so records why. */
+  /**
+   * Returns true, and records the reason, if `run` or `conditions` need a feature that netsplit no longer has. `what`
+   * names the item being checked, such as "goal x".
+   */
   const reportIfUnsupported = (
     what: string,
     path: YamlKeyPath,

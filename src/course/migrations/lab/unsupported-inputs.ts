@@ -16,8 +16,8 @@ export interface KnobBeforeMigration {
  */
 export interface UnsupportedInputs {
   /**
-   * Maps each dropped knob value (written `KNOB=VALUE`) or keyboard shortcut (its letter) to the feature that it needs.
-   * For example: `{ 'finds=dns': 'the protocol resolver' }`.
+   * Maps each unsupported knob setting (`KNOB=VALUE`) or key (a letter) to a description of the removed netsplit
+   * feature that it depends on. The description is used in error messages.
    */
   readonly removedFeatureByInput: Readonly<Record<string, string>>
   /**
@@ -54,8 +54,7 @@ export const whyLegacyRunIsUnsupported = (
     if (command.verb === 'set') setKnob(command.knob, command.value)
     if (command.verb !== 'key') continue
     usedInputs.push(command.key)
-    // Pressing a knob's key selects the knob's next value. Replay that step on the knob's original list of values, to
-    // find out whether the press selected a dropped value.
+    // Work out which value this key press selected in the old run. A knob's key cycles through the knob's values.
     for (const { name, initial, values } of originalKnobs.filter(({ key }) => key === command.key))
       setKnob(name, values[(values.indexOf(current.get(name) ?? initial) + 1) % values.length] ?? initial)
   }

@@ -26,8 +26,7 @@ import { migratePages } from './pages.ts'
 
 const legacyFrontMatterSchema = frontMatterSchema
   .omit({ teaches: true })
-  // Accept the legacy field `covers`, in which authors cited line ranges (`L85-119`) of their own source material. The
-  // migration only quotes the ranges on the lesson's first page.
+  // Accept the legacy field `covers`, which lists the lines of a source text that the lesson covers, such as `L85-119`.
   .extend({ covers: z.array(z.string()).default([]) })
 
 const legacyQuestionSchema = z.looseObject({
@@ -87,9 +86,8 @@ const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuesti
 }
 
 /**
- * Replaces a figure's placeholder with "(not measured)" if the lab's migration dropped its claim, or the claim has
- * become false. The lesson then still loads, and the `remarks` explain the gap to the learner. All other placeholders
- * stay, mistyped ones included.
+ * Replaces a figure's placeholder in `body` with "(not measured)" if the figure can no longer be computed, so that the
+ * legacy lesson still loads. The returned `remarks` explain each replacement to the learner.
  */
 const markUnmeasuredFigures = (
   body: string,
@@ -118,7 +116,7 @@ const markUnmeasuredFigures = (
 const noticesToRemarks = (file: string, notices: readonly MigrationNotice[]): readonly string[] =>
   notices.map(({ line, message }) => `${file}:${line}: ${message}.`)
 
-/** Adds the remarks, each one once, to the "More" section of the lesson's first page. */
+/** Adds a notice about the legacy format, followed by `remarks`, to the "More" section of the lesson's first page. */
 const withRemarks = (lesson: Lesson, remarks: readonly string[]): Lesson => {
   const paragraphs = [
     "This lesson is written in netsplit's first format. Long questions need a terminal larger than 80x24.",

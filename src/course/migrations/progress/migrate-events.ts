@@ -31,9 +31,8 @@ const goalOrQuestionIdOf = (event: ProgressEvent): string =>
  */
 export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
   if (!isLegacyEvent(event) || !('lesson' in event)) return event
-  // The lesson `start/how-to-use-the-lab` was replaced by `start/one-click`. Credit the new lesson with opened pages
-  // (`position`) and with completion, but not with goals or answers, because the new lesson has different goals and
-  // questions.
+  // Credit the replacement of a retired lesson with having been started or finished. Goals and answers do not carry
+  // over, because the replacement has different goals and questions.
   if (event.lesson === RETIRED_LESSON_ID && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: RETIRED_LESSON_SUCCESSOR }
   const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${goalOrQuestionIdOf(event)}`) ?? event.lesson
@@ -45,10 +44,10 @@ export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
 }
 
 /**
- * Returns the id of the page at which to resume after a `position` event, which records that a page was opened. If the
- * event names a page of the first release, returns the id of the page that replaced it.
+ * Returns the id of the page at which to resume after a `position` event, which records that a page was opened. If that
+ * page has since been replaced, returns the id of the replacement.
  *
- * Use the result only for resuming, because the learner may never have seen the replacement page.
+ * Do not mark the returned page as read, because the learner may never have seen the replacement.
  */
 export const migratedPageIdOf = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page

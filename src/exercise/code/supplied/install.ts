@@ -63,7 +63,8 @@ export const installGlobals = (context: Context, host: RealmHost): void => {
 export const createNodeModuleStandIn = (context: Context, host: RealmHost, name: string): object | undefined => {
   const factory = findModuleFactory(name)
   if (factory === undefined) return undefined
-  // Run the factory inside the realm, so that the module uses the realm's simulated timers and its promises.
+  // Evaluate the source of `factory` again inside the learner's `node:vm` context, so that globals such as `setTimeout`
+  // and `Promise` refer to that context's versions.
   const [createExports, wrap] = recreateFunctionsInRealm(context, factory, toImportableModule)
   return wrap(createExports(host, name), name)
 }

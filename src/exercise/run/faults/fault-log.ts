@@ -2,10 +2,7 @@ import type { Fault, Run } from '../../../../lessons/exercises/netsplit-judge.d.
 import { type ScenarioFault, waitsForTrigger } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 
-/**
- * Records the faults of a run in two forms. `occurrences` says what happened and when, for the exercise's judge.ts to
- * read. `deterministicFaults` can replace the scenario's faults, to repeat the run without relying on chance.
- */
+/** Records the faults that strike during a run, so that the run can be judged and reproduced. */
 export class FaultLog {
   /** One entry for each injected fault, with its start and end. The exercise's checks read it as `Run.faults`. */
   readonly occurrences: Run['faults'] = []

@@ -50,16 +50,14 @@ export class FaultSampler {
   readonly #simulation: ExerciseSimulation
   readonly #log: FaultLog
   /**
-   * The faults that lose, delay or duplicate messages. A fault that targets a single message is keyed by that message's
-   * id, and all others by `ANY_MESSAGE`. A map is used because a scenario can have thousands of faults during
-   * shrinking.
+   * The faults that lose, delay or duplicate messages, indexed for fast lookup. The key is the id of the single message
+   * that a fault targets, or `ANY_MESSAGE`.
    */
   readonly #messageFaults = new Map<string, readonly MessageFaultEntry[]>()
   readonly #afterActionFaults: readonly (ScenarioFault & MachineFault)[]
   /**
-   * How often each kind of message or action has occurred so far, such as "a `charge` call from shop to bank, caused by
-   * request r3". The count gives each occurrence its own id, by which a fault can target that single occurrence (an
-   * injection point).
+   * Counts how often each event has occurred, such as shop sending `charge` to bank. The count becomes part of the
+   * event's id, so that a fault can target, say, only the third such message.
    */
   readonly #occurrenceCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
@@ -72,7 +70,7 @@ export class FaultSampler {
     this.#seed = scenario.seed
     this.#simulation = simulation
     this.#log = log
-    // Give each fault its own salt, so that its random numbers are independent of other faults and of latencies.
+    // Give each fault a different `salt` for its random numbers. Otherwise, faults would tend to hit the same messages.
     for (const [index, fault] of faults.filter(isMessageFault).entries())
       this.#addMessageFault(fault.injectionPointId ?? ANY_MESSAGE, { fault, salt: BASE_LATENCY_SALT + 1 + index })
     this.#afterActionFaults = faults.filter(strikesAfterMachineAction)
@@ -86,9 +84,8 @@ export class FaultSampler {
     const atMs = this.#simulation.nowMs
     this.#addMessageFault(ANY_MESSAGE, {
       fault: { ...fault, atMs, untilMs: atMs + (fault.forMs ?? 0) },
-      // Base the salt on `when.turn`, the position that the scenario gives this fault among the note-triggered faults.
-      // Unlike an array index, `turn` stays the same when shrinking removes other faults, so the fault keeps its random
-      // numbers. The offset avoids the small salts of all other faults.
+      // Derive the random numbers from `when.turn` rather than from an array index, so that this fault behaves the same
+      // when other faults are removed from the scenario.
       salt: NOTE_TRIGGERED_SALT_OFFSET + (fault.when?.turn ?? 0),
     })
   }
@@ -117,11 +114,10 @@ export class FaultSampler {
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
       const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, salt))
       const isNoteTriggered = fault.when !== undefined
-      // Record a copy of the fault that affects only this message, so that shrinking can try the run without this one
-      // loss, delay or duplicate. `NoteTriggeredFaultScheduler` records note-triggered faults itself.
+      // Record the fault for this message alone (`injectionPointId`), so that a failing run can be simplified by
+      // removing one loss, delay or duplicate at a time.
       if (!isNoteTriggered) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.extraDelayMs += byMs
-      // Also report the fault to the exercise's judge.ts, which reads a separate list.
       this.#log.addFaultAndExtendRun(
         { ...fault, from: [from], to: [to], type, byMs },
         Math.max(byMs, fate.extraDelayMs),
@@ -171,9 +167,8 @@ export class FaultSampler {
   }
 
   /**
-   * Whether the fault may strike here and now. A fault can be limited to one injection point, or to one message type,
-   * note type or disk key. It is in force from `atMs` to `untilMs`, which defaults to the time at which the exercise's
-   * random faults stop (`stormMs`). Nothing strikes during the final requests, which check the system at rest.
+   * Whether the fault applies to this message or action (`injectionPointId`) at the current time. No fault applies in
+   * the run's final phase, which checks the system at rest.
    */
   #isDue(fault: ScenarioFault & Aimed, injectionPointId: string, typeOrKey: string): boolean {
     if ((fault.injectionPointId ?? injectionPointId) !== injectionPointId) return false

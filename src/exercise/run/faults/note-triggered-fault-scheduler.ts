@@ -27,8 +27,8 @@ export class NoteTriggeredFaultScheduler {
   /** The faults that no note has triggered yet, in the order in which they will strike. */
   #waiting: readonly NoteTriggeredFault[]
   /**
-   * Callbacks that end the most recently triggered faults, for example by healing a cut. The callbacks run when the
-   * next faults in the scenario's sequence strike. Only faults with `when.untilNextTurn` end this way.
+   * Callbacks that undo the most recently triggered faults, for example by healing a cut. They run when the next faults
+   * in `#waiting` are triggered.
    */
   #previousTurnCleanups: (() => void)[] = []
   readonly #exercise: Exercise
@@ -53,8 +53,8 @@ export class NoteTriggeredFaultScheduler {
   }
 
   /**
-   * Triggers the first fault in the queue if that fault is waiting for a note of this `type`. Faults with the same
-   * `when.turn` are triggered together. The rest of the queue waits for later notes.
+   * Called when a machine emits a note. If the next queued fault is waiting for a note of this `type`, and faults are
+   * allowed at this time, triggers that fault and any others with the same sequence number (`when.turn`).
    */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation

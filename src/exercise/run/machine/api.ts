@@ -33,8 +33,8 @@ export const createMachineRuntime = (
   dateMs: () => EPOCH_MS + Math.floor(machineProcess.wallClockUs / 1000),
   uptimeMs: () => machineProcess.uptimeMs(),
   random: () => random.next(),
-  // Use `bind`, because an arrow function would add a stack frame. Errors from these two functions find the learner's
-  // line in a stack trace of limited depth, and an extra frame could push that line out.
+  // Use `bind`, because an arrow function would add a stack frame. We find the learner's line from a short stack trace,
+  // and an extra frame could push that line out.
   startTimer: timers.start.bind(timers),
   halt: machineProcess.halt.bind(machineProcess),
   stopTimer: id => timers.stop(id),
@@ -52,9 +52,6 @@ export const createMachineRuntime = (
 /**
  * Creates the `machine` object that an exercise's code receives. Its methods validate their arguments, because that
  * code is not type-checked.
- *
- * The code runs in a realm of its own, with its own `Array`, `Promise` and microtask queue. `parse` and `wrapInRealm`
- * make data and functions that belong to that realm.
  */
 export const createMachineApi = (
   machineProcess: MachineProcess,
@@ -65,6 +62,7 @@ export const createMachineApi = (
   recorder: ExerciseRecorder | null,
 ): Machine => {
   const { id, realm } = machineProcess
+  // These create functions and data inside the realm, which has its own `Array`, `Promise` and microtask queue.
   const { wrapInRealm, parse } = realm.intrinsics
   const validateArguments = (isValid: boolean, usage: string): void => {
     if (!isValid) machineProcess.halt(`The arguments are wrong; write machine.${usage}.`)
@@ -107,9 +105,8 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * Returns the hint 'Is an "await" missing on line N?' for a malformed reply, or an empty string if the hint does not
- * apply. The hint applies if the sender made a call at the same instant as the reply, and so cannot have waited for the
- * call's result.
+ * Returns the hint 'Is an "await" missing on line N?', or '' if the hint does not apply. A machine that makes a call
+ * and sends a malformed reply in the same instant has probably replied with a promise instead of the call's result.
  */
 const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: ExerciseNetwork): string => {
   const isReply = malformed !== null && malformed.call !== null

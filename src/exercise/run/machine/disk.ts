@@ -7,14 +7,11 @@ import type { MachineProcess } from './machine-process.ts'
 
 /** The calls of `disk.sync` that a machine has made while handling one event. The simulator completes them together. */
 interface SyncBatch {
-  /**
-   * The outbox of the simulator event that requested this sync, kept only for comparison by reference. Each event has
-   * its own outbox, so a `disk.sync` call that sees the same outbox belongs in this batch.
-   */
+  /** Identifies the simulator event that started this batch. Each event has its own outbox object. */
   readonly outbox: MachineProcess['outbox']
   /**
-   * The id of the request, or other root cause, that led to the batch's first `disk.sync` call. The id is restored when
-   * the sync completes, so that messages sent after `await disk.sync()` are attributed to the same request.
+   * The id of the request or other cause that led to the first `disk.sync` call. Messages that are sent after the sync
+   * completes are attributed to the same cause.
    */
   readonly originId: string
   readonly waiting: (() => void)[]

@@ -46,7 +46,7 @@ export class MachineIncarnation implements MachineEventHandler {
   readonly #messaging: MachineMessaging
   /** What globals such as `setTimeout` and `Date.now` delegate to while this machine's code runs. */
   readonly #runtime: MachineRuntime
-  /** The handlers from `world.on`, for what the scenario tells this machine to do. Empty if it runs the solution. */
+  /** The handlers through which a scenario drives this machine, for example to make a client send a request. */
   readonly #commandHandlers: ScenarioCommandHandlers = new Map()
 
   constructor(environment: RunEnvironment, id: string, peers: readonly string[], disk: DiskContents, restarts: number) {
