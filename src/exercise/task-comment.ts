@@ -53,11 +53,9 @@ const commentLines = (exercise: Exercise): readonly string[] =>
     : taskLines(exercise)
 
 /**
- * Reduces an exercise's instructions to their words in lower case and any `<` or `>`, so that rewrapping them or
- * changing their punctuation does not count as a change.
+ * Normalises text so that changes to wrapping, case and most punctuation are ignored.
  *
- * The output must never change. The first line of each learner's file holds a hash of it, which later releases compare
- * with their own.
+ * Do not change the output, because hashes of it are stored in learners' existing files.
  */
 const normalizeText = (text: string): string => (text.toLowerCase().match(/[\p{L}\p{N}]+|[<>]/gu) ?? []).join(' ')
 
@@ -112,10 +110,10 @@ export const hasOutdatedInstructions = (exercise: Exercise, solutionText: string
   const isGeneratedHeader = headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))
   if (!isGeneratedHeader) return false
   const currentLines = taskLines(exercise)
-  // Look up the hash that the header had when netsplit generated the file. The format is `<header hash>.<code hash>`.
+  // Read the header's original hash, which netsplit wrote into the file's first line.
   const [originalHeaderHash] = originalHashesOf(exercise, solutionText)?.split('.') ?? []
-  // Without the hash, we cannot tell whether the learner has edited the header. Report the header as outdated only if a
-  // line of the current instructions is missing, so that lines added by the learner do no harm.
+  // If the file has no hash, report the header as outdated only when a line of the current instructions is missing.
+  // Extra lines may be the learner's own.
   if (originalHeaderHash === undefined) return currentLines.some(line => !headerWords.includes(normalizeText(line)))
   // Report only an unedited header. In an edited header, any difference could be the learner's own change.
   const isUnedited = headerHashOf(header) === originalHeaderHash

@@ -11,11 +11,8 @@ export interface DecodedText {
 }
 
 /**
- * Decodes a file in UTF-8 or UTF-16, converts its line endings to `\n`, and removes byte order marks. Never throws: if
- * the bytes are not text in either encoding, `isValidText` is false.
- *
- * A file may mix encodings, as when exports from several machines were concatenated. The file is then split at each
- * byte order mark and around each line of UTF-8 JSON, and the parts are decoded separately.
+ * Decodes a file in UTF-8, UTF-16 or a mix of both, converts its line endings to `\n`, and removes byte order marks.
+ * Never throws: if the bytes are not text, `isValidText` is false.
  */
 export const decodeText = (bytes: Buffer): DecodedText => {
   const asUtf8 = fromUtf8(bytes)
@@ -65,9 +62,8 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   const leftoverBytes = bytes.length % 2
   const units = Buffer.from(bytes.subarray(0, bytes.length - leftoverBytes))
   const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
-  // Treat an odd number of bytes as truncated UTF-16, unless the extra byte is a newline. The extra newline arises when
-  // a user saves netsplit's progress file as UTF-16 (with PowerShell, say), and netsplit then appends a one-byte UTF-8
-  // newline before its next record.
+  // Allow one leftover byte if it is a newline. netsplit always appends to its progress file in UTF-8, even if the user
+  // has since saved the file as UTF-16.
   const isComplete = leftoverBytes === 0 || bytes.at(-1) === NEWLINE_BYTE
   // Detect UTF-8 words within this UTF-16 part, as when two logs in different encodings were concatenated. The part
   // must then count as invalid, because the words were decoded as nonsense.

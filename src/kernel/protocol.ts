@@ -198,9 +198,8 @@ type AppliedNoteData = WithFields<'key' | 'op'> & {
   /** The lease holder that sent the write to this replica. If two holders write at once, that is a split brain. */
   readonly by?: Json | undefined
   /**
-   * Identifies the log entry that holds the write, if the replica has a log. Any JSON value will do, because indexes
-   * are only compared for equality. A write that is applied twice is reported as a duplicate unless both notes have the
-   * same index, as when a restarted replica replays its log.
+   * Identifies the log entry that holds the write, if the replica has a log. Applying the same log entry again, as
+   * after a restart, does not count as a duplicate write.
    */
   readonly index?: Json | undefined
 }

@@ -57,9 +57,7 @@ export type TraceCause =
   | { readonly type: 'invoke'; readonly node: NodeId; readonly request: ClientRequest; readonly waited?: boolean }
   /** The client stops waiting for the operation `op`, whose outcome stays `unknown`. */
   | { readonly type: 'deadline'; readonly node: NodeId; readonly op: RequestId }
-  /**
-   * An fsync finishes. A paused or busy node learns of it in a second, later `synced` event, which has `waited` set.
-   */
+  /** An fsync finishes. If the node cannot react yet (while paused, say), the event recurs later with `waited` set. */
   | { readonly type: 'synced'; readonly node: NodeId; readonly waited?: boolean }
   /**
    * An intervention from outside: a fault or its end, a change of a knob, or interference with a message. `label`

@@ -19,10 +19,7 @@ export class ExercisePacket implements Message {
   declare readonly type: string
   declare readonly json: string
   declare readonly atMs: number
-  /**
-   * Names what set off the chain of events that led to this packet. Usually that is a client's request, such as 'r3'.
-   * The receiver passes the id on to the packets that it sends in turn.
-   */
+  /** The id of the request ('r3'), fault ('outage') or machine start ('n1') that ultimately caused this packet. */
   declare readonly originId: string
   /** The line of the solution that sent the message. Null unless the run is recorded. */
   declare readonly line: number | null

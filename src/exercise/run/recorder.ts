@@ -64,9 +64,8 @@ export class ExerciseRecorder {
   }
 
   /**
-   * Builds the recording up to `atMs`. Its last step is the judge's `conclusion`, which points at `line` of the
-   * solution. If exercise.yaml has an `outline`, the summary is limited to the types of request and note that are
-   * listed there for `brokenRule`.
+   * Builds the recording up to `atMs`. The last step shows the judge's `conclusion` and points at `line` of the
+   * solution.
    */
   finish(conclusion: string, atMs: number, line: number | null, brokenRule: string | null): ExerciseRecording {
     const atUs = msToUs(atMs)
@@ -157,8 +156,8 @@ export class ExerciseRecorder {
   }
 
   /**
-   * Logs a fault of the kind `event`, which the exercise's author defines: an 'outage' of a service, for example.
-   * Without a sentence template in exercise.yaml, the story gives just the machine and the type.
+   * Logs a custom fault that the exercise defines. `type` is the fault's name, such as 'outage', and `body` holds its
+   * parameters.
    */
   recordEventFault(machine: string, type: string, body: unknown): void {
     const sentence = this.#narrator.fillTemplate(`event ${type}`, { by: machine }, body)
@@ -201,10 +200,7 @@ export class ExerciseRecorder {
     }
   }
 
-  /**
-   * Remembers the packet as the cause of what the code does next. The arrival is logged only if the packet is a
-   * duplicate or was delayed, because `recordSend` already covers a normal arrival.
-   */
+  /** Records that a packet has arrived. Only a duplicate or delayed packet gets a log entry for its arrival. */
   recordReceive(packet: ExercisePacket, line: number | null): void {
     this.#cause = { packet, line, shouldMentionArrival: this.#traffic.isBetweenSolutionMachines(packet) }
     const about = { line, machine: packet.to }
@@ -299,13 +295,13 @@ export class ExerciseRecorder {
       this.#clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
     const isFirst = Object.keys(before).length === 0
     const reading = this.inspector.read(machineProcess, before, isMidEvent)
-    // Keep the recorded variables if the `machine.inspect` callback fails while the machine is still handling an event.
-    // The callback may have thrown only because the variables were half updated.
+    // Keep the previous variables if reading fails in the middle of an event, because the machine may be halfway
+    // through updating them.
     if (reading === null && isMidEvent) return
     if (reading === null && isFirst) return
     const after = reading ?? {}
-    // Skip unchanged variables, unless `hasStaleVariables` is still set from a crash. That flag must be cleared even if
-    // the machine has restarted with the same values as before.
+    // Skip unchanged variables, except after a crash. Otherwise the screen would keep showing the restarted machine's
+    // variables as out of date.
     if (after === before && !hasStaleVariables) return
     this.#setState(id, { variables: after, hasStaleVariables: false })
     const names = Object.keys(after).filter(name => !Object.is(after[name], before[name]))

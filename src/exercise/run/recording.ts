@@ -112,8 +112,8 @@ export interface ExerciseRecording {
   readonly packetFlights: readonly RecordedPacketFlight[]
   readonly clusterStates: readonly RecordedClusterState[]
   /**
-   * A hash of everything that the machines did, apart from changing variables. Two recordings of a scenario have the
-   * same fingerprint if both runs went the same way.
+   * A hash of the run's events. The judge compares the hashes of runs with and without `machine.inspect`, to detect a
+   * callback that has side effects.
    */
   readonly fingerprint: string
   /** Whether the solution has registered a `machine.inspect` callback, and so has variables to record. */

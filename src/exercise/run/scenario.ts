@@ -48,10 +48,7 @@ export interface ExerciseScenario {
   /** The requests that end the run, and check the system at rest. Shrinking a failing scenario never removes them. */
   readonly finalRequests: readonly ScenarioRequest[]
   readonly faults: readonly ScenarioFault[]
-  /**
-   * How long the run waits for `requests` to finish before it goes on without them (default: the exercise's `limitMs`).
-   * `finalRequests` then get the same time again.
-   */
+  /** The time limit for all of `requests`, counted from the start of the run. Defaults to the exercise's `limitMs`. */
   readonly limitMs?: number
   /**
    * The quiet time after the last of `requests` and `faults`, in which the system can recover (default: the exercise's
@@ -77,10 +74,7 @@ export const toExerciseScenario = (
 /** An entry under `keys:` in exercise.yaml: a key, and the fault that pressing it injects. */
 type FaultKeyBinding = Exercise['keys'][number]
 
-/**
- * Adds the fault that the learner has injected with a key press. Most faults strike at `atMs`. One that waits for
- * something, such as a send, is armed at `atMs` and has no deadline. By default it strikes only once.
- */
+/** Returns the scenario with an extra fault, which the learner has injected by pressing a key at `atMs`. */
 export const withLearnerInjectedFault = (
   scenario: ExerciseScenario,
   { fault }: FaultKeyBinding,
@@ -103,8 +97,8 @@ const REQUIRED_FIELDS: Readonly<Record<Fault['kind'], readonly string[]>> = {
 }
 
 /**
- * Matches `$0` to `$9`, which stand for machines in a fault that a note triggers, because the target is unknown until
- * then. For example, after the note "n2 is elected leader", `$0` is n2, and `$1`, `$2` and so on are n2's peers.
+ * Matches the placeholders `$0` to `$9` in a fault that a note triggers. `$0` stands for the machine that wrote the
+ * note, and `$1` to `$9` for that machine's peers.
  */
 const MACHINE_PLACEHOLDER = /^\$\d$/
 
@@ -119,12 +113,11 @@ export const findScenarioProblem = (
       return `There is no fault "${fault.kind}"; ${formatSuggestion(`${fault.kind}`, Object.keys(REQUIRED_FIELDS))}`
     const missing = REQUIRED_FIELDS[fault.kind].find(field => !(field in fault))
     if (missing !== undefined) return `A fault of the kind "${fault.kind}" needs "${missing}"; add it.`
-    // Check that a note-triggered fault says which `note` to wait for, and its `turn` in the order of such faults.
     const { when } = fault
     if (when !== undefined && (typeof when?.note !== 'string' || typeof when.turn !== 'number'))
       return 'The "when" of a fault needs a "note" and a "turn"; add them.'
     const targets = ['machine', 'machines', 'between', 'from', 'to'].flatMap(field => Reflect.get(fault, field) ?? [])
-    // Accept placeholders such as `$0` in a note-triggered fault, because the note will determine the target machine.
+    // Don't check placeholders such as `$0`, because they are replaced with machine names only during the run.
     names.push(...targets.filter(name => when === undefined || !MACHINE_PLACEHOLDER.test(name)))
   }
   const unknown = names.map(String).find(name => !Object.hasOwn(machines, name))

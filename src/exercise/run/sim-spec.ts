@@ -27,9 +27,8 @@ type CommandIndex = number
 export interface MachineEventHandler {
   /**
    * Handles one simulator event. Events can hold only JSON, so they refer to objects by index:
-   * - A `message` event delivers the packet `ExerciseNetwork.packets[event.message]`.
-   * - A `configured` event delivers the command `ExerciseSimulation.commands[event.config]`, such as a client's
-   *   request. The simulator has no event type for these commands, so exercises borrow `configured`.
+   * - In a `message` event, `message` is an index into `ExerciseNetwork.packets`.
+   * - In a `configured` event, `config` is an index into `ExerciseSimulation.commands`.
    */
   handleEvent(event: NodeEvent<PacketIndex, TimerName, CommandIndex>, outbox: Outbox<PacketIndex, TimerName>): void
 }

@@ -8,18 +8,15 @@ import type { World } from '../../sim/world.ts'
 import { exerciseSimSpecOf, type MachineBootFunction } from './sim-spec.ts'
 
 /**
- * An instruction from the scenario to one of the machines that the exercise's author wrote. For example, a client is
- * told to send a request, or a server is told to have an outage. The machine runs its `world.on` handler for `type`.
+ * An instruction from the scenario to a machine, such as "send a request" or "have an outage". The exercise's author
+ * handles each type of command with `world.on(type, handler)`.
  */
 export interface ScenarioCommand {
-  /**
-   * A label that is attached to every message that this command causes, directly or indirectly. A request uses its id,
-   * such as 'r3'. A fault uses its type, such as 'outage', so two outages share a label.
-   */
+  /** The id of the request ('r3') or the type of the fault ('outage') that this command starts. */
   readonly originId: string
   readonly type: string
   readonly body: unknown
-  /** Called with the result of the `world.on` handler, once that has finished. */
+  /** Called with the result when the machine has carried out the command successfully. */
   done(result: unknown): void
 }
 
@@ -41,14 +38,11 @@ export class ExerciseSimulation {
   readonly commands: ScenarioCommand[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
-   * The root cause of the code that is running now: a client's request ('r3'), a fault ('outage') or the start of a
-   * machine ('n1'). Messages, timers and disk syncs inherit the id.
-   *
-   * Faults use the id to name their target, as in "lose the second call that r3 caused". That name still refers to the
-   * same message after shrinking has removed other requests.
+   * The id of the request ('r3'), fault ('outage') or machine start ('n1') that led to the current event. Faults use
+   * this id to pick a message, as in "lose the second call that r3 caused".
    */
   originId = ''
-  /** Whether only the scenario's `finalRequests` remain. From then on, nothing that a machine does triggers a fault. */
+  /** True once the run has moved on to checking the system at rest. No new faults are injected in this phase. */
   isInFinalPhase = false
   readonly #spec: SimSpec
   readonly #syncMs: number
@@ -58,10 +52,7 @@ export class ExerciseSimulation {
    * so that `pop` returns the callback that is due next.
    */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
-  /**
-   * The latest time of any scheduled callback that has already run, or any time passed to `extendScenarioUntil`.
-   * `scenarioEndUs` is the later of this time and the time of the last callback that is still in `#scheduled`.
-   */
+  /** A lower bound for `scenarioEndUs`. */
   #minScenarioEndUs = 0
 
   constructor(exercise: Exercise, seed: number, listener: SimulationListener) {
@@ -76,8 +67,8 @@ export class ExerciseSimulation {
   }
 
   /**
-   * The time of the scenario's last activity that is known so far, such as the start of a request or the end of a
-   * fault. The value can grow during the run, for example when a random fault delays a message.
+   * The time at which the last request will have started and the last fault will have ended, as far as is known yet.
+   * The run waits for this time before the system is left to recover.
    */
   get scenarioEndUs(): number {
     const [callbackDueLast] = this.#scheduled
@@ -85,17 +76,16 @@ export class ExerciseSimulation {
   }
 
   /**
-   * How many periods of ten simulated seconds have begun. The solution's limits, such as those on loop iterations and
-   * messages, are stated per ten seconds and multiplied by this. Only time up to the scenario's last request or fault
-   * counts, so code that never finishes a request does not get a larger budget.
+   * The elapsed simulated time in units of ten seconds, rounded up. The solution's quotas are multiplied by this
+   * number. Counting stops at `scenarioEndUs`, so that a solution cannot earn larger quotas by dragging out the run.
    */
   get tenSecondPeriods(): number {
     return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.scenarioEndUs) / TEN_SECONDS_US))
   }
 
   /**
-   * Makes the scenario last at least until `ms`. Infinity is ignored. Use this for a fault that ends by itself, such as
-   * a delay. A crash needs no such call: its restart is scheduled with `this.at`, which extends the scenario too.
+   * Raises `scenarioEndUs` to at least `ms`, so that the run waits for a fault that ends then. Ignores Infinity,
+   * because the run cannot wait for a fault that never ends.
    */
   extendScenarioUntil(ms: number): void {
     if (ms < Infinity) this.#minScenarioEndUs = Math.max(this.#minScenarioEndUs, msToUs(ms))
@@ -125,12 +115,11 @@ export class ExerciseSimulation {
     return !('refusalReason' in applyAction(this.#spec, this.world, action))
   }
 
-  /** Tells a machine to run its `world.on` handler for the command, such as a client's request. */
+  /** Tells a machine to carry out the command. */
   deliverCommand(machine: string, command: ScenarioCommand): void {
     const index = this.commands.push(command) - 1
-    // Reuse the simulator's `configure` action to carry the command, because its request action supports only
-    // operations on a key. Send just an index, because a command has a callback and so is not JSON. The machine looks
-    // the index up in `commands`.
+    // Send the command's index, because simulator actions can hold only JSON. `configure` just passes the value on to
+    // the machine.
     this.apply({ act: 'configure', node: nodeId(machine), config: index })
   }
 
@@ -166,7 +155,7 @@ export class ExerciseSimulation {
   #step(): void {
     const cause = runNextEvent(this.#spec, this.world)?.cause
     if (cause?.type === 'arrive' && this.world.nodes[cause.node]?.status === 'down')
-      // The trace omits a message's content, so `createProtocolAdapter` puts the packet's index in the label.
+      // In an exercise, a message's label is its index in `ExerciseNetwork.packets`.
       this.#listener.onUndelivered(Number(cause.message.info.label))
   }
 }

@@ -5,7 +5,7 @@ export const labDefaults = {
   deadlineMs: 2000,
   /** The simulated time at which the learner starts to watch a run. */
   openAtMs: 0,
-  /** The playback speed of a lab with workloads, in simulated ms per real second. */
+  /** The playback speed while workloads generate requests, in simulated ms per real second. */
   paceMsPerS: 1000,
   /** The kind of value that is generated for a write that gives none: numbers (1, 2, 3) or letters (A, B, C). */
   values: 'numbers',

@@ -35,11 +35,9 @@ const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition
 })
 
 /**
- * A hash of the parts of a lab that can alter a trace. A run code carries the hash, to detect that the lab has changed
- * since the code was made.
+ * Hashes a lab's definition. A run code carries the hash, to detect that the lab has changed since the code was made.
  *
- * The hash joins four short digests where one would do, and includes the labels of keys and knobs, which alter no
- * trace. Do not tidy either, or existing run codes will warn that their labs have changed.
+ * Do not change how the hash is computed. Otherwise existing run codes would warn that their labs have changed.
  */
 export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): string => {
   const { nodes, roles, addresses, workloads, values, untilMs, deadlineMs, network, groups, keys, script } = definition

@@ -113,15 +113,9 @@ export interface Knob {
   /** The `name` of the default among `values`. */
   readonly initial: string
   readonly values: readonly KnobValue[]
-  /**
-   * Whether the knob can take a new value in the middle of a run. If false, choosing a new value starts a new run.
-   * False if, for example, the lab file gives the knob `restarts: true`.
-   */
+  /** Whether the knob can take a new value in the middle of a run. If false, choosing a new value starts a new run. */
   readonly canChangeDuringRun: boolean
-  /**
-   * If true, the learner's key press always starts a new run with the new value, while a script may still change the
-   * knob in the middle of a run. True if the lab file gives the knob `restarts: on-screen`.
-   */
+  /** Whether pressing the knob's key starts a new run even if `canChangeDuringRun` is true. Does not affect scripts. */
   readonly forcesRestartOnKeyPress: boolean
 }
 
@@ -157,7 +151,7 @@ export interface Workload {
   readonly keys: readonly string[]
   readonly startUs: number
   readonly endUs: number
-  /** YAML: `count`. */
+  /** The most operations that each client issues. Unlimited unless the lab file sets `count`. */
   readonly maxOperationsPerClient: number
 }
 

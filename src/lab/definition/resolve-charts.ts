@@ -60,10 +60,7 @@ const resolveChart = (chart: ChartDefinition, path: DefinitionPath, names: LabNa
 export const resolveCharts = (charts: readonly ChartDefinition[], names: LabNames): readonly LabChart[] =>
   charts.map((chart, index) => resolveChart(chart, ['charts', index], names))
 
-/**
- * Looks up the knob and the clients of the chart of latency against stale reads. Each client needs a home server,
- * because that server coordinates its requests. Throws LabError.
- */
+/** Resolves the knob and client names in a trade-off chart's definition. Throws LabError if a name is unknown. */
 export const resolveTradeoffChart = (
   { knob: name, writer, readers, afterMs = 0, key = 'x' }: TradeoffChartDefinition,
   { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,

@@ -43,7 +43,7 @@ const CIRCLE_LAYOUTS: readonly (readonly string[])[] = [
  */
 const CIRCLE_LETTERS = 'abcdefgh'
 
-/** Roughly how many columns a grid has for each of its rows. */
+/** The target ratio of columns to rows when nodes are laid out in a grid. */
 const GRID_COLUMNS_PER_ROW = 1.5
 
 /** Lays out up to eight nodes in a circle, and more in a grid. */
@@ -92,8 +92,8 @@ const CLIENT_MARGIN = 0.26
 const MIN_SERVERS_FOR_TIGHT_LAYOUT = 7
 
 /**
- * Puts each client in the row of its home server, at the nearer of the left and right edges, and moves the servers
- * inwards to make room. Clients without a home server are spread down the left edge.
+ * Adds the clients at the left and right edges of the map, each near the server that it talks to, and moves the servers
+ * inwards to make room.
  */
 const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPositions => {
   const atLeft = (node: MapNode): boolean => node.homeServer === null || (servers[node.homeServer]?.x ?? 0) <= 0.5

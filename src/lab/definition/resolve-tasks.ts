@@ -134,7 +134,6 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     id: definition.id,
     description: definition.say,
     knobsThatMustChange: definition.needs ?? [],
-    // A goal with a trade-off must not be reachable by naively turning everything on.
     naiveAttemptsMustFail: definition.tradeoff ?? false,
     successExplanation: definition.why ?? null,
     parts,

@@ -79,14 +79,13 @@ export interface Goal {
   /** The goal counts as reached only while these knobs have these values. YAML: `knobs`. */
   readonly requiredSettings: KnobSettings
   /**
-   * Knobs that the author expects every solution to change. Used only by `lesson check`, which reports an error if it
-   * can reach the goal without changing one of these knobs. YAML: `needs`.
+   * Knobs that must all be changed to reach the goal. `lesson check` tests this by trying to reach the goal with each
+   * knob left alone in turn. YAML: `needs`.
    */
   readonly knobsThatMustChange: readonly string[]
   /**
-   * Whether the author expects that turning everything on will not reach the goal. Used only by `lesson check`, which
-   * tries two naive attempts: pressing every key once, and setting every knob to its last (usually strongest) value.
-   * YAML: `tradeoff`.
+   * If true, `lesson check` reports an error when the goal can be reached just by pressing every key once, or by
+   * setting every knob to its last value. YAML: `tradeoff`.
    */
   readonly naiveAttemptsMustFail: boolean
   /**
@@ -162,9 +161,8 @@ export interface Claim {
    */
   readonly seedCount: number
   /**
-   * The finding that `expect` names, such as `lost-update` in `expect: see lost-update`. Null unless the lab file sets
-   * `orders: true`, which tests `expect` on every interleaving of the requests and their messages instead of on random
-   * seeds.
+   * If set, the claim is tested by counting the interleavings of events that show this finding, instead of by running
+   * random seeds. Set when the lab file has `orders: true`.
    */
   readonly findingToCountInInterleavings: FindingName | null
   /** The condition that is tested at the end of each run. Null if only `measure` is checked. */
@@ -172,9 +170,8 @@ export interface Claim {
   /** In how many runs `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. YAML: `in`. */
   readonly expectedFrequency: 'always' | 'sometimes' | 'never' | readonly [number, number]
   /**
-   * A quantity that must lie between `atLeast` and `atMost`. Null if only `expect` is checked. A total, such as the
-   * number of messages, is computed for each run and then averaged. Any other statistic, such as the p99 of the
-   * latency, is computed from the samples of all runs together.
+   * A quantity that must lie between `atLeast` and `atMost`, or null if only `expect` is checked. A `sum` or `count` is
+   * averaged over the runs. Other statistics, such as `max` or `p99`, are taken over all runs together.
    */
   readonly measure: MeasureExpression | null
   readonly atLeast: number | null

@@ -26,13 +26,11 @@ interface PathEntry {
 const MAX_PATH_LENGTH = 500
 
 /**
- * Counts the distinct orders of events with which a run can reach its end, where no transition is enabled. Also counts
- * how many of them end with the finding that `space` watches for, such as a lost update. Returns null if counting takes
- * more than `maxTransitions`, or if a run does not end.
+ * Counts the possible interleavings of a run's events, and how many of them show the finding that `space` watches for.
+ * Returns null if counting exceeds `maxTransitions` or `MAX_PATH_LENGTH`.
  *
- * Runs in which each node sees the same sequence of events count as one, because no node can tell them apart
- * (Mazurkiewicz, "Trace Theory", 1987). Of such equivalent runs, only the canonical one is followed: wherever two
- * transitions could swap places, the one at the lower node index goes first.
+ * Two interleavings count as one if each node sees the same sequence of events in both (Mazurkiewicz, "Trace Theory",
+ * 1987).
  */
 export const countInterleavings = (space: StateSpace, maxTransitions: number): InterleavingCounts | null => {
   let [total, withFinding, transitionsTaken] = [0, 0, 0]
@@ -43,8 +41,7 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
   const isCanonical = (transition: number, node: number): boolean => {
     for (let index = path.length - 1; index >= 0; index--) {
       const earlier = path[index] as PathEntry
-      // Move `transition` backwards through `path` for as long as it can swap places. If it can pass a transition of a
-      // higher node, skip this path, because the equivalent path with the lower node first is counted instead.
+      // Two transitions can swap places if they happen at different nodes and both were enabled at the same time.
       const canSwap = earlier.node !== node && earlier.enabled.has(transition)
       if (!canSwap) return true
       if (earlier.node > node) return false

@@ -8,9 +8,8 @@
  * **Transitions.** A message arrives, a timer fires, a client makes its next request, or one of the chosen faults
  * happens (state-space.ts). Messages can be delayed arbitrarily, unless the option `deliversBeforeTimers` is set.
  *
- * **Time** passes only when a timer fires. Each timer has a range of delays. If timer A is due in 150 to 300 ms and
- * timer B in 200 to 250 ms, either can fire first, so the search tries both orders. A timer always fires at the
- * earliest time in its range, so even a complete search misses a run that needs a timer to fire late.
+ * **Time** passes only when a timer fires. Each timer has a range of delays. If two ranges overlap, the search tries
+ * both orders. Within each order, timers fire as early as possible, so a run that needs a late timer is missed.
  *
  * A protocol that never reads the time can declare `ignoresClock`. Its timers fire as usual, but the search does not
  * distinguish states that differ only in what such a node's clock shows.
@@ -20,8 +19,8 @@
  * few faults first. With fewer choices at each step, it reaches long runs sooner (Emmi, Qadeer and Rakamaric,
  * "Delay-Bounded Scheduling", POPL 2011).
  *
- * **Before searching**, the requests are simply run with a few hundred seeds (seed-search.ts). If one of these runs
- * shows the finding, the search is skipped, because an ordinary run is a more realistic counterexample.
+ * **Before searching**, the lab is simulated with a few hundred random seeds (seed-search.ts). If one of these runs
+ * shows the finding, the search is skipped, because a random run is a more realistic counterexample.
  *
  * **Grace periods.** Some findings need time to pass: a write counts as lost only after the cluster has had time to
  * recover. When a state suggests such a finding, the search lets the run continue undisturbed for that long and checks
@@ -94,10 +93,7 @@ export interface ExplorationResult {
    * - `replaying`: confirming a suspected counterexample in the simulator.
    */
   readonly phase: 'trying-seeds' | 'searching' | 'replaying'
-  /**
-   * The number of transitions in the counterexample (0 if the `trying-seeds` phase found it). Without a counterexample,
-   * the depth that the breadth-first search has reached.
-   */
+  /** The length of the path on which the model checker found the counterexample, or else the depth searched so far. */
   readonly depth: number
   /** The total number of states that the model checker has stored. */
   readonly states: number
@@ -114,7 +110,7 @@ const NOT_REPRODUCED = 'the search suspected some runs that the simulator could 
  */
 export const TIME_OVERFLOW_REASON = 'a timer or a clock goes beyond 35 minutes, which the search cannot represent'
 
-/** Splits a request by several clients into one for each client, and gives a value to each write that has none. */
+/** Expands each command into one request per client, and generates a value for each write that has none. */
 const normaliseRequests = ({ lab, requests }: Pick<ExploreOptions, 'lab' | 'requests'>): readonly RequestCommand[] => {
   let invented = 0
   return requests.flatMap(({ clients, ...command }) =>
@@ -166,16 +162,15 @@ function* reproduce(
       if (commands === null) continue
       wasReplayed = true
       const variants = [commands]
-      // Also try a longer run if the anomaly must persist for a grace period. Otherwise the run could end before the
-      // detector reports the finding.
+      // If the finding takes time to be reported, also try prolonging the run by adding a read at the end.
       if (hasGracePeriod && firstRequest !== undefined) variants.push(withLateRead(lab, commands, firstRequest))
       for (const variant of variants) {
         const found = yield* shrinkIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
         if (found !== null) return yield* trySeedsWithoutHoldCommands(options, found)
       }
     }
-    // The simulator followed `path` but saw no finding. The commands force the same order of events with any seed, so
-    // give up.
+    // Give up on `path` if it was replayed without showing the finding. Another seed would only replay the same order
+    // of events.
     if (wasReplayed) return null
   }
   return null
@@ -185,8 +180,8 @@ function* reproduce(
 const STATES_PER_TURN = 20_000
 
 /**
- * Alternates between the exhaustive and the delay-bounded search. Yields a search together with the path that it has
- * found, or with null if it only gives the caller a chance to pause. Ends when the exhaustive search ends.
+ * Runs the two searches in turns until `exhaustive` ends. Yields `[search, path]` for each counterexample, and
+ * `[search, null]` at intervals so that the caller can pause.
  */
 function* alternateSearches(
   exhaustive: StateSpaceSearch,
@@ -232,8 +227,7 @@ export function* exploreInterruptibly(options: ExploreOptions): InterruptibleCom
     counterexample: RunInputs | null = null,
     depth = exhaustive.depth,
   ): ExplorationResult => {
-    // Leave the delay-bounded search out of the count until it has started. Otherwise its copy of the initial state
-    // would add 1 to the count for a small lab, which the exhaustive search finishes alone.
+    // Don't count the initial state twice if `exhaustive` finished before `delayBounded` had a turn.
     const hasDelayBoundedStarted = delayBounded.visited.size > 1
     const states = exhaustive.visited.size + (hasDelayBoundedStarted ? delayBounded.visited.size : 0)
     return {

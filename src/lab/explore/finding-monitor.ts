@@ -12,10 +12,7 @@ import type { SearchOrigin } from './search-origin.ts'
 /** What `FindingMonitor` remembers about one path through the state space. */
 interface MonitorState {
   readonly history: History
-  /**
-   * Stands in for the clock. It advances only when a client invokes an operation or gets a response, so that paths that
-   * differ only in the servers' own events can share a state.
-   */
+  /** A counter that orders the clients' invocations and responses. Detectors get timestamps derived from it. */
   readonly logicalTime: number
   readonly detectorState: unknown
   readonly isFound: boolean
@@ -31,18 +28,12 @@ const US_PER_LOGICAL_TIME = 2
  * only `logicalTime`, a counter that invocations and responses advance.
  */
 const clientEventUs = (logicalTime: number): number => US_PER_LOGICAL_TIME * logicalTime
-/**
- * Makes up a timestamp for an event that is neither an invocation nor a response, such as a crash. Invocations and
- * responses get even timestamps (10 µs, 12 µs), so a crash that happens between them gets the odd one (11 µs).
- */
+/** The timestamp for an event, such as a crash, that falls between the client event at `logicalTime` and the next. */
 const otherEventUs = (logicalTime: number): number => clientEventUs(logicalTime) + 1
 
 const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
 
-/**
- * The first value of the counter `MonitorState.logicalTime`, for a search that starts at the simulated time `startUs`.
- * The value converts to a time after `startUs`, because the detector has already seen the events up to then.
- */
+/** Picks the first logical time, such that its timestamp (`clientEventUs`) is later than `startUs`. */
 const initialLogicalTime = (startUs: number): number => roundUpToEven(startUs / US_PER_LOGICAL_TIME) + 2
 
 /** What detectors can see of the cluster after a transition. */
@@ -75,13 +66,13 @@ const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
 export interface FindingGracePeriod {
   /** The length of the period, which each lab can set. */
   readonly durationUsOf: (lab: Lab) => number
-  /** The anomaly must persist while no fault is active. Faults before the grace period do not matter. */
+  /** If set, the anomaly counts only if no fault is active at any point in the grace period. */
   readonly requiresNoFaults?: true
   /** The grace period restarts whenever servers exchange anything but heartbeats. */
   readonly requiresQuietNetwork?: true
   /**
-   * Some cases of the finding are exempt from the grace period. For example, replicas with conflicting writes count as
-   * diverged at once, whereas a lagging replica gets time to catch up.
+   * If set, the detector can also report the finding without waiting. For example, conflicting writes count as
+   * divergence at once, whereas a lagging replica gets time to catch up.
    */
   readonly hasExemptCases?: true
 }
@@ -90,11 +81,8 @@ const recoveryTimeUs = (lab: Lab): number => lab.settlingUs
 const clientTimeoutUs = (lab: Lab): number => lab.deadlineUs
 
 /**
- * The grace period of each finding that has one: the time for which the anomaly must persist before it counts. For
- * example, a missing write counts as lost only if it is still missing after the cluster has had time to recover.
- *
- * The model checker enforces these periods itself, in `stateShowsFinding`, because it tells detectors only the order of
- * events and not how much time has passed.
+ * How long each kind of anomaly must persist before it counts as a finding. For example, a missing write counts as lost
+ * only if it is still missing after the cluster has had time to recover.
  */
 export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
   'acked-write-lost': { durationUsOf: recoveryTimeUs, requiresNoFaults: true },
@@ -135,9 +123,9 @@ export class FindingMonitor {
   readonly #states = new Interner<MonitorState>()
   /** The memoised results of `advance`: `nextStateIds[stateId].get(localTransition.id)`. */
   readonly #nextStateIds: Map<number, number>[] = []
-  /** Assigns a numeric id to each operation and detector state. A `MonitorState`'s key is a list of these ids. */
+  /** Gives operations and detector states numeric ids, from which `#intern` builds a short key for each state. */
   readonly #keyParts = new Interner<unknown>()
-  /** Caches the results of `#internKeyPart`, which gives each operation and detector state a numeric id. */
+  /** The ids from `#keyParts`, cached by object identity. */
   readonly #keyPartIdByObject = new WeakMap<object, number>()
   /** The memoised results of `#textOf`. */
   readonly #canonicalTexts = new WeakMap<object, string>()
@@ -155,9 +143,8 @@ export class FindingMonitor {
    */
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
-   * True if the detector compares clients' operations with events on the servers, so that every invocation and response
-   * needs its own logical time. Other detectors only need to know which operations overlap, so consecutive invocations
-   * (or responses) can share a time, which leaves fewer states to search.
+   * Whether every invocation and response must get a different timestamp. If false, consecutive invocations share a
+   * timestamp, as do consecutive responses, which leaves fewer states to search.
    */
   readonly #needsDistinctTimes: boolean
 
@@ -167,7 +154,6 @@ export class FindingMonitor {
     this.#detector = detector
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
-    // These two detectors follow changes of leader through events, without reading the cluster's state.
     const followsLeaders = finding === 'split-brain' || finding === 'two-leaders'
     this.#needsDistinctTimes = this.readsClusterState || followsLeaders
     const state = run.detectorStates[run.constants.detectors.indexOf(detector)]
@@ -201,8 +187,8 @@ export class FindingMonitor {
   }
 
   /**
-   * Returns the id of the monitor state that follows `stateId` when a node handles one input. `cluster` must return a
-   * view of the cluster after that transition.
+   * Feeds one transition to the detector in state `stateId`, and returns the id of the resulting state. `cluster`
+   * describes the cluster after the transition, and is called only if the result is not cached.
    */
   advance(stateId: number, localTransition: LocalTransition, cluster: () => DetectorClusterView): number {
     if (this.readsClusterState) return this.#computeNext(stateId, localTransition, cluster())
@@ -256,16 +242,12 @@ export class FindingMonitor {
     return this.#intern({ history, logicalTime, detectorState: state, isFound })
   }
 
-  /**
-   * The logical time of the next invocation or response. Unless `#needsDistinctTimes` is set, invocations get even
-   * times and responses get odd times. Consecutive invocations thus share a time, as do consecutive responses.
-   *
-   * For example, if Alice and Bob both invoke an operation, the monitor reaches the same state whoever goes first. This
-   * is safe because their operations overlap either way.
-   */
+  /** Returns the logical time of the next invocation or response. */
   #nextLogicalTime(previousTime: number, isInvocation: boolean): number {
     if (this.#needsDistinctTimes) return previousTime + 1
-    return (previousTime % 2 === 0) === isInvocation ? previousTime : previousTime + 1
+    // Give invocations even times and responses odd times, so that consecutive events of one kind share a time.
+    const isSameKindAsPrevious = (previousTime % 2 === 0) === isInvocation
+    return isSameKindAsPrevious ? previousTime : previousTime + 1
   }
 
   #intern(state: MonitorState): number {
@@ -351,8 +333,8 @@ const dummyPartitionTransition = (kind: 'cut' | 'heal'): LocalTransition => ({
   changesAuthority: false,
 })
 /**
- * The arguments that tell `FindingMonitor.advance` that a network partition has started (`cut`) or ended (`heal`). They
- * name no node or link, and serve only to make the detector inspect the cluster again.
+ * Placeholder transitions for the start (`cut`) and the end (`heal`) of a network partition. The detector runs only
+ * when given a transition, and a partition has no real one because no node handles an event.
  */
 export const DUMMY_PARTITION_TRANSITIONS = {
   cut: dummyPartitionTransition('cut'),

@@ -20,7 +20,7 @@ interface StateEncoding {
   readonly initialMonitorStateId: number
 }
 
-/** A timer with no range of delays to choose from, so that it can only fire at `dueUs`. */
+/** Describes a timer that fires exactly at `dueUs`, by treating it as set at that time with no delay. */
 const timerDueExactlyAt = (dueUs: number) => ({ setUs: dueUs, minUs: 0, maxUs: 0 })
 
 /**
@@ -51,8 +51,7 @@ export const initialStateVectorOf = (
       }),
     )
     for (const name of timers) {
-      // If this timer represents a pending fsync, make it fire exactly when the fsync ends. For a protocol's own timer,
-      // use the range of delays that the protocol asked for.
+      // Work out when the timer can fire. A pending fsync is modelled as a timer that fires when the fsync ends.
       const syncEndUs = syncTimers.find(({ timer }) => timer === name)?.doneUs
       const { setUs, ...delays } = timerRanges.get(`${id} ${name}`) ?? timerDueExactlyAt(syncEndUs ?? world.nowUs)
       const { minUs, maxUs } = toSimulationTimeRange(delays, node.clock.ratePpm)

@@ -44,9 +44,7 @@ export interface NodeLocalState {
 type UnchangedTimerIndex = number
 
 /**
- * What a transition of the model checker does to one of a node's timers:
- * - A `TimerRange` means that the transition sets the timer, with a delay in this range. `RecordingOutbox` has already
- *   converted the range from the node's clock to simulation time.
- * - An index means that the timer keeps running, and says which of the node's timers it was before the transition.
+ * One of a node's timers after a transition: the range of delays if the timer was just set, or else the timer's index
+ * in the node's previous `NodeLocalState.timers`.
  */
 export type PendingTimer = TimerRange | UnchangedTimerIndex

@@ -29,10 +29,7 @@ export interface LocalTransition {
   readonly id: number
   /** The interned id of the node's `NodeLocalState` after it has handled the input. */
   readonly nextLocalStateId: number
-  /**
-   * For each timer in the node's next state, either the delay with which this transition sets the timer, or a reference
-   * to the timer that was already running.
-   */
+  /** The node's pending timers after this transition, in the order of `NodeLocalState.timers`. */
   readonly timers: readonly PendingTimer[]
   /** The interned ids of the messages that the node sends to other nodes. */
   readonly sends: readonly number[]
@@ -62,13 +59,13 @@ export class LocalTransitionCache {
   #transitionCount = 0
   readonly #views: (NodeView | undefined)[][]
   /**
-   * The cached transitions that happen at the search's start time, indexed as `[node][localStateId].get(inputId)`.
-   * These lookups are the most common, so they avoid the slower string keys of `#transitionsAtLaterTimes`.
+   * The cached transitions at the search's start time, indexed as `[node][localStateId].get(inputId)`. Kept separately
+   * because numeric keys are faster than string keys.
    */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
   /**
-   * The cached transitions that `#transitionsAtStartTime` does not cover, keyed by node, local state id, input id and
-   * time. The time is part of the key because a node that reads its clock may react differently at different times.
+   * The cached transitions after the search's start time. The key includes the time, because a node that reads its
+   * clock may react differently at different times.
    */
   readonly #transitionsAtLaterTimes: Map<string, LocalTransition> = new Map()
   readonly #nodeIndexes: ReadonlyMap<string, number>
@@ -154,9 +151,8 @@ export class LocalTransitionCache {
   }
 
   /**
-   * What the node does on an input at `nowUs`. The ids come from `internLocalState` and `internInput`. If the node
-   * ignores its clock (see `usesClock`), pass the search's start time as `nowUs`, so that one cached transition serves
-   * for all times.
+   * Returns how a node reacts to an input, such as a message or a timer, at `nowUs`. The result is cached. The ids come
+   * from `internLocalState` and `internInput`.
    */
   transitionOf(node: number, localStateId: number, inputId: number, nowUs: number): LocalTransition {
     const isLater = nowUs !== this.#world.nowUs

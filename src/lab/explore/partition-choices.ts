@@ -35,10 +35,8 @@ const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[]
 }
 
 /**
- * Lists the ways to split the servers in two, with the smaller side named first. A client stays with its home server.
- *
- * With more than `MAX_SERVERS_FOR_ALL_PARTITIONS` servers there would be too many ways. Each split then isolates a
- * single server, and there are at most `MAX_ISOLATED_SERVERS` splits.
+ * Lists the two-way network partitions that the model checker tries. With more than `MAX_SERVERS_FOR_ALL_PARTITIONS`
+ * servers, lists only a few partitions that each cut off a single server.
  */
 export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] => {
   const { servers } = run.constants

@@ -28,10 +28,7 @@ export class RecordingOutbox implements Outbox<Json, string> {
   readonly sentMessageIds: number[] = []
   readonly effects: TraceEffect[] = []
   readonly completions: { readonly op: RequestId; readonly result: OperationCompletion }[] = []
-  /**
-   * The node's pending timers, by name. A timer that is set during this input maps to its range of delays. A timer from
-   * before the input maps to its old index, by which the model checker looks up how much time the timer has left.
-   */
+  /** The node's pending timers, by name. */
   readonly timers: Map<string, PendingTimer>
   /** Events that the node handles immediately: messages to itself, and syncs that take no time. */
   readonly immediateEvents: WithoutNow<NodeEvent<Json, string, Json>>[] = []
@@ -100,8 +97,8 @@ export class RecordingOutbox implements Outbox<Json, string> {
   }
 
   /**
-   * Ends the oldest disk sync and returns the disk as it was when that sync began. The remaining syncs' timers are
-   * renumbered from 0. Numbering them by position lets two states be equal, however many syncs came before.
+   * Ends the oldest disk sync and returns the disk as it was when that sync began. Each pending sync has a timer named
+   * after its position in `syncingSnapshots`, so the remaining timers move up by one.
    */
   finishSync(): Json | undefined {
     for (const position of this.syncingSnapshots.keys()) {

@@ -107,9 +107,8 @@ class PathReplayer {
   }
 
   /**
-   * Advances the clock by 1 µs if a response or a server's restart has just happened, so that the next request gets a
-   * later timestamp. Otherwise the checkers would treat the request as concurrent with the response, and
-   * `refused-at-live-node` would not count the server as up for the whole request.
+   * Advances the clock by 1 µs, if possible, when a response or a restart has just happened. Otherwise the next request
+   * would get the same timestamp, and the checkers would treat the two as concurrent.
    */
   #waitBeforeRequest(): void {
     const { world } = this.#run
@@ -121,8 +120,7 @@ class PathReplayer {
   }
 
   /**
-   * Finds the simulator's counterpart of a message in the path: the oldest message, in flight or held, with the same
-   * sender, receiver and display label.
+   * Returns the simulator's id for one of the model checker's messages. If several messages match, picks the oldest.
    */
   #findMessageId({ record }: ModelCheckerMessage): string | undefined {
     return messagesInFlight(this.#run.world)
@@ -166,9 +164,8 @@ class PathReplayer {
   }
 
   /**
-   * Advances the run through the event that `isTarget` picks: a delivery, a timer or a disk sync. Messages that would
-   * arrive earlier are held, until `deliver` or `releaseHeldMessages` lets them go. Gives up if a timer is due earlier,
-   * as no command can hold a timer.
+   * Runs the simulator up to and including the event that matches `isTarget`, holding back any message that would
+   * arrive earlier. Returns 'not next' if the event cannot be reached, as when another timer would fire first.
    */
   #advanceTo(isTarget: (entry: QueueEntry) => boolean): 'reached' | 'not next' {
     for (;;) {

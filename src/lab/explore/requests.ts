@@ -11,13 +11,10 @@ const isRequest = ({ do: command }: ScheduledCommand): boolean => command.verb =
 const hasExplicitTiming = ({ when }: ScheduledCommand): boolean => when.type !== 'soon'
 
 /**
- * Returns the client requests whose possible orders the model checker should explore.
+ * Returns the client requests whose possible orders the model checker should explore, or null if any of `commands` has
+ * a timing (`@…`) or is not a request.
  *
- * The requests are taken from `commands`, where a key press stands for the commands that the lab binds to the key. If
- * `commands` is empty, the requests are taken from every key that is bound only to requests.
- *
- * Returns null if a command has a timing (`@…`) or is not a request, because `commands` then describes one particular
- * run.
+ * Key presses are expanded into their commands. If `commands` is empty, uses every lab key that only makes requests.
  */
 export const requestsToInterleave = (
   lab: Lab,

@@ -20,16 +20,15 @@ const REQUEST_GAPS_MS = [10, 100, 0, 1000]
 type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly finding: FindingName }
 
 /**
- * A time by which the cluster has recovered from `commands`. The detectors wait `settlingUs` for that, and twice as
- * much leaves a margin. Commands without a fixed time are ignored.
+ * Estimates when the cluster will have recovered from `commands`: the time of the last timed command, plus the lab's
+ * settling time, doubled for safety.
  */
 const recoveredByUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs
 
 /**
- * Appends a read after the cluster has recovered from `commands`, to give a slow finding time to be reported. The read
- * extends the run because `shrinkIfReproduced` computes the end time from the last command. The read borrows its
- * clients and key from `anyRequest`.
+ * Appends a dummy read to `commands` to prolong the run, because some findings are reported only after the cluster has
+ * had time to recover. The read uses the clients and key of `anyRequest`.
  */
 export const withLateRead = (
   lab: Lab,
@@ -60,7 +59,7 @@ export function* shrinkIfReproduced(
   const work = shrinkCommandsWithProgress(lab, run, finding)
   for (let next = work.next(); ; next = work.next()) {
     if (next.done) {
-      // Go back to the lab's usual end time if the finding still shows by then.
+      // Prefer a run that ends at `lab.untilUs`, if that is long enough to show the finding.
       const short = { ...run, commands: next.value, untilUs: lab.untilUs }
       return reproducesFinding(lab, short, finding) ? short : { ...run, commands: next.value }
     }
@@ -87,11 +86,9 @@ function* searchSeeds(
 }
 
 /**
- * Looks for the finding in ordinary runs, before the model checker starts. Each attempt makes `requests` from
- * `target.atUs` on, with a new seed and a different gap between the requests.
- *
- * The generator yields between attempts, so that the caller can pause. Its return value is the first run that shows the
- * finding, without unnecessary commands, or null if there is no such run.
+ * Looks for the finding by simulating `requests` with different seeds and spacings, starting at `target.atUs`. Returns
+ * the first run that shows the finding, shrunk to the commands that it needs, or null. Yields between attempts so that
+ * the caller can pause.
  */
 export const findRunByTryingSeeds = (
   target: SearchTarget & { readonly atUs: number },

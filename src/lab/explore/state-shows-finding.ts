@@ -3,8 +3,8 @@ import type { StateSpace } from './state-space.ts'
 import { FINDING_MONITOR_SLOT } from './state-vectors.ts'
 
 /**
- * The most transitions to simulate while waiting to see whether an anomaly lasts. Messages take no time in a search, so
- * nodes that reply to each other forever would otherwise never let the wait end.
+ * The most transitions to simulate during a grace period. Messages take no simulated time, so without a limit, nodes
+ * that reply to each other forever would keep the period from ending.
  */
 const MAX_GRACE_PERIOD_TRANSITIONS = 5000
 
@@ -13,11 +13,8 @@ export const hasDetectorConfirmedFinding = ({ monitor }: StateSpace, state: Int3
   monitor.isFound(state[FINDING_MONITOR_SLOT] as number)
 
 /**
- * Whether `state` is a counterexample for the finding that the model checker is looking for. There are two ways to be
- * one:
- * - The finding's detector has already confirmed the finding on the path to `state`.
- * - The finding has a grace period, and `state` has an anomaly that outlasts this period. For example, a write is
- *   missing, and is still missing after the cluster has had time to recover.
+ * Whether `state` is a counterexample: either the detector has already confirmed the finding, or `state` has an anomaly
+ * (a missing write, say) that persists when the run is continued for the finding's grace period.
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array): boolean => {
   if (hasDetectorConfirmedFinding(space, state)) return true
@@ -27,9 +24,8 @@ export const stateShowsFinding = (space: StateSpace, state: Int32Array): boolean
 }
 
 /**
- * Whether the detector would report the finding if the run ended in this state. Always false while servers exchange
- * messages other than heartbeats, because the cluster may still recover. With `requiresNoFaults`, it is also false
- * during a fault.
+ * Whether the servers are exchanging nothing but heartbeats and the detector would report the finding if the run ended
+ * now. With `requiresNoFaults`, no fault may be active either.
  */
 const isAnomalyPresent = (space: StateSpace, state: Int32Array, { requiresNoFaults }: FindingGracePeriod): boolean => {
   if ((requiresNoFaults && space.inspector.hasActiveFault(state)) || !space.inspector.isQuiet(state)) return false
@@ -47,8 +43,7 @@ const outlastsGracePeriod = (space: StateSpace, start: Int32Array, gracePeriod: 
   let state = start
   let leftUs = gracePeriod.durationUsOf(space.lab)
   for (let steps = 0; steps < MAX_GRACE_PERIOD_TRANSITIONS; steps++) {
-    // Reject `start` if the grace period requires a quiet network and servers are exchanging more than heartbeats. The
-    // search checks the later states separately, once these messages have arrived.
+    // Give up if servers exchange more than heartbeats, because that restarts this finding's grace period.
     if (gracePeriod.requiresQuietNetwork && !space.inspector.isQuiet(state)) return false
     const delivered = space.deliverFirst(state)
     if (delivered !== undefined) {
@@ -56,8 +51,8 @@ const outlastsGracePeriod = (space: StateSpace, start: Int32Array, gracePeriod: 
       continue
     }
     if (!isAnomalyPresent(space, state, gracePeriod)) return false
-    // Fire timers too, because a repair may be waiting for one. For example, a restarted Raft server has an empty state
-    // machine until the leader's next heartbeat.
+    // No messages are left, so fire the next timer. A timer may repair the anomaly, for example by sending a heartbeat
+    // that brings a replica up to date.
     const fired = space.fireEarliest(state, leftUs)
     if (fired === undefined) return true
     leftUs -= fired.elapsedUs

@@ -12,15 +12,14 @@ export interface SearchLimits {
 }
 
 /**
- * The cost of an encoded transition in the delay-bounded search, which tries cheap paths first. The weights are a
- * heuristic that favours paths with few requests, faults and late messages, and above all with few timeouts.
+ * A heuristic cost for a transition, used to explore cheap paths first. Delivering a message is free, firing a timer
+ * costs 2, and a request, a fault or delaying a message costs 1.
  */
 const transitionCost = (transition: number): number => {
   switch (typeOfTransition(transition)) {
     case 'deliver':
       return 0
-    // Charge nothing for continuing or ending a server's isolation, because the `isolate` transition that started the
-    // isolation has already cost 1.
+    // Cutting off a server is charged only once, for the `isolate` transition.
     case 'withhold-isolated':
     case 'end-isolation':
       return 0
@@ -39,12 +38,10 @@ const NO_PARENT = -1
 const NO_TRANSITION = 0
 
 /**
- * Searches a state space for counterexamples: paths of transitions that lead from the initial state to the finding.
- * There are two strategies:
- * - `exhaustive` is a breadth-first search of all transitions, so the first counterexample is a shortest one.
- * - `delay-bounded` starts with the paths that have the fewest late messages, timeouts, requests and faults, however
- *   many messages they deliver. This finds long counterexamples sooner, but can miss some, because not every order of
- *   delivery is tried.
+ * Searches a state space for counterexamples: paths from the initial state to a state that shows an anomaly.
+ * - `exhaustive` searches breadth-first, so the first counterexample is a shortest one.
+ * - `delay-bounded` tries the cheapest paths first (see `transitionCost`), and skips some orders of delivery. This
+ *   finds long counterexamples sooner, but can miss some.
  */
 export class StateSpaceSearch {
   /** Every state reached so far, expanded or not. */
@@ -58,10 +55,7 @@ export class StateSpaceSearch {
   readonly #isDelayBounded: boolean
   readonly #costs: number[] = [0]
   readonly #depths: number[] = [0]
-  /**
-   * The indexes of the states that await expansion. `frontier[cost]` holds those that are reached by transitions whose
-   * costs add up to `cost`.
-   */
+  /** The states still to be expanded, as indexes into `visited`, grouped by the cost of the path that reached them. */
   readonly #frontier: number[][]
 
   constructor(space: StateSpace, limits: SearchLimits, strategy: 'exhaustive' | 'delay-bounded') {
@@ -113,9 +107,8 @@ export class StateSpaceSearch {
 
   #showsFinding(state: Int32Array): boolean {
     const space = this.#space
-    // The delay-bounded search models a very late message by removing the message from the state. Do not use
-    // `stateShowsFinding` then: it tests whether an anomaly lasts, and would miss that the late message repairs the
-    // anomaly.
+    // If this search may leave messages undelivered, accept only a finding that the detector has confirmed. Any other
+    // anomaly might go away once those messages arrive.
     if (this.#isDelayBounded && space.mayWithholdMessages) return hasDetectorConfirmedFinding(space, state)
     return stateShowsFinding(space, state)
   }

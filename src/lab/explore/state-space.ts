@@ -71,7 +71,7 @@ export class StateSpace {
   readonly #usesClock: readonly boolean[]
   readonly #startUs: number
   readonly lab: Lab
-  /** Each client that makes requests, with the ids that `localTransitions` has given to those requests, in order. */
+  /** For each client that makes requests: its node index, and the interned ids of its requests, in order. */
   readonly #clients: readonly { readonly node: number; readonly inputIds: readonly number[] }[]
   readonly #timerNames: string[] = []
   readonly #timerIds = new Map<string, number>()
@@ -164,12 +164,8 @@ export class StateSpace {
   }
 
   /**
-   * Like `expand`, but visits fewer successors, so that the delay-bounded search can go deeper. A message has only two
-   * possible timings:
-   * - It arrives before any timer fires or any client makes a request.
-   * - It is withheld, which means delayed until after the end of the path.
-   *
-   * The search can withhold a single message, or isolate a server to withhold its traffic with the other servers.
+   * Visits a subset of the successors of `state`, so that the search can go deeper than with `expand`. Each message is
+   * either delivered before the next timer or request, or withheld (never delivered during the search).
    */
   expandDelayBounded(state: Int32Array, visit: SuccessorVisitor): void {
     const { localTransitions } = this
@@ -194,8 +190,7 @@ export class StateSpace {
       })
       return
     }
-    // Try only the deliveries to one node, `to`, to keep the search small. Messages to other nodes get their turn in
-    // later states. This may skip some orders of delivery, which are left to the exhaustive search.
+    // Try only the deliveries to node `to`, to keep the search small. Other nodes get their messages in later states.
     for (let index = firstMessage; index < state.length; index++)
       if (
         (state[index - 1] !== state[index] || index === firstMessage) &&
@@ -203,13 +198,12 @@ export class StateSpace {
       )
         this.#expandMessage(state, firstMessage, index, visit)
     if (this.mayWithholdMessages) {
-      // Also try the case in which the message in the slot `firstMessage` arrives only after the end of the path. Model
-      // this by removing the message from the state.
+      // Also try never delivering the first message.
       this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.withhold), visit, {
         removedMessageSlot: firstMessage,
       })
-      // Also try delaying all of the sender's traffic with other servers in the same way. Skip this during a partition
-      // or another isolation, because `BLOCKED_LINKS_SLOT` has room for only one id.
+      // Also try cutting the sender off from the other servers, unless some links are already blocked. A state can
+      // record only one set of blocked links.
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
         this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.isolate), visit, {
           blockedLinksId: this.#blockedLinksIdIsolating(from),
@@ -406,10 +400,8 @@ export class StateSpace {
   }
 
   /**
-   * Whether the delay-bounded search may withhold messages, that is, delay them until after the end of the path.
-   *
-   * Withholding is useful only if the finding can be reported before those messages arrive. If the finding always has
-   * to wait for a grace period, the messages would arrive during the wait and might repair the anomaly.
+   * Whether the search may leave messages undelivered. False if the finding is only ever reported after the cluster has
+   * had time to recover, because a delayed message would have arrived by then.
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor

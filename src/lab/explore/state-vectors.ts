@@ -29,9 +29,8 @@ export const SLOTS_PER_TIMER = 2
 const MAX_INT32 = 0x7fff_ffff
 
 /**
- * Stands for infinity as the time remaining on a timer, if the timer cannot fire before the run ends. It is the largest
- * number that a state vector's Int32Array can hold. That is about 35 minutes, so the model checker cannot represent
- * longer times.
+ * The time remaining on a timer that cannot fire before the run ends. Stands for infinity, which an Int32Array cannot
+ * hold.
  */
 export const NEVER_US = MAX_INT32
 
@@ -45,13 +44,13 @@ const remainingUs = (us: number, elapsedUs: number): number =>
 export interface StateDelta {
   /** The index of the node that handled a message, timer, request, crash or restart, if any. */
   node?: number
-  /** What that node does in response: its next local state, its timers and the messages that it sends. */
+  /** How `node` reacts: its next local state, its timers and the messages that it sends. */
   localTransition?: LocalTransition
   /** The time from the current state to its successor (default 0). */
   readonly elapsedUs?: number
   /** The index in the state vector of a message to remove. */
   readonly removedMessageSlot?: number
-  /** The new value of `BLOCKED_LINKS_SLOT`, if the transition changes which links are blocked. 0 unblocks all. */
+  /** Identifies the new set of blocked links, if the transition changes which links are blocked. 0 means none. */
   readonly blockedLinksId?: number
   /** How many faults the transition injects. They count against the search's `maxFaults`. */
   readonly injectedFaults?: number
@@ -60,19 +59,19 @@ export interface StateDelta {
 }
 
 /**
- * Packs the model checker's global states into state vectors, and reads their parts back out. As in SPIN, a state
- * vector is an array of integers, so that states are small and quick to compare.
+ * Packs the model checker's global states into arrays of integers (state vectors), which are small and quick to
+ * compare, and reads their parts back out. Anything that is not a number is stored as an interned id.
  *
  * The vector's slots (array elements) hold, in order:
- * - the simulated time, the blocked links, the number of faults so far and the id of the finding detector's state;
- * - how many requests each client has made, and whether the client is waiting;
- * - the id of each node's local state (local-transition-cache.ts);
- * - for each timer, the range of times at which it may fire, because a timeout can be random;
- * - the ids of the messages in flight.
+ * - the simulated time, the set of blocked links, the number of faults so far and the finding detector's state;
+ * - how many requests each client has made, and whether the client awaits a response;
+ * - each node's local state;
+ * - for each timer, the range of times at which it may fire;
+ * - the messages in flight.
  */
 export class StateVectorCodec {
   #buffer = new Int32Array()
-  /** Whether a time has been too large for a 32-bit slot. */
+  /** Whether a clock or timer value has overflowed 32 bits. If so, the search is reported as incomplete. */
   #hasTimeOverflowed = false
   readonly #localTransitions: LocalTransitionCache
   readonly #isTimed: boolean
@@ -99,7 +98,9 @@ export class StateVectorCodec {
     readonly allowsRedelivery: boolean
     /** The simulated time from the initial state to the end of the run. A timer that takes longer never fires. */
     readonly timeToEndOfRunUs: number
-    /** The simulated time at which the run ends. */
+    /**
+     * The end of the run as an absolute time. `timeToEndOfRunUs` is the same moment, relative to the search's start.
+     */
     readonly untilUs: number
   }) {
     this.#localTransitions = options.localTransitions
@@ -130,8 +131,8 @@ export class StateVectorCodec {
   }
 
   /**
-   * Call this on a time before storing the time in a state vector. Sets `hasTimeOverflowed` if the run needs a time
-   * that does not fit in 32 bits. Returns `us` without clamping, so that the call can wrap an expression.
+   * Returns `us` unchanged, and sets `hasTimeOverflowed` if the run could reach a time that is too large for 32 bits.
+   * Call this on every time that is stored in a state vector.
    */
   trackOverflow(us: number): number {
     const isTooLarge = us >= MAX_INT32

@@ -34,8 +34,8 @@ export const explainTooFewRequests = ({ lab, inputs, finding, requests }: Explor
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
-  // Gather every request that might happen. A scripted request may be counted twice, once from the history and once
-  // from the script. That is safe: at worst the caller runs a search that finds nothing.
+  // Gather every request that might happen. Counting a request twice is harmless, but missing a request could make us
+  // wrongly report that there are too few.
   const all: readonly Request[] = [
     ...runLab(lab, inputs, { findings: [], tracksGoalsAndLinearizability: false }).history,
     ...[...scripted, ...requests].flatMap(command =>

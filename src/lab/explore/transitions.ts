@@ -47,13 +47,11 @@ export type SearchTransition =
   | MessageDelayTransition
 
 /**
- * A transition by which the delay-bounded search withholds messages, that is, delays them until after the end of the
- * path. None of these transitions names a message, because the search always considers the message that the state
- * vector lists first.
- * - `withhold` withholds that message.
- * - `isolate` isolates the message's sender: its new messages to and from other servers are withheld.
- * - `withhold-isolated` is a `withhold` that is forced, because the message's sender or receiver is isolated.
- * - `end-isolation` lets the server's future messages through again.
+ * A transition that models a very long delay by withholding (never delivering) messages.
+ * - `withhold` withholds the first message in flight.
+ * - `isolate` cuts that message's sender off from the other servers.
+ * - `withhold-isolated` withholds a message to or from the isolated server.
+ * - `end-isolation` reconnects the isolated server.
  */
 interface MessageDelayTransition {
   readonly type: 'withhold' | 'isolate' | 'withhold-isolated' | 'end-isolation'
@@ -158,7 +156,6 @@ export const decodeTransition = (transition: number, tables: TransitionDecodingT
       return { type, client: decodeNode() }
     case 'cut':
       return { type, cut: tables.partitions[operand] as PartitionChoice }
-    // These types need no operand, because the state in which they happen determines what they act on.
     case 'heal':
     case 'withhold':
     case 'isolate':

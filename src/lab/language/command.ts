@@ -93,10 +93,8 @@ export const isHealOfAllLinks = (command: Command): boolean => command.verb === 
 export interface RunPosition {
   readonly atUs: number
   /**
-   * How many of the events at `atUs` come before this position. If omitted, all of them do.
-   *
-   * Events that commands produce are not counted. For example, `heal@500+2` keeps its place among the simulator's
-   * events even if `crash(n1)@500+1` is added to the script.
+   * How many of the events at `atUs` come before this position, not counting events that commands produce. If omitted,
+   * all of them do. For example, `heal@500+2` means "at 500 ms, after two events" and has `eventsBefore: 2`.
    */
   readonly eventsBefore?: number
 }

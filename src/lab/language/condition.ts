@@ -65,7 +65,7 @@ export type Condition =
    * a protocol role that no node has, such as `leader` during an election.
    */
   | { readonly type: 'reaches'; readonly nodes: NodeSetExpression; readonly to: NodeSetExpression }
-  /** The latest event sent, delivered or lost a matching message. */
+  /** True if a message that matches `selector` has just been sent, delivered or lost, as `happened` specifies. */
   | { readonly type: 'message'; readonly happened: 'sent' | 'delivered' | 'lost'; readonly selector: MessageSelector }
   /** The consistency checker currently gives this answer for the run's history. */
   | {

@@ -120,10 +120,7 @@ export const scanMeasureExpression = (scanner: Scanner): MeasureExpression => {
   }
 }
 
-/**
- * Formats an expression as a lab file writes it. The word `of` introduces either nodes, as in `latency of alice p99`,
- * or a price, as in `cost of traffic`.
- */
+/** Formats an expression as a lab file writes it, such as `latency of alice p99` or `cost of traffic`. */
 export const formatMeasureExpression = ({ name, fact, of, price, statistic }: MeasureExpression): string =>
   [
     name,

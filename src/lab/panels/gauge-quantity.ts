@@ -26,8 +26,8 @@ export interface GaugeCompileContext {
   /** The node that replaces `*` in an expression such as `calls of *`, if the gauge is repeated for several nodes. */
   readonly wildcardNode: NodeId | undefined
   /**
-   * Makes the panel add up `increment` over all events. Returns the sum's index in a `GaugeQuantityEvaluator`'s
-   * `totals`.
+   * Registers a running total, which grows by the result of `increment` for each event. Returns an index by which to
+   * look the total up later.
    */
   addRunningTotal(increment: EventAmountEvaluator): number
 }

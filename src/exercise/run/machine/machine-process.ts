@@ -20,7 +20,7 @@ export class MachineProcess {
   /** Whether the machine runs the code that is being judged, rather than code that the exercise provides. */
   readonly isSolution: boolean
   readonly module: CompiledModule
-  /** The simulator's outbox for the current event. Messages are packet indexes, and timers are named by strings. */
+  /** Sends the machine's messages and sets its timers during the current event. */
   outbox!: Outbox<number, string>
   /** The machine's wall clock at the start of the current event, including any jumps that faults have caused. */
   wallClockUs = 0
@@ -72,11 +72,11 @@ export class MachineProcess {
   }
 
   /**
-   * The line of the solution that is running. Null if this machine does not run the solution. Also null unless the run
-   * is recorded for replay, because stack traces are slow.
+   * Returns the current line number in the solution, or null unless this machine runs the solution and the run is being
+   * recorded.
    *
-   * `typeOrKey` is a message type or a disk key. Of the lines on the stack, one that mentions it is preferred: the
-   * caller's `retry('charge')`, say, rather than a line inside `retry`.
+   * If several lines are on the call stack, prefers a line whose source text contains `typeOrKey` (a message type or a
+   * disk key).
    */
   line(typeOrKey?: string): number | null {
     return this.#lineFinder === null

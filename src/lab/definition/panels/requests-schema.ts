@@ -2,9 +2,9 @@ import * as z from 'zod'
 import { OPERATION_KINDS } from '../../../kernel/operation.ts'
 
 /**
- * The keys of the panel's `labels` for reads that have no value to show:
+ * The reasons why a read may have no value to show. A lab file can give a label for each:
  * - `empty`: the read succeeded, but found nothing.
- * - `reading`: the read is still pending, was refused or timed out.
+ * - `reading`: the read has not succeeded.
  */
 const VALUELESS_READ_LABEL_KEYS = ['empty', 'reading'] as const
 

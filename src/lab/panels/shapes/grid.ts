@@ -52,9 +52,8 @@ export interface GridShape {
   readonly divider?: { readonly after: number; readonly label: TintedText } | undefined
   /**
    * Set if the columns form a sequence, like the entries of a log. They then scroll instead of shrinking to fit.
-   * - `focus` is the index of the column to keep in view. It defaults to the first column that has a frame around it,
-   *   or else to the last column.
-   * - `earlier` and `later` count the items of the sequence that are left out before and after `columns`.
+   * - `focus` is the index of the column to keep in view. Defaults to the first column in `frame`, or the last column.
+   * - `earlier` and `later` count the items that the caller has omitted before and after `columns`.
    */
   readonly sequence?: { readonly focus?: number; readonly earlier?: number; readonly later?: number } | undefined
   /**

@@ -161,7 +161,10 @@ const paymentStatusLabel = (
   return { text: `wants ${formatCount(requiredConfirmations, 'confirmation')}` }
 }
 
-/** Whether the payment for which a merchant has just delivered goods was made out to that merchant. */
+/**
+ * Whether this merchant is the payee of the last payment in `fulfilledPayments`. The simplified protocol has every
+ * merchant fulfil every confirmed payment, even a payment to somebody else.
+ */
 const wasPaidForLatestDelivery = ({ id, blocks, fulfilledPayments }: Peer): boolean =>
   blocks.some(({ payments }) =>
     payments.some(({ op, value: payee }) => op === fulfilledPayments.at(-1) && payee === id),
@@ -200,8 +203,7 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
       const note = effects.find(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.deliversGoods)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
-      // Ignore a delivery for a payment to somebody else. The simplified protocol lets every merchant deliver for every
-      // confirmed payment, which a real shop would not do.
+      // Show the goods as handed over only if this merchant was the one who was paid.
       if (merchant === undefined || !wasPaidForLatestDelivery({ ...merchant, id: note.node })) return deliveries
       return { ...deliveries, [note.node]: merchant.tip }
     },
