@@ -22,11 +22,7 @@ export interface ObjectTransition {
   readonly isReadOnly: boolean
   /** The new state, if the operation replaces the old state whatever it was, as a write or a put does. */
   readonly overwritesWith?: ObjectState
-  /**
-   * Set if the operation is legal in every state and returns nothing: a write, a put or an append. A search may skip
-   * the operation if it could have been overwritten unseen, as when `append b` happens just before a concurrent
-   * `put c`.
-   */
+  /** Set if the operation is legal in every state and returns nothing: a write, a put or an append. */
   readonly isWriteOnly?: true
   /** For a cas whose comparison failed: the state that it expected, which the object cannot have been in. */
   readonly excludedState?: ObjectState

@@ -19,15 +19,11 @@ export interface IndeterminateOperation {
   readonly precedingGroupCount: number
 }
 
-/**
- * The order in which each client issued its operations. Nothing is filtered out, not even rejected writes, because each
- * checker decides for itself which operations matter.
- */
+/** The order in which each client issued its operations. */
 export interface ProgramOrder {
   /**
-   * For each client, its operations that succeeded or failed, in order. A client may invoke an operation before the
-   * previous one returns, so each entry is a group of overlapping operations, usually just one. Each group finishes
-   * before the next group starts.
+   * The operations that succeeded or failed, in order. `programs[c][g]` is group number `g` of client number `c`. A
+   * group has several operations only if the client invoked some without waiting for earlier responses.
    */
   readonly programs: readonly (readonly OverlapGroup[])[]
   /** The operations whose outcome is unknown. */

@@ -39,10 +39,7 @@ export interface CheckReport {
   readonly variants?: { readonly CCv: ConsistencyVerdict['answer']; readonly CM: ConsistencyVerdict['answer'] }
   /** How many of `operations` the file records as ok. */
   readonly succeeded: number
-  /**
-   * How many of the file's entries were ignored, by reason. Failed operations and unanswered reads count both here and
-   * in `operations`.
-   */
+  /** How much of the history file the check ignored, counted by reason. */
   readonly leftOut: IgnoredEntryCounts
 }
 

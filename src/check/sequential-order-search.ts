@@ -4,23 +4,13 @@ import type { ObjectModel, ObjectState, ObjectTransition } from './model.ts'
 import type { IndeterminateOperation, ProgramOrder } from './program-order.ts'
 
 /**
- * A state of the search for a sequential order, which builds the order by appending (placing) one operation at a time.
- * It records which operations have been placed, and the resulting value of each key.
- *
- * A client may invoke an operation before an earlier one has returned. Its operations that overlap in time form an
- * overlap group, and its groups are placed one after the other. Within a group, two operations may go in either order
- * unless one finished before the other began.
+ * A state of the search, which builds a sequential order by appending (placing) one operation at a time. Each client's
+ * operations are split into groups that are placed in turn: a group ends when all its operations have returned.
  */
 interface SearchState {
-  /**
-   * For each client, the index of its current group: the first that is not yet wholly in the sequential order. A group
-   * is one operation, or several if the client invoked some without waiting for earlier responses.
-   */
+  /** For each client, how many of its groups of concurrent operations have been placed completely. */
   readonly overlapGroupIndexes: readonly number[]
-  /**
-   * For each client, a bit mask of the operations in its current `OverlapGroup` that are already in the sequential
-   * order. An `OverlapGroup` has several operations if the client invoked some without waiting for earlier responses.
-   */
+  /** For each client, which operations of its first unfinished group have been placed. Bit i is the i-th operation. */
   readonly placedMasks: readonly number[]
   readonly objectStates: ReadonlyMap<string, ObjectState>
   /** A bit mask of the operations without a response that have been placed in the sequential order. */
@@ -56,9 +46,8 @@ export class SequentialOrderSearch {
   readonly #indeterminate: readonly (PlaceableOperation & IndeterminateOperation)[]
   readonly #stack: SearchState[] = []
   /**
-   * The search states reached so far. The key encodes all of a `SearchState` except its `placedIndeterminateMask`, and
-   * the value lists the masks reached with that key. The masks are kept apart for a subset test: a new state is
-   * redundant if an earlier state got equally far with only some of the same indeterminate writes.
+   * The search states reached so far, so that none is explored twice. The key encodes a `SearchState` without its
+   * `placedIndeterminateMask`, and the value lists the masks seen with that key.
    */
   readonly #visited = new Map<string, bigint[]>()
 
@@ -183,6 +172,8 @@ export class SequentialOrderSearch {
     const settled = this.#makeSafeMoves(current)
     const states = JSON.stringify([...settled.objectStates].sort(([a], [b]) => (a < b ? -1 : 1)))
     const key = `${settled.overlapGroupIndexes.join()} ${settled.placedMasks.join()} ${states}`
+    // Skip this state if an earlier state got equally far with a subset of the indeterminate writes. The earlier state
+    // can still place the remaining writes, so it has every option that this state has.
     const known = this.#visited.get(key)
     if (known === undefined) this.#visited.set(key, [settled.placedIndeterminateMask])
     else if (known.some(used => (used & ~settled.placedIndeterminateMask) === 0n)) return

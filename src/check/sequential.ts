@@ -18,13 +18,7 @@ import { shrinkByDroppingResponses, type ViolationTest } from './shrink.ts'
 import { multiRegisterModel } from './transaction.ts'
 import type { ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
 
-/**
- * Options for the sequential consistency check.
- *
- * The check tries linearizability first, because every linearizable history is also sequentially consistent. In that
- * attempt, objects with at least `minOpsForOnePassCheck` operations get a fast check without backtracking, because a
- * full search of a long history can be slow.
- */
+/** Options for the sequential consistency check. */
 export interface SequentialConsistencyOptions extends Pick<LinearizabilityOptions, 'minOpsForOnePassCheck'> {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
@@ -91,9 +85,10 @@ const createViolationTest = (
 }
 
 /**
- * Breaks ties in time, so that each response is strictly before its client's next invocation. The linearizability check
- * treats operations with equal timestamps as concurrent. It could otherwise accept an order that swaps two operations
- * of one client, which sequential consistency forbids. Times move by less than a microsecond.
+ * Adjusts equal timestamps, so that each response is strictly before its client's next invocation.
+ *
+ * Linearizability implies sequential consistency only after this adjustment. Otherwise two consecutive operations of
+ * one client could count as concurrent, and be swapped.
  */
 const withTiesInProgramOrder = (history: History): History => {
   const instantOpCounts = new Map<string, number>()
@@ -102,13 +97,11 @@ const withTiesInProgramOrder = (history: History): History => {
     const count = instantOpCounts.get(clientAndTime) ?? 0
     if (op.returnedUs === op.invokedUs) instantOpCounts.set(clientAndTime, count + 1)
     // Spread out a client's zero-duration operations that share a timestamp, so that they stay in order. For example,
-    // three of them at 10 µs are moved to 10, 10.25 and 10.33 µs. Keep the delay below 0.5 µs, so that they still
-    // precede every time in the next microsecond, even after the shift below.
+    // three operations at 10 µs move to 10, 10.25 and 10.33 µs, always staying below 10.5 µs.
     const delayUs = (0.5 * count) / (count + 1)
     const invokedUs = op.invokedUs + delayUs
-    // Move every response 0.5 µs earlier, but not before its own invocation. If a write returns at 10 µs and the next
-    // read starts at 10 µs, the write now comes strictly first. This also orders ties between different clients, which
-    // is safe, because an extra constraint can never make an illegal history pass.
+    // Move each response half a microsecond earlier, so that a write that returns at 10 µs strictly precedes a read
+    // that starts at 10 µs.
     return { ...op, invokedUs, returnedUs: op.returnedUs === null ? null : Math.max(invokedUs, op.returnedUs - 0.5) }
   })
 }

@@ -100,8 +100,8 @@ function* findViolation(
       accessesByClient,
       precedesInProgram,
     )) {
-      // The read violates the guarantee only if its value is certainly older than the `required` write: it is the
-      // initial value, or its write causally precedes the required one. Any other value might be newer.
+      // `guarantee` says that the read must see the `required` write. Report a violation only if the value read is
+      // certainly older: the initial value, or the value of a causally earlier write.
       const isOlder = source === 'initial' || causalOrder.hasPath(source, required)
       if (accesses[required]?.key === read.key && required !== source && isOlder) {
         return { read, missedWrite: accesses[required] as Access, requiredBy: accesses[requiredBy] as Access }
@@ -136,7 +136,7 @@ export function* checkSessionGuaranteeInterruptibly(
   if ('why' in causality) return unknown(causality.why, 0)
   // Report the number of reads and writes as the work done, because this check has no search steps to count.
   const steps = causality.accesses.length
-  // Apply a lower limit than `deriveCausality` does, because this check compares every pair of reads and writes.
+  // Give up on a long history, because this check compares every pair of reads and writes.
   if (steps > MAX_ACCESSES_FOR_SESSIONS)
     return unknown(
       `there are ${steps} reads and writes, but at most ${MAX_ACCESSES_FOR_SESSIONS} can be checked; use a shorter history`,

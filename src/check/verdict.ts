@@ -46,7 +46,7 @@ export interface UndecidedObject {
   readonly key: string
   /** The number of operations on the object. */
   readonly operations: number
-  /** The number of operations that some legal order explains: those that returned by `untilUs`. */
+  /** The number of operations in the longest prefix of the object's history that is known to be linearizable. */
   readonly explained: number
   /**
    * The end of the longest prefix of the object's history that is known to be linearizable. Null if there is no such

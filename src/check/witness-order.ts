@@ -11,9 +11,8 @@ const MAX_STEPS = 500
 /**
  * For each consistency model, whether `first` must come before `second`.
  *
- * If one operation returns at the very time at which another is invoked, linearizability treats them as concurrent.
- * Sequential consistency must still keep a client's own order, so it breaks the tie with `isInvokedFirst`: whether
- * `first` is earlier in the history.
+ * `isInvokedFirst` says that `first` is earlier in the history. Without that test, two zero-duration operations at the
+ * same instant would each have to precede the other.
  */
 const PRECEDES = {
   linearizable: (first: Operation, second: Operation): boolean => (first.returnedUs ?? Infinity) < second.invokedUs,

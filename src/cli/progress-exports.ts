@@ -45,8 +45,7 @@ export const readProgressExports = async (
   for (const file of files) {
     try {
       const text = await readFileOrStdin(file, maxBytes, io)
-      // Use `unreportedDamagedLineCount` as the total number of damaged lines, because an export never records that the
-      // user has been warned about a damaged line.
+      // An export does not track which damaged lines have been reported, so the unreported count is the total.
       const { records, unreportedDamagedLineCount: damagedLineCount } = parseProgressFile(text)
       const events = effectiveProgressEvents(records)
       if (events.length > 0) found.push({ file, events, damagedLineCount })
@@ -54,8 +53,8 @@ export const readProgressExports = async (
         skipReasons.push(`${describeInputFile(file)} is empty; export it again after some progress has been made`)
       else throw new UsageError(`${describeInputFile(file)} contains no progress; ${EXPORT_REMEDY}`)
     } catch (error) {
-      // macOS's `._*` metadata files are skipped even if they are among `paths`. They get there by accident, when
-      // `find` or a shell's wildcard supplies the arguments.
+      // Fail on a bad file that the user named, but skip a bad file that was found in a folder. macOS's `._*` metadata
+      // files never count as named, because wildcards pick them up by accident.
       const wasNamed = paths.includes(file) && !basename(file).startsWith('._')
       if (wasNamed || !(error instanceof UsageError)) throw error
       skipReasons.push(error.message)

@@ -31,7 +31,7 @@ export const runWithTimeLimit = async <Result>(
   try {
     show(initialStatus)
     let next = computation.next()
-    // Let Node deliver a ctrl+c that was pressed during the preparation.
+    // Yield to the event loop to notice any ctrl+c, because the first `next()` may have blocked for a long time.
     await setImmediate()
     const startMs = io.now()
     for (let lastYieldMs = startMs; !next.done; next = computation.next()) {

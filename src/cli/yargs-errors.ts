@@ -4,8 +4,8 @@ import { globalOptionNames, STDIN_PLACEHOLDER } from './options.ts'
 import { quoted } from './usage-error.ts'
 
 /**
- * The delimiter at which `describeYargsError` splits a yargs error message into its values. It includes NUL, which no
- * command-line argument can contain, so a value is never split by accident.
+ * Separates the parts of the error messages in `YARGS_ERROR_TEMPLATES`. It contains NUL, which cannot occur in a
+ * command-line argument.
  */
 const SEPARATOR = '\0|'
 
@@ -23,8 +23,7 @@ export const YARGS_ERROR_TEMPLATES = {
   'Not enough non-option arguments: got %s, need at least %s': singularAndPlural(`too-few${placeholders(2)}`),
   'Missing required argument: %s': singularAndPlural(`required${placeholders(1)}`),
   'Not enough arguments following: %s': `no-value${placeholders(1)}`,
-  // yargs joins the next two templates into a single message. Together they produce the tag `choice`, followed by three
-  // values: the argument's name, the given value and the allowed values.
+  // yargs joins the next two templates into a single message.
   'Invalid values:': 'choice',
   'Argument: %s, Given: %s, Choices: %s': placeholders(3),
 }

@@ -21,8 +21,8 @@ const elementsOf = (list: Json): ReadonlySet<string> => new Set(Array.isArray(li
 export const findGrowOnlySetConflict = ({ operations, initial }: Subhistory): History => {
   const adds = operations.filter(op => op.kind === 'add' && op.outcome !== 'fail')
   const firstAdd = new Map(adds.toReversed().map(op => [canonicalJson(op.input), op]))
-  // A stack of the successful adds, with the earliest response on top. The loop below pops each add once it has checked
-  // that the first read linearized after the add's response contains the added element.
+  // The successful adds that have not yet been checked against a later read, with the earliest response last. One check
+  // per add is enough, because every read must also contain the elements of the previous read.
   const uncheckedAdds = adds.filter(op => op.outcome === 'ok').sort((a, b) => responseUsOf(b) - responseUsOf(a))
   const reads = operations
     .filter(op => op.kind === 'read' && op.outcome === 'ok')

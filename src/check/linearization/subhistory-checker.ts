@@ -100,12 +100,10 @@ export class SubhistoryChecker {
     return completed[next - 1]?.op
   }
 
-  /**
-   * The operation whose response first makes the history non-linearizable: some order explains all earlier responses,
-   * but none explains this one too. It is known only if `WingGongSearch` refuted the history without a `Lookahead`. A
-   * lookahead drops branches because of later reads, so the search may end before it reaches that response.
-   */
+  /** The operation whose response first makes the history non-linearizable, or undefined if that is not known. */
   get culprit(): Operation | undefined {
+    // Trust `furthestResponseIndex` only without lookahead. A search that looks ahead at later reads can give up before
+    // reaching the response that is at fault.
     const isExact = this.refutedBy === 'wing-gong' && !supportsLookahead(this.#subhistory.model)
     return isExact ? this.#indexedHistory?.completed[this.#wingGongSearch?.furthestResponseIndex ?? 0]?.op : undefined
   }

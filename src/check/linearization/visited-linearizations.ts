@@ -9,8 +9,8 @@ type Counts = readonly number[]
 const isAtMost = (a: Counts, b: Counts): boolean => a.every((count, at) => count <= (b[at] as number))
 
 /**
- * Whether `a` makes `b` redundant, because every way to continue the search from `b` is also open to `a`. Both must
- * have the same `state` and `linearizedMask`.
+ * Whether `a` makes `b` redundant: `a` can skip or overwrite every write that `b` can, and has used up no more of the
+ * indeterminate operations. Both must have the same `state` and `linearizedMask`.
  */
 const dominates = (a: PartialLinearization, b: PartialLinearization): boolean => {
   const onlyBCanSkipSomeWrite = (b.skippableMask & ~a.skippableMask) !== 0n
@@ -36,8 +36,8 @@ export class VisitedLinearizations {
   readonly #countedArrays = new WeakSet<Counts>()
 
   /**
-   * Records that the search has reached `partial` after the first `responseIndex` responses of the history. Returns
-   * false, and records nothing, if an entry for the same point already allows every continuation that `partial` allows.
+   * Marks `partial` as visited at `responseIndex`. Returns false if `partial` need not be explored, because an
+   * equivalent or less constrained partial linearization has already been visited.
    */
   add(responseIndex: number, partial: PartialLinearization): boolean {
     const stateId = this.#stateIds.get(partial.state) ?? this.#stateIds.size

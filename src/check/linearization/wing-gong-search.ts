@@ -7,11 +7,7 @@ import type { PartialLinearization } from './partial-linearization.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 import { VisitedLinearizations } from './visited-linearizations.ts'
 
-/**
- * The search's budget is counted in steps, and a step extends one partial linearization. A step may have to inspect
- * many operations and visited linearizations, so this many inspections are charged as an extra step. The number is a
- * rough estimate of how many take as long as a step.
- */
+/** Roughly how many list entries can be scanned in the time of one search step. Used to count scans as `steps`. */
 const INSPECTIONS_PER_STEP = 64
 
 const overwritesUnreadWrite = (transition: ObjectTransition, from: PartialLinearization): boolean =>
@@ -28,25 +24,14 @@ const hasUnlinearizedWithEffect = (
 }
 
 /**
- * Searches for a linearization of one object's history. This is the depth-first algorithm of Wing and Gong (1993), with
- * the improvements of Lowe (2017). It goes through the responses in order of time. At each response, it linearizes the
- * operation that responds, possibly after other operations that are in progress.
+ * Searches for a linearization of one object's history, with the depth-first algorithm of Wing and Gong (1993) and the
+ * improvements of Lowe (2017).
  *
- * `run` stops at the first linearization. `findAll` collects the different ways to linearize a prefix of the history,
- * so that a later search can continue from them when more operations have arrived.
- *
- * Four rules keep the search small, and none changes the verdict:
- * - A read-only operation that is legal in the current state is linearized at once.
- * - Of several operations with the same effect, the first to complete is linearized first.
- * - If write A is in progress when write B is linearized, A need not be applied. A could have happened just before B,
- *   where no read would have seen it.
- * - A partial linearization is dropped if one that was already visited can be extended in all the same ways.
+ * The search goes through the responses in order of time. At each response, it linearizes the operation that responds,
+ * possibly after other operations that are in progress.
  */
 export class WingGongSearch {
-  /**
-   * The work done so far: one step for each partial linearization extended, and one for every `INSPECTIONS_PER_STEP`
-   * operations or visited linearizations inspected.
-   */
+  /** The amount of work done so far, in search steps. Callers use this count to enforce a budget. */
   steps = 0
   /**
    * How far the search has got: the first `furthestResponseIndex` responses are known to be linearizable.
@@ -65,16 +50,15 @@ export class WingGongSearch {
   readonly #visited = new VisitedLinearizations()
   /** The branches that are still to be explored. */
   readonly #frontier = new Frontier()
-  /** The results so far: the different ways found to linearize the first `#responseCount` responses. */
+  /** The linearizations found so far. `findAll` returns this list. */
   readonly #solutions: PartialLinearization[] = []
 
   /**
    * Creates a search for a linearization of `history`.
    *
-   * @param starts The partial linearizations to continue from. There can be several if `history` is the rest of a
-   * longer history, whose earlier part can end in different states.
+   * @param starts Where the search begins: an empty linearization, or the results of an earlier `findAll`.
    * @param lookahead Speeds up the search by ruling out states that contradict later reads.
-   * @param responseCount How many of the earliest responses to linearize, if only a prefix of `history` is wanted.
+   * @param responseCount The search stops after this many of the history's responses.
    */
   constructor(
     history: IndexedHistory,
@@ -104,8 +88,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Finds the different ways to linearize a prefix of the history, so that a later search can continue from them when
-   * more operations have arrived. Returns undefined if the search takes more than `steps` steps.
+   * Runs the search to its end and returns all its results, so that a later search can continue from them when more
+   * operations have arrived. Returns undefined if the search takes more than `steps` steps.
    */
   findAll(steps: number): readonly PartialLinearization[] | undefined {
     for (const end = this.steps + steps; this.steps < end; ) if (!this.#expandNext()) return this.#solutions
@@ -243,8 +227,8 @@ export class WingGongSearch {
       if (!canLinearizeNextInGroup(this.#history, responseIndex, group, linearizedCount)) continue
       const state = transition.apply(from.state)
       if (state === undefined) continue
-      // Skip this group if an operation that does get a response has the same effect and can be linearized instead.
-      // That operation must be linearized anyway, while the group's operations remain available for later.
+      // Prefer a completed operation to an indeterminate operation with the same effect. The completed operation must
+      // be linearized anyway, while the indeterminate operation can still be used at any later time.
       if (hasUnlinearizedWithEffect(inProgress, from.linearizedMask, transition.effectId)) continue
       const skippableMask =
         transition.overwritesWith === undefined
@@ -269,16 +253,14 @@ export class WingGongSearch {
     const { state, linearizedMask, skippableMask, indeterminateCounts } = advanced
     const { isWriteOnly, overwritesWith } = operation.transition
     const canBePostponed = operation !== this.#respondingAt(responseIndex)
-    // `#linearizeEagerly` adds every read that is legal now, so an unchanged mask means that no read saw the new state.
+    // No read saw the result of `operation` if `#linearizeEagerly` found nothing to add to `reached`.
     const isUnread = linearizedMask === reached.linearizedMask
     const endsInUnreadWrite = canBePostponed && isWriteOnly === true && isUnread
     if (endsInUnreadWrite) {
       const isUselessToNextOperation =
         overwritesWith !== undefined && !this.#canStateBeUsedNext(responseIndex, advanced)
       const isUselessToAllReads = state === this.#lookahead?.unobservableState
-      // Drop this branch if the value just written is useless, either to the operations that could come next or to all
-      // remaining reads. No linearization is lost, because the write's response is not due yet (`canBePostponed`), and
-      // the search also tries the orders in which the write comes later.
+      // Drop this branch, because nothing would read the written value. Other branches linearize the write later.
       if (isUselessToNextOperation || isUselessToAllReads) return
     }
     if (this.#lookahead?.isDeadEnd(responseIndex, state, linearizedMask)) return

@@ -106,19 +106,15 @@ const formatInterleavingCounts = (
 }
 
 /**
- * Returns the search statistics for the JSON output: the number of `states` explored, the `depth` in steps, and whether
- * the result is proved (`complete`).
- *
- * After a search, `complete` means that no run within the bounds shows the finding, or that no shorter run does. A
- * search that stops at a run that may not be the shortest therefore reports `found: true, complete: false`. For a
- * single given run, `complete` means that shrinking has finished.
+ * Returns the search statistics for the JSON output. After a search, `complete` means that no run within the bounds
+ * shows the finding, or that no shorter run does. For a single given run, `complete` means that shrinking has finished.
  */
 const searchFiguresOf = (report: ExploreReport) => {
   switch (report.kind) {
     case 'searched':
       return { states: report.exploredStates, depth: report.depth ?? 0, complete: report.isExhaustive }
     case 'shrunk':
-      // Shrinking a run involves no search, so `states` and `depth` are only placeholders.
+      // Nothing was searched, but the JSON output always has `states` and `depth`, so fill in dummy values.
       return { states: 1, depth: 0, complete: report.hasFinished }
     case 'too-few-requests':
       return { states: 0, depth: 0, complete: true }

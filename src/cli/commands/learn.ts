@@ -83,8 +83,6 @@ export const resolveLearnTarget = async (
 }> => {
   const { name, from, pageIdOrNumber, isWorkshop } = request
   const isLesson = allLessons(course.index).some(({ id }) => id === name)
-  // `--from` names the lesson to start at. If that is not the lesson being opened, fall through to `startInCourse`,
-  // which validates `--from`.
   const startsElsewhere = from !== undefined && from !== name
   if (isLesson && !isWorkshop && !startsElsewhere)
     return {

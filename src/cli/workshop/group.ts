@@ -55,10 +55,8 @@ const mayBeExport = (file: string): boolean =>
   hasExtension(file, PROGRESS_EXPORT_EXTENSIONS) && !/^(tsconfig|settings|package(-lock)?)\.json$/.test(basename(file))
 
 /**
- * Lists the progress files that are in a folder or match a glob pattern. Returns null if `path` is a plain file.
- *
- * Subfolders are searched too, because each participant may have a subfolder, unless the folder has .jsonl files of its
- * own. `commandLinePaths` is all the paths that the user gave, including `path`.
+ * Lists the progress files that are in the folder `path` or match it as a glob pattern. Returns null for a plain file.
+ * Subfolders are searched only if `path` has no .jsonl files directly inside.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
   const direct = listProgressExportsInFolderOrGlob(path)
@@ -71,8 +69,8 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   const nested = folders.flatMap(({ files }) => files)
   if (nested.length === 0) return direct
   if (fileNamesIn(path, ['.jsonl']).length > 0) {
-    // The subfolders may belong to another class, so they are skipped. There is no warning if the command has further
-    // arguments, because those may name the subfolders.
+    // Skip the subfolders, because the participants' files are directly in `path`. Warn unless the user gave further
+    // paths, which may name those subfolders.
     if (commandLinePaths.length === 1)
       warn(
         `skipped: the folders in ${describeInputFile(path)}, which has exports of its own; to include them, name them too`,
@@ -125,11 +123,8 @@ const completenessOf = ({ eventIdentities, damagedLineCount }: ProgressFile): nu
   eventIdentities.size + damagedLineCount / 2
 
 /**
- * Drops each progress file whose events are all in another file, with a warning, so that the file is not counted as an
- * extra participant.
- *
- * A redundant file is usually a copy or an earlier export of somebody's progress. It may also come from an unused
- * classroom computer, if all the computers were cloned from a machine that already had some progress.
+ * Drops each progress file whose events are all in another file, with a warning. Otherwise a copy or an earlier export
+ * of somebody's progress would count as an extra participant.
  */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
@@ -152,12 +147,8 @@ const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readon
 }
 
 /**
- * Groups the progress files by person, going by their paths, because the events do not say whose they are. Normally
- * each file counts as one person.
- *
- * A pair such as ada/progress.jsonl and bob/progress.jsonl (the same name, each alone in its folder) shows that the
- * class hands in one folder per person. One such pair is enough: every folder then counts as one person, even a folder
- * with several files. `warnOfAmbiguities` reports those folders.
+ * Groups the progress files by person, guessing from their paths. Normally each file is one person. If any two folders
+ * each hold a single file with the same name (ada/progress.jsonl, bob/progress.jsonl), every folder is one person.
  */
 const groupByPerson = (all: readonly ProgressFile[]): readonly PersonFiles[] => {
   const folders = [...groupBy(all, ({ file }) => dirname(file)).values()]

@@ -29,10 +29,7 @@ const innermostFolder = (parts: PathParts) => parts.at(-2) ?? parts[0]
 interface ParticipantFiles {
   /** The path of one progress file for each participant. */
   readonly filePerParticipant: readonly string[]
-  /**
-   * The paths of all progress files, including any extra files of the same participant. Leading folders that all these
-   * paths share, such as "downloads/", do not become part of a participant's name.
-   */
+  /** The paths of all progress files. A participant may have handed in several. */
   readonly allFiles: readonly string[]
   /**
    * Whether to name a participant after their folder in preference to their file. If true, the owner of

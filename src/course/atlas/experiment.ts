@@ -152,7 +152,7 @@ const lostWritesRow = (session: LabSession, requestRows: readonly AtlasExperimen
   const lostIds = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
   const lostPrices = session.history.filter(({ id }) => lostIds.includes(id)).map(({ input }) => input)
   const [aliceFinalRead, bobFinalRead] = requestRows.filter(({ phase }) => phase === 'healed')
-  // If the two clients still read different values, one write is bound to be lost once the servers agree again.
+  // Different final reads mean that the servers still hold conflicting prices, of which only one can survive.
   const staysDiverged = aliceFinalRead?.responseText !== bobFinalRead?.responseText
   const lossText = lostPrices.length > 0 ? formatPrices(lostPrices) : staysDiverged ? 'one must go' : 'nothing'
   return {
@@ -169,7 +169,7 @@ const lostWritesRow = (session: LabSession, requestRows: readonly AtlasExperimen
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = resolveLabWithBuiltIns(preset.lab)
   const cutMs = experimentStartMs(lab)
-  // The script presses the lab's key `e`, which is bound to `scriptOfPartitionExperiment`.
+  // Press `e`, the key that starts the partition experiment in every atlas lab.
   const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
   const operationSentAt = (ms: number) => session.history.find(({ invokedUs }) => invokedUs === ms * 1000)
   const requestRows = partitionRequests(preset.timeoutsExpireMs).map(request =>

@@ -35,10 +35,7 @@ const presetSchema = z.strictObject({
   label: z.string(),
   /** A sentence or two about how this configuration behaves during a partition. */
   says: z.string(),
-  /**
-   * The protocol options that this configuration overrides, such as `w: 3`. They apply only to the first role under
-   * `model.roles` in the atlas file.
-   */
+  /** The protocol options that this preset overrides, such as `w: 3`, in the first role listed under `model.roles`. */
   set: z.record(z.string(), z.json()).default({}),
   /** Replaces the system's `model` (its simulated servers and protocols) for this preset. */
   model: modelSchema.optional(),

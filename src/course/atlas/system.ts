@@ -89,12 +89,7 @@ export const explainPacelcClasses = (presets: readonly AtlasPreset[]): string =>
   return [PACELC_INTRODUCTION, ...used.map(([, explanation]) => explanation)].join(' ')
 }
 
-/**
- * A paragraph for the learner on how the atlas's simulations were checked against real products, such as etcd.
- *
- * The "two experiments" are those that the atlas simulates: reads and writes with a partition, and without. "The
- * machine" is the computer that hosted the real servers.
- */
+/** A paragraph for the learner on how the atlas's simulations were checked against real products, such as etcd. */
 export const HOW_REAL_SYSTEMS_WERE_TESTED =
   'Real servers, 10 ms apart in network namespaces, went through the same two experiments. For each setting, n1 was cut off three times. The machine was busy, so times are given as ranges.'
 

@@ -34,8 +34,7 @@ export const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): z.i
     file: exerciseFileStem(previous),
     rules: { ...previous.rules, ...definition.rules },
     ruleTips: { ...previous.ruleTips, ...definition.ruleTips },
-    // Leave `outline` undefined if neither exercise defines it. Any `outline`, even `{}`, switches on a filter that
-    // limits a run's summary to faults, requests and notes.
+    // Leave `outline` undefined if neither exercise defines it, because even `{}` hides messages from a run's summary.
     ...((previous.outline || definition.outline) && { outline: { ...previous.outline, ...definition.outline } }),
     story: { ...previous.story, ...definition.story },
   }

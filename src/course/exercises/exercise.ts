@@ -67,8 +67,7 @@ export interface JudgeTestSolution extends TextFile {
 export const LEARNER_CODE_KEYWORD = 'solution'
 
 /**
- * The rule id that the judge reports if the learner's code violates no actual rule, but fails to compile, throws, hangs
- * or misuses the API. The value means a slip-up, and cannot change because saved progress and exercise files contain
- * it.
+ * The rule id that the judge reports if the learner's code fails to compile, throws, hangs or misuses the API. Do not
+ * change the string, because saved progress and exercise files contain it.
  */
 export const CODE_ERROR_PSEUDO_RULE = 'slip'

@@ -83,7 +83,8 @@ const randomLastWriterWinsSetup = (random: SeededRandom, values: Values): Confli
 
 const randomVersionVectorSetup = (random: SeededRandom, values: Values): ConflictingWritesSetup => {
   const aliceWritesAtMs = randomTimeMs(random, 1000, 2000)
-  // Bob's write replaces Alice's only if both of these hold, which they do in about half of the setups (0.7 × 0.7).
+  // With version vectors, Bob's write replaces Alice's only if he has read her value, so her write must reach him
+  // before the partition. Make that happen in about half of the setups (0.7 × 0.7).
   const aliceWritesBeforePartition = random.next() < 0.7
   const bobReads = random.next() < 0.7
   return {

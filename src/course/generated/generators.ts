@@ -7,7 +7,7 @@ import { partitionedWriteQuestionGenerator } from './partitioned-write-question.
 import { phoneLogQuestionGenerator } from './phone-log-question.ts'
 import { quorumReadQuestionGenerator } from './quorum-read-question.ts'
 
-/** One generator for each of the `GENERATED_QUESTION_KINDS`, which say what its questions are about. */
+/** The generators of quiz questions, one for each `GeneratedQuestionKind`, in any order. */
 export const QUESTION_GENERATORS: readonly QuestionGenerator[] = [
   linearizabilityQuestionGenerator,
   partitionedWriteQuestionGenerator,

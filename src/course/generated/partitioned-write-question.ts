@@ -150,7 +150,7 @@ export const generatePartitionedWriteSetup = (seed: number): PartitionedWriteSet
 const CUT_AT_MS = 1000
 /** When Alice sends her write. Keep this in step with the question's text, which says "Two seconds after the cut". */
 const WRITE_AT_MS = CUT_AT_MS + 2000
-/** A rough choice, far more than a write takes on a side that can accept it. */
+/** How long Alice's client waits for a reply. This is far longer than a successful write takes. */
 const CLIENT_TIMEOUT_MS = 2500
 
 /** Simulates a cluster that replicates by `scheme`, such as Raft. It is partitioned, and then Alice writes. */
@@ -168,9 +168,9 @@ export const simulatePartitionedWrite = (
       store: scheme.role,
     },
     network: { latencyMs: { uniform: { min: 10, max: 25 } }, fifo: true },
-    // Stop waiting for Alice's write just before her client times out, and record the outcome as unknown.
+    // Record the write's outcome as unknown if it is still unanswered this long after it was sent.
     deadlineMs: CLIENT_TIMEOUT_MS - 100,
-    // End the run after `deadlineMs` has passed, so that the write always has an outcome.
+    // Run until the write has either been answered or passed its deadline.
     untilMs: WRITE_AT_MS + CLIENT_TIMEOUT_MS + 100,
   })
   const cut = sides.map(side => side.join(',')).join('|')

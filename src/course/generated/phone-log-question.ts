@@ -14,7 +14,7 @@ import { SeededRandom } from './seeded-random.ts'
 
 type Option = GeneratedQuestion['options'][number]
 
-/** The question presents the four writes as people choosing a meal, so a phone's log shows a write as "picks soup". */
+/** The values that people write in this question. A write appears in the printed log as, for example, "picks soup". */
 const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
 
 /**
@@ -24,8 +24,8 @@ const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
 const logOf = (events: readonly SpaceTimeEvent[]) => {
   const logged = CONVERSATION_NODE_IDS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
   const [writes, sent] = [logged.filter(({ kind }) => kind === 'local'), logged.filter(({ kind }) => kind === 'sent')]
-  // Assign the dishes and message numbers in the order of the printed lines. Assigning them in order of time would
-  // reveal which event happened first.
+  // Name the writes (from `DISHES`) and number the messages in printed order. Names in order of time would give away
+  // the order of events, which the learner has to work out from the logs.
   const nameOf = (event: SpaceTimeEvent): string =>
     DISHES[writes.indexOf(event)] ?? `message ${sent.findIndex(({ message }) => message?.id === event.message?.id) + 1}`
   const textOf = (event: SpaceTimeEvent): string => {
@@ -71,8 +71,8 @@ const delayOption = (end: SpaceTimeEvent, nameOf: NameOf): Option => ({
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
   const random = new SeededRandom(seed, 'log')
-  // What the phones' logs will not reveal: the order of two writes, whether a message arrived, or how long one took.
-  // 'order' is listed twice to make it twice as likely.
+  // Choose the right answer to "What does this log not tell you?": the order of two writes, whether a message arrived,
+  // or how long a message took. 'order' is listed twice to make it twice as likely.
   const unknowable = random.choose(['order', 'order', 'arrival', 'delay'] as const)
   const lab = createConversationLab(random, unknowable === 'arrival' ? 0.3 : 0)
   for (;;) {

@@ -8,9 +8,8 @@ import { SeededRandom } from './seeded-random.ts'
 
 const WRITE_AT_MS = 1000
 /**
- * The minimum gap between two arrivals whose order decides the answer. These are either two replies at the coordinator,
- * or the write and the read at a replica. The question's text omits the latency between client and server, so the gap
- * must be well above that latency. The exact number is a rough choice.
+ * The minimum time between two messages' arrivals if their order decides the answer. With a smaller gap, the latency
+ * between client and server, which the question does not mention, could reverse the order.
  */
 const MIN_ARRIVAL_GAP_MS = 12
 
@@ -61,8 +60,8 @@ export const expectedReadValue = (setup: QuorumReadSetup): 1 | 2 | null => {
 const RANDOM_SEQUENCE_NAME = 'what reads'
 
 /**
- * A random setup in which the answer does not depend on a near tie between two messages. The seed first decides whether
- * the read should return the old value 1 or the new value 2, so that both answers are common.
+ * Generates a random setup whose answer a learner can work out from the stated latencies. The seed first decides
+ * whether the read should return the old value 1 or the new value 2, so that both answers are common.
  */
 export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
   const targetValue = new SeededRandom(seed, RANDOM_SEQUENCE_NAME).next() < 0.5 ? 1 : 2
@@ -119,7 +118,7 @@ export const simulateQuorumRead = (setup: QuorumReadSetup, seed: number): RunVie
   )
 }
 
-/** The value that Bob read in the run. `reason` explains it by when he read, and how long Alice's write travelled. */
+/** Returns the value that Bob read, and a `reason` that explains the result to the learner. */
 const describeRead = (run: RunView, setup: QuorumReadSetup): { readonly value: Json; readonly reason: string } => {
   const read = run.history.find(op => op.client === 'bob')
   if (read?.outcome !== 'ok' || read.returnedUs === null) throw new Error('the read of a question was not answered')

@@ -55,8 +55,8 @@ export interface IncidentSimulation {
 const scheduleAt = (commands: string, ms: number): string => commands.replaceAll(')', `)@${ms}`)
 
 /**
- * The commands for something that recurs every `everyMs`, during the `INCIDENT_ROUND_MS` after `fromMs` (exclusive).
- * `commandsAt` gets the time of each occurrence, and its number since the start of the run.
+ * Calls `commandsAt` for each multiple `ms` of `everyMs` with `fromMs < ms <= fromMs + INCIDENT_ROUND_MS`, and returns
+ * the results. `occurrence` is `ms / everyMs`.
  */
 const periodicCommands = (
   fromMs: number,
@@ -219,7 +219,7 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
       script: `set(drained=${db})`,
       drains: db,
     })),
-    // Offer the decoys, except those that the learner has already tried.
+    // Offer to undo each harmless change that looks like the cause, unless the learner has already undone that change.
     ...incident.falseLeads.flatMap(({ undo }) => (undo === undefined || wasApplied(undo) ? [] : undo)),
   ]
 }

@@ -27,7 +27,7 @@ export interface Incident {
   readonly candidateCauses: readonly IncidentCause[]
 }
 
-/** Whether `netsplit incident` accepts `id`. There is one numbered incident for each cause, counting from 1. */
+/** Whether `id` is the number of an incident. Incidents are numbered from 1, one for each of the `INCIDENT_CAUSES`. */
 export const isIncidentNumber = (id: string): boolean => /^[1-9]\d*$/.test(id) && Number(id) <= INCIDENT_CAUSES.length
 
 /** Whether `id` is a valid date such as `2027-01-31`, which names that day's incident. */
@@ -47,10 +47,7 @@ const NUMBERED_VARIANT_COUNT = 3
 
 interface IncidentParameters extends Pick<Incident, 'id' | 'seed'> {
   readonly cause: IncidentCause | undefined
-  /**
-   * A number that makes incidents with the same cause differ from one another. It selects the faulty database node (0
-   * for db1, up to 3 for db4, the last node), and the interval between the simulated customers' payments.
-   */
+  /** A number from 0 to 3 that varies incidents with the same cause, for example in which database node is faulty. */
   readonly variant: number
 }
 
@@ -91,12 +88,11 @@ const dailyIncident = (date: string): Incident => {
   const random = new SeededRandom(cycle, 'causes')
   const all = [...INCIDENT_CAUSES.keys()]
   const middle = Math.floor(all.length / 2)
-  // Shuffle the first and the second half of the list of causes separately. Otherwise the last cause of one cycle could
-  // also be the first of the next, and come up two days in a row.
+  // Order the causes for this cycle of days, in which each cause comes up once. Shuffle each half separately, so that
+  // the last cause of one cycle is never the first of the next.
   const order = [all.slice(0, middle), all.slice(middle)].flatMap(half => random.shuffle(half))
   const index = order[day % order.length] ?? 0
-  // Move the fault to another database node (`variant`) each time a cause comes up again, so that a learner cannot
-  // reuse the previous answer. Adding `index` also varies the node among the days of one cycle.
+  // Use a different variant each time a cause comes up again, so that a learner cannot reuse the previous answer.
   const variant = (cycle + index) % DAILY_VARIANT_COUNT
   return generateIncident({ id: date, seed: day, cause: INCIDENT_CAUSES[index], variant })
 }

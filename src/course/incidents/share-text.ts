@@ -25,7 +25,7 @@ export const formatIncidentShareText = (
     `cause ${isCauseRight ? '✓' : '✗'}  fixed on try ${tryCount}`,
   ].join('\n')
 
-// The bundle must be ASCII, and the bundler does not escape regular expressions. The escapes stand for ●, ○, ✓ and ✗.
+// The escapes stand for ●, ○, ✓ and ✗. The build rejects non-ASCII characters in regular expressions.
 const SHARE_TEXT = /\nevidence (?:used )?(\u25cf*)\u25cb* {2}tips (\d+)\ncause ([\u2713\u2717]) {2}fixed on try (\d+)$/
 
 /** The inverse of `formatIncidentShareText`. Returns null for any other text. */

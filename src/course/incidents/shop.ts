@@ -69,24 +69,21 @@ export interface OperatorAction {
    * The lab commands that carry out the action. They may contain these placeholders:
    * - `$db`: the database node that the action targets.
    * - `$others`: the remaining database nodes.
-   * - `$behind`: by how many ms the target's clock lags the true time. It works only in `REMEDIES`.
+   * - `$behind` (only in the learner's fixes): by how many ms the clock of `$db` is behind.
    */
   readonly script: string
   readonly undo?: OperatorAction
 }
 
 /**
- * All the fixes that the learner can try. Every incident offers the same list, whatever its cause.
- * `OperatorAction.script` explains the `$` placeholders.
- *
- * A wrongly chosen remedy stays in effect, so a remedy that can do harm has an `undo`. The learner runs the `undo` by
- * choosing the remedy again.
+ * All the fixes that the learner can try, which are the same in every incident. A fix that can do harm has an `undo`,
+ * which runs when the learner chooses that fix again.
  */
 export const REMEDIES = {
   restart: { description: 'Restart $db', script: 'crash($db) restart($db)' },
   replaceHardware: {
     description: 'Give $db new hardware',
-    // The zeros end the two hardware faults: slow processing, and the loss of incoming messages.
+    // Restart the node, and reset its extra processing delay (`slow`) and its message loss (`omit`) to 0.
     script: 'crash($db) restart($db) slow($db 0) omit($db receive 0)',
   },
   spareNetwork: {
@@ -142,8 +139,8 @@ export const fillDbPlaceholdersInAction = (
 })
 
 /**
- * The cause of one incident: a data backup that saturates the network line to the shop's databases. `backup` is a
- * client node, and a write by that client starts a bulk transfer.
+ * Starts a backup that saturates the network link to the shop's databases. `backup` is a client node whose writes are
+ * bulk transfers.
  */
 export const DAILY_BACKUP: OperatorAction = { description: 'The daily backup starts', script: 'write(backup all)' }
 
@@ -170,7 +167,7 @@ export const FALSE_LEADS: readonly OperatorAction[] = [
     script: 'clock($db stepMs=20)',
     undo: { description: 'Give $db its old time server', script: 'clock($db stepMs=-20)' },
   },
-  // A harmless, rate-limited backup. Do not give this entry an `undo`, because the backup that causes an incident has
-  // none. Otherwise the offer to undo a backup would tell the learner that the backup is harmless.
+  // A throttled, harmless version of `DAILY_BACKUP`. Do not add an `undo`: `DAILY_BACKUP` has none, so the learner
+  // could tell the two apart.
   { description: DAILY_BACKUP.description, script: `set(throttleBackups=on) ${DAILY_BACKUP.script}` },
 ]

@@ -51,8 +51,7 @@ export class TelemetryCollector {
       void this.entries.push({ node, ...timesOf(world, node, us), op: message.info.op, kind, message })
     const logNote = (node: NodeId, text: string, data: Json): void => {
       const fields = (data ?? {}) as { readonly [name: string]: Json }
-      // Notes name the other machine in different fields: `node` is one that is suspected or trusted again, `missing`
-      // is a db that `web` gave up waiting for, and `from` is the sender of a message, such as a late answer.
+      // Find the other machine that the note is about. Each kind of note uses its own field for that machine.
       const peer = String(fields.node ?? fields.missing ?? fields.from ?? '')
       this.entries.push({ node, ...timesOf(world, node, atUs), op: fields.op, kind: 'note', text, peer })
     }
@@ -67,8 +66,7 @@ export class TelemetryCollector {
     }
     for (const effect of effects) {
       if (effect.type === 'note') logNote(effect.node, effect.text, effect.data)
-      // Log each message sent by this event (`sentAt` is an event index, not a time). A message that the network
-      // dropped at once counts too, because the sender cannot know of the loss.
+      // Log only the messages that the current event sent. `sentAt` is an event index, not a time.
       if (!('message' in effect) || effect.message.sentAt !== index) continue
       const { from } = effect.message
       // A node that is busy processing logs an outgoing message at the time when it finishes. The gap between a request

@@ -16,8 +16,8 @@ export const withPlausibleTimes = (events: readonly ProgressEvent[], nowMs: numb
   if (!events.some(isAhead)) return events
   const timeOf = ({ at }: ProgressEvent): number => Date.parse(at) || 0
   const earliestMs = events.reduce((first, event) => Math.min(first, timeOf(event) || first), nowMs)
-  // Date any misdated events at the start of the list a day before `earliestMs`, so that they count as old. If we dated
-  // them `nowMs`, they would look new on every load, and a wrong answer would never become due for review.
+  // Start a day before the earliest event, in case the very first event is dated in the future. If we started at
+  // `nowMs`, that event would look new on every load, and would never become due for review.
   let latestMs = earliestMs - DAY_MS
   return events.map(event => {
     latestMs = isAhead(event) ? latestMs + 1 : Math.max(latestMs, timeOf(event))

@@ -31,10 +31,7 @@ export type NewProgressEvent =
       readonly lesson: string
       readonly prediction: string
       readonly option: string
-      /**
-       * The stored format requires a certainty, but the learner is not asked how sure they are of a prediction. New
-       * events have the middle level, `CERTAINTY_FAIRLY_SURE`, as a filler. The learner's calibration ignores it.
-       */
+      /** Unused, but required by the stored format. New events always have `CERTAINTY_FAIRLY_SURE`. */
       readonly certainty: Certainty
       /** Which of a workshop's two votes this is: 1 before the discussion with a neighbour, 2 after it. */
       readonly vote?: number
@@ -44,10 +41,7 @@ export type NewProgressEvent =
       readonly kind: 'observed'
       readonly lesson: string
       readonly prediction: string
-      /**
-       * Kept only for backward compatibility: an older netsplit may read the same journal, and would skip an event
-       * without this field. New events fill it with the same option id as `truth`.
-       */
+      /** Unused. It is still written, because older versions of netsplit discard an event without this field. */
       readonly option: string
       /** The id of the option that really came true. Absent if the run does not decide between the options. */
       readonly truth?: string

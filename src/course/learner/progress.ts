@@ -165,10 +165,8 @@ export const compareProgressEventsByTime = (left: ProgressEvent, right: Progress
 }
 
 /**
- * Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time.
- *
- * Pass `nowMs` to correct for a clock that was ahead. An event dated more than `MAX_FUTURE_DATING_MS` after `nowMs`
- * then gets a new time, just after the events that precede it in the array.
+ * Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. If
+ * `nowMs` is given, timestamps that lie in the future are corrected first.
  */
 export const toSortedProgressEvents = (events: readonly JournalRecord[], nowMs?: number): readonly ProgressEvent[] => {
   const migrated = events.filter(isSupportedProgressEvent).map(migrateProgressEvent)
@@ -178,8 +176,7 @@ export const toSortedProgressEvents = (events: readonly JournalRecord[], nowMs?:
 /**
  * Computes a learner's progress by applying the events in order of time.
  *
- * If `nowMs` is given, an event dated in the future is moved back to just after the events that precede it. Pass
- * `nowMs` for events read from a file, because the computer that wrote the file may have had a wrong clock.
+ * Pass `nowMs` for events read from a file, to correct any future timestamps that a wrong clock has written.
  */
 export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): Progress => {
   const sortedEvents = toSortedProgressEvents(events, nowMs)

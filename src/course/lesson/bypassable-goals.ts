@@ -70,9 +70,8 @@ const runWithKeyPresses = (
   settings: KnobSettings,
 ): ResolvedRunDefinition => {
   const openingUs = lab.openAtMs * 1000
-  // Make room for the pauses between key presses by extending the run. If the lab has a workload, shorten the pauses
-  // instead, so that all presses fit into the original duration. A workload keeps sending requests, so an extended run
-  // would be slow to simulate.
+  // Space out the presses of `keys`, and extend the run to fit them. If the lab has a workload, fit the presses into
+  // the original duration instead, because a longer run would be slow to simulate.
   const hasWorkload = lab.workloads.length > 0
   const pauseDivisor = hasWorkload ? keys.length + 1 : 1
   const solutionDurationUs = goal.solution.untilUs - openingUs
@@ -153,11 +152,8 @@ const tradeoffErrors = (target: GoalWithControls): readonly LabError[] => {
 }
 
 /**
- * Returns an error for each goal that a learner could reach without grasping its point. It simulates these careless
- * attempts:
- * - For each knob that a goal lists under `needs`: leaving that knob unchanged.
- * - For a goal marked `tradeoff`: setting every knob to its last value (usually the strongest), and pressing every
- *   offered key once.
+ * Returns an error for each goal that a learner could reach without grasping its point: by leaving a required knob
+ * unchanged, or by simply turning everything on although the author declared the goal to be a trade-off.
  */
 export const errorsForBypassableGoals = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
   pages.flatMap(({ task, offeredKeys }, index) => {

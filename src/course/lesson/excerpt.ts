@@ -36,11 +36,10 @@ const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
 
 /**
  * A copy of the lesson that shows only the selected pages, in the lesson's order and numbered from 1. Selecting a
- * prediction or its answer page shows both. Each page's text goes between the `introduction` and `closing` of its entry
- * in `selection`. A selected optional page joins the main path.
+ * prediction or its answer page shows both.
  *
- * The other pages stay in the copy, marked `skipped`, because a shown page may go on with a simulation that one of them
- * starts. The copy's `minutes` still includes them; `pagesWithDurationsOf` times only the selected pages.
+ * The other pages stay in the copy, marked `skipped`, because a shown page may continue a run that a skipped page
+ * starts.
  */
 export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): Lesson => {
   const entryFor = ({ id }: Page): SelectedPage | undefined => selection.find(({ pageId }) => pageId === id)

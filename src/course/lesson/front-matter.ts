@@ -63,8 +63,8 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
       { file, line: 1 },
       'the front matter is missing; begin the file with a line ---, the keys, and another line ---',
     )
-  // Extract the YAML between the fences. Blank lines may precede the opening fence, so blank out the fence instead of
-  // cutting there. The YAML then always starts at line 2, which keeps the line numbers in errors right.
+  // Take line 2 up to the closing `---`, with the opening `---` blanked out in case empty lines precede it. A fixed
+  // first line keeps the line numbers in YAML errors right.
   const yamlText = lines.with(start, '').slice(1, end).join('\n')
   return {
     head: parseYamlFile(file, yamlText, 2),

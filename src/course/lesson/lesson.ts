@@ -17,10 +17,7 @@ export interface Lesson extends FrontMatter {
    * excerpt does not mark the lesson as finished, and does not change the page at which the full lesson resumes.
    */
   readonly isExcerpt?: boolean
-  /**
-   * Whether the screen numbers only the pages that a route or workshop selected, as 1, 2, 3 and so on. True for every
-   * copy that `excerptOf` makes, even if the copy skips no main page.
-   */
+  /** Whether skipped pages are left out when the screen numbers the pages. Otherwise the numbers may have gaps. */
   readonly isRenumbered?: boolean
   /** The id of the route that selected this lesson's pages, if any. */
   readonly route?: string

@@ -83,7 +83,7 @@ const isOptionalQuestionsPage = ({ task }: Page): boolean => task.kind === 'ques
  */
 export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page): boolean => {
   if (!a.optional || !b.optional) return false
-  // Treat the generated page "More questions" as a group by itself, because it has no position in `lesson.md`.
+  // Never group the page "More questions" with another page. It is generated, so it has no `line` to compare below.
   if (isOptionalQuestionsPage(a) || isOptionalQuestionsPage(b)) return a === b
   return !mainPath(pages).some(({ line }) => line > Math.min(a.line, b.line) && line < Math.max(a.line, b.line))
 }

@@ -84,9 +84,9 @@ const GLOSSARY_LINK = /^glossary:([a-z0-9-]+)$/
 const linkAsText = ({ text, href }: Tokens.Link | Tokens.Image): string => (text === href ? href : `${text} (${href})`)
 
 /**
- * Matches emphasis that CommonMark does not recognise, such as `**Note:**text`, which is common in languages without
- * spaces between words. Single stars also occur in text such as `2*3*4`, so they match only if the text between them
- * ends in CJK or full-width punctuation.
+ * Matches emphasis that the Markdown parser has left as plain text. CommonMark ignores closing stars between
+ * punctuation and a letter, as in `**Note:**text`. Single stars match only after CJK punctuation, to leave `2*3*4`
+ * alone.
  */
 const MISSED_EMPHASIS = /(\*\*[^\s*](?:[^*]*[^\s*])?\*\*|\*[^\s*]+[\u3001-\u3011\uff01-\uff1f]\*)/
 

@@ -62,7 +62,7 @@ export const participantAnswersOf = (
       return question ? { lesson, question, right: event.right, choices, isSecondVote: false } : []
     }
     if (event.kind !== 'predicted' && event.kind !== 'observed') return []
-    // Look up the single-choice question that was built from this prediction.
+    // `questions` also holds the lessons' predictions, each in the form of a single-choice question.
     const question = questions.get(`${lesson} ${predictionQuestionId(event.prediction)}`)
     if (question?.kind !== 'single' || predictionsWithWatchedRun.has(question)) return []
     if (event.kind === 'observed') {

@@ -44,7 +44,7 @@ const tally = (answers: readonly ParticipantAnswer[]): Tally => ({
 const commonestMistake = (answersByPerson: readonly (readonly ParticipantAnswer[])[]) => {
   const question = answersByPerson.flat()[0]?.question
   if (question === undefined || !('options' in question)) return null
-  // Grading any answer, even an empty one, gives every option's text and whether it is right.
+  // Grade an empty answer just to get the options, each with its text and whether it is right.
   const { options } = gradeAnswer(question, { kind: 'choices', choices: [] })
   const wrong = options.flatMap(({ say, why, right }, index) => {
     const count = answersByPerson.filter(answers => answers.some(({ choices }) => choices.includes(index))).length

@@ -87,8 +87,8 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
  * FOLDER/bob/pay-once.ts.
  */
 const holdsSeveralStudents = ({ students, hasAnonymousSolution }: StudentsInFolder): boolean => {
-  // Assume one student if a top-level solution has no student's name in its file name, as in FOLDER/pay-once.ts. FOLDER
-  // is then taken to be the student's name, and FOLDER/old/pay-once.ts to be another copy by the same student.
+  // Treat the whole folder as one student's work if it directly contains a solution that is not named after anybody,
+  // such as FOLDER/pay-once.ts.
   if (hasAnonymousSolution) return false
   const solved = mergeByName(students).flatMap(({ files }) => [...new Set(files.flatMap(({ exercises }) => exercises))])
   const haveTwoSolvedTheSameExercise = new Set(solved).size < solved.length

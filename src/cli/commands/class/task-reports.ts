@@ -54,7 +54,7 @@ export const classResultsForPuzzles = (
 /** Which participants broke one rule of an exercise. A rule is a property that the judge checks in every run. */
 interface ClassResultForRule {
   readonly id: string
-  /** The rule's description. The name is fixed by the report's JSON. */
+  /** The rule's description. */
   readonly say: string
   /** The people who never passed, and whose last attempt failed on this rule. */
   readonly stopped: Headcount
@@ -117,7 +117,7 @@ export const classResultsForExercises = (
 export const classResultsForIncidents = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
   const results = people.map(({ name, progress }) => ({
     name,
-    // `Progress` stores each result under a lesson, as the line of text that the learner can share.
+    // Maps each incident's id to its result, which is the text that the learner can share.
     incidents: new Map([...progress.lessons.values()].flatMap(({ incidents }) => [...incidents])),
   }))
   const recordedIds = new Set(results.flatMap(({ incidents }) => [...incidents.keys()]))

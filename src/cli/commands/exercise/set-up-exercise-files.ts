@@ -54,9 +54,8 @@ export const setUpExerciseFiles = async (
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // Record the folders, most recent first. If the learner has newer work in another folder, put that folder ahead of
-  // `folder`. Otherwise the next interactive run would take `folder` for the learner's latest choice, and would not
-  // offer the newer work.
+  // If the learner has newer work in another folder, record that folder as the most recent, so that the app still
+  // offers to continue that work next time.
   const recentFolders = newerFileElsewhere === null ? [folder] : [dirname(newerFileElsewhere), folder]
   await recordRecentExerciseFolders(configDir, recentFolders.map(canonicalFolderPath))
   printFileLocation(exercise, file, newerFileElsewhere, context)

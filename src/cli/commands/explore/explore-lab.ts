@@ -205,8 +205,8 @@ export const exploreLabInterruptibly = (
   const findings = allDetectors.map(({ name }) => name)
   const finding = requireOneOf(options.finding, findings, 'finding')
   const requests = options.isRunCodeGiven ? null : requestsToInterleave(lab, commands)
-  // There are no requests to interleave if the user has spelt out one run: with a run code, or with `--do` commands
-  // that say when something happens or what fails.
+  // A run code describes one exact run, and so do `--do` commands that include a time or a fault. That run is only
+  // shrunk, without searching for other orders.
   const isOneFixedRun = requests === null
   if (!isOneFixedRun) requireNoWorkload(run)
   const faults = options.faults.map(fault =>

@@ -94,8 +94,8 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
     changedKnobLetters,
     presses.toSorted((a, b) => a.atUs - b.atUs),
   )
-  // Make a restart of this run replay only the page's own commands (`pageRun.script`). Otherwise, if the next page asks
-  // the learner to restart the run, that page's picture would show this goal's solution again.
+  // Restore the page's own `script`, the commands that are replayed on a restart. The next page may inherit this run
+  // and restart it, and must not then show the goal's solution again.
   const run = stageRunWithSession({ ...solutionRun, script: pageRun.script }, session)
   return { run, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_TIME_RUN_PHRASE] }
 }
@@ -126,8 +126,8 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
   )
   const keyLists = starts.map((start, index) => keyPresses.slice(start, starts[index + 1]))
   const firstRunActions = keyLists[0]?.filter(key => !isRestartingKnob(key)) ?? []
-  // If a later run has only knob changes, append the first run's key presses. A page that ends with "now change this
-  // knob" means that the learner should repeat the same experiment with the new value.
+  // Repeat `firstRunActions` in any later list that only changes knobs, so that the same experiment is shown with the
+  // new knob values.
   return keyLists.map((keys, index) =>
     index > 0 && keys.every(isRestartingKnob) ? [...keys, ...firstRunActions] : keys,
   )
@@ -142,8 +142,7 @@ const pressKeys = (keys: readonly string[], from: StageRun): IllustrationRun => 
     const { lab, nowUs, settings } = run.session
     // Space plays the run. Stop halfway to the end, so that the remaining keys have time to take effect.
     if (key === 'space') run = playUntil(run, (nowUs + lab.untilUs) / 2)
-    // Treat u (undo) as undoing everything, by restarting the run. `keys` comes from the bold words in the page's
-    // prose, so it misses repeats such as "Press it again".
+    // Treat u (undo) as a restart. The page may ask for several undos ("Press it again") while `keys` has only one u.
     else if (key === 'u') run = restartStageRun(run, settings)
     else run = onLabKey(run, key).run
     presses.push({ letter: key, atUs: nowUs })

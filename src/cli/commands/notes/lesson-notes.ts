@@ -156,11 +156,8 @@ const moreOf = ({ more, task }: Page): readonly string[] =>
   more.length === 0 || task.kind === 'puzzle' ? [] : [renderMarkdownHeading(4, 'More'), renderMarkdown(more)]
 
 /**
- * A copy of `lab` with only the panels and goals that the page at `index` needs. Updating all of them at every event
- * would take a third of the simulation time.
- *
- * The next pages may inherit this page's run, so their panels are kept too. Their goals are not, because
- * `playGoalSolution` never uses an inherited run to draw a goal: it starts a new one.
+ * A copy of `lab` without the panels and goals that are not needed for the page at `index`, which makes the simulation
+ * faster. The panels of later pages that continue the same run are kept.
  */
 const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
@@ -168,7 +165,7 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
     .slice(index, end < 0 ? undefined : end)
     .flatMap(({ showList }) => namesInShowList(showList, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
-  // A prediction page needs the goals too, because `describeRelevantKnobs` reads the knob settings of their solutions.
+  // Keep the goals on a prediction page too, because their solutions determine which knobs are worth printing.
   const needsGoals = ['goal', 'predict'].includes(pageAt(lesson, index).task.kind)
   return { ...lab, panels, goals: needsGoals ? lab.goals : [] }
 }

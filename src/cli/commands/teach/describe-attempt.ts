@@ -36,9 +36,8 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDef
 }
 
 /**
- * Filters the wrong attempts that the lab's author lists for a goal, keeping those whose knob settings a learner can
- * choose on this page. A knob that the page offers no key for is assumed to be fixed at the value that the goal's
- * solution uses.
+ * The goal's `wrongAttempts` that a learner can make on this page: those that differ from the solution only in knobs
+ * for which the page offers a key.
  */
 const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Goal['wrongAttempts'] =>
   wrongAttempts.filter(({ settings }) =>
@@ -62,8 +61,8 @@ export const describeWrongAttempts = (lab: Lab, page: Page, goal: Goal): readonl
     commands.flatMap(scheduled => (page.offeredKeys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
   const unofferedInSolution = unofferedCommandsOf(goal.solution)
   return wrongAttemptsPossibleOn(lab, page, goal).map(wrong => {
-    // Give only the reason for the failure, and no keys to press, if the attempt differs from the solution in something
-    // that the learner cannot control: the seed, or a command that has no key on this page.
+    // Check whether a learner could make this wrong attempt by pressing keys. No key changes the seed, or issues a
+    // command that the page does not offer.
     const canReproduceWithKeys =
       wrong.seed === goal.solution.seed &&
       unofferedCommandsOf(wrong).every(command => unofferedInSolution.includes(command))

@@ -67,10 +67,10 @@ interface MaterialsRequest {
 }
 
 /**
- * Lists the files that the instructor has to give to the participants, and the names by which the handout's commands
- * refer to those files. The instructor copies and renames the files by hand.
+ * Lists the lesson and exercise files that the instructor has to give to the participants, each with a name that is
+ * safe in a shell command.
  *
- * `toOutputText` converts a file name as the handout will print it, for example to ASCII.
+ * @param toOutputText Converts text to the handout's character set, such as ASCII.
  */
 export const workshopMaterialsOf = (
   { teachArgument, lessonsFolder, plannedSelection, exerciseIds = [] }: MaterialsRequest,
@@ -106,8 +106,8 @@ export const workshopMaterialsOf = (
     const courseFolder = join(path, '..', '..')
     const trackAndLesson = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')
-    // Hand out the course only if the names TRACK and LESSON are safe in a shell command. `addFile` can give a safe
-    // name to the folder that is handed out, but not to the folders inside.
+    // Check that the track's and the lesson's folder names need no escaping, because participants will type both in a
+    // `netsplit learn` command.
     const areSubfolderNamesSafe = trackAndLesson.every(name => toSafeName(name) === name)
     if (isInCourse && areSubfolderNamesSafe) return [addFile(courseFolder), ...trackAndLesson].join('/')
     const name = addFile(path)
