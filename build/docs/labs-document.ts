@@ -15,7 +15,7 @@ import { COMMAND_SYNTAX } from '../../src/lab/language/command-table.ts'
 import {
   CONDITION_SYNTAX,
   NODE_CONDITION_SYNTAX,
-  OPERATION_STATUS_SYNTAX,
+  OPERATION_STATUS_EXAMPLES,
 } from '../../src/lab/language/condition-table.ts'
 import { linkPropertyDeclarations } from '../../src/lab/language/link-properties.ts'
 import { MEASURES } from '../../src/lab/language/measure-expression.ts'
@@ -162,7 +162,7 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
   lies: () => genericByzantineStrategies.map(({ name, description }) => `- ${code(name)}: ${description}`).join('\n'),
   conditions: () =>
     exampleList([
-      ...Object.values(OPERATION_STATUS_SYNTAX),
+      ...Object.values(OPERATION_STATUS_EXAMPLES),
       ...[...Object.values(NODE_CONDITION_SYNTAX), ...Object.values(CONDITION_SYNTAX)].map(({ examples }) => examples),
     ]),
   measures: () =>

@@ -8,7 +8,7 @@ import { COMMAND_SYNTAX } from '../../src/lab/language/command-table.ts'
 import {
   CONDITION_SYNTAX,
   NODE_CONDITION_SYNTAX,
-  OPERATION_STATUS_SYNTAX,
+  OPERATION_STATUS_EXAMPLES,
 } from '../../src/lab/language/condition-table.ts'
 import { parseCondition } from '../../src/lab/language/condition-text.ts'
 import { MEASURES, parseMeasureExpression } from '../../src/lab/language/measure-expression.ts'
@@ -90,7 +90,7 @@ test.each(textsOf(Object.values(COMMAND_SYNTAX)))('the command %s does something
 
 test.each([
   ...textsOf([...Object.values(CONDITION_SYNTAX), ...Object.values(NODE_CONDITION_SYNTAX)]),
-  ...Object.values(OPERATION_STATUS_SYNTAX).flatMap(examples => Object.keys(examples)),
+  ...Object.values(OPERATION_STATUS_EXAMPLES).flatMap(examples => Object.keys(examples)),
 ])('%s is a condition', example => {
   expect(() => parseCondition(example, lab.names)).not.toThrow()
 })

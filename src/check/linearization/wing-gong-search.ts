@@ -29,6 +29,13 @@ const hasUnlinearizedWithEffect = (
  *
  * The search goes through the responses in order of time. At each response, it linearizes the operation that responds,
  * possibly after other operations that are in progress.
+ *
+ * Four rules keep the search small, and none changes the verdict:
+ * - A read-only operation that is legal in the current state is linearized at once.
+ * - Of several operations with the same effect, the first to complete is linearized first.
+ * - If write A is in progress when write B is linearized, A need not be applied. A could have happened just before B,
+ *   where no read would have seen it.
+ * - A partial linearization is dropped if one that was already visited can be extended in all the same ways.
  */
 export class WingGongSearch {
   /** The amount of work done so far, in search steps. Callers use this count to enforce a budget. */

@@ -30,7 +30,9 @@ export const teachCommand = defineCommand({
     const launchCommand = parseLaunchCommand(args.launch)
     const fullCourse = await context.course()
     requireLearnTarget('track or lesson', track, fullCourse)
-    const { resolveChosenCourse, titleOfCourse } = await import('../../course/workshop/chosen-course.ts')
+    const { resolveChosenCourse, titleOfChosenCourse: titleOfCourse } = await import(
+      '../../course/workshop/chosen-course.ts'
+    )
     const { readGroupProgress } = await import('../workshop/group.ts')
     const { workshopMinutesToCoverAll, planWorkshop } = await import('../../course/workshop/plan.ts')
     const { workshopMaterialsOf } = await import('./teach/materials.ts')

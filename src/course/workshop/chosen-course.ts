@@ -282,7 +282,7 @@ const namedCourse = (name: string, course: Course): ChosenCourse => {
 /**
  * The heading for a `ChosenCourse`: its own title if it has one, as a workshop file does, or else its tracks' titles.
  */
-export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
+export const titleOfChosenCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 
 /**
@@ -310,7 +310,7 @@ export const narrowCourseToSelection = (
   const listedExercises = ids.flatMap(id =>
     exercises.filter(exercise => precedingLessonOf(exercise) === id).map(exercise => ({ ...exercise, after: id })),
   )
-  const title = titleOfCourse(course)
+  const title = titleOfChosenCourse(course)
   return {
     ...courseWithOnlyLessons(
       { ...course, index: { ...course.index, exercises: listedExercises, isWorkshopSelection: true } },

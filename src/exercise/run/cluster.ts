@@ -9,7 +9,7 @@ import { InvariantMonitor } from './invariant-monitor.ts'
 import { MachineIncarnation } from './machine/incarnation.ts'
 import { SolutionResourceQuota } from './machine/quota.ts'
 import { ExerciseNetwork } from './network.ts'
-import { NoteLog } from './note-log.ts'
+import { NoteHandler } from './note-handler.ts'
 import { ExerciseRecorder } from './recorder.ts'
 import { RequestScheduler } from './request-scheduler.ts'
 import type { ExerciseScenario } from './scenario.ts'
@@ -27,7 +27,7 @@ export class ExerciseCluster {
   readonly faults: FaultLog
   readonly requests: RequestScheduler
   readonly network: ExerciseNetwork
-  readonly notes: NoteLog
+  readonly notes: NoteHandler
   /** Null unless the exercise has invariants, which its judge.ts declares by exporting `watch`. */
   readonly invariantMonitor: InvariantMonitor | null
   readonly quota: SolutionResourceQuota
@@ -51,7 +51,7 @@ export class ExerciseCluster {
     })
     const triggered = new NoteTriggeredFaultScheduler(exercise, simulation, injector, faults, scenario.faults)
     const network = new ExerciseNetwork(simulation, sampler, injector, recorder)
-    const notes = new NoteLog(simulation, injector, triggered, recorder)
+    const notes = new NoteHandler(simulation, injector, triggered, recorder)
     const invariantMonitor = compiled.createWatcher
       ? new InvariantMonitor(compiled.createWatcher, compiled, simulation, notes, recorder)
       : null

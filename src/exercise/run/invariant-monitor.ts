@@ -3,7 +3,7 @@ import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { VariableChangeTracker } from '../replay/variable-change-tracker.ts'
 import type { CompiledExercise, InvariantWatcherFactory } from './compiled-exercise.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
-import type { NoteLog } from './note-log.ts'
+import type { NoteHandler } from './note-handler.ts'
 import type { ExerciseRecorder } from './recorder.ts'
 import type { ExerciseSimulation } from './simulation.ts'
 
@@ -43,14 +43,14 @@ export class InvariantMonitor {
   readonly #createWatcher: InvariantWatcherFactory
   readonly #compiled: CompiledExercise
   readonly #simulation: ExerciseSimulation
-  readonly #notes: NoteLog
+  readonly #notes: NoteHandler
   readonly #recorder: ExerciseRecorder | null
 
   constructor(
     createWatcher: InvariantWatcherFactory,
     compiled: CompiledExercise,
     simulation: ExerciseSimulation,
-    notes: NoteLog,
+    notes: NoteHandler,
     recorder: ExerciseRecorder | null,
   ) {
     this.#createWatcher = createWatcher

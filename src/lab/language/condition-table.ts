@@ -137,7 +137,7 @@ export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionSynt
 }
 
 /** The statuses that a condition can test a request for, as in `alice.write ok`, each with examples for the docs. */
-export const OPERATION_STATUS_SYNTAX: { readonly [status in OperationStatusFilter]: SyntaxExamples } = {
+export const OPERATION_STATUS_EXAMPLES: { readonly [status in OperationStatusFilter]: SyntaxExamples } = {
   ok: {
     'alice ok': "one of Alice's requests succeeded",
     'alice.write#2 ok': 'her second write succeeded',

@@ -1,7 +1,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { scanCommandVerb } from './command-text.ts'
 import type { Condition, OperationStatusFilter } from './condition.ts'
-import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_SYNTAX } from './condition-table.ts'
+import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_EXAMPLES } from './condition-table.ts'
 import type { LabNames } from './lab-names.ts'
 import { formatMeasureExpression } from './measure-expression.ts'
 import { formatMessageSelector } from './message-selector.ts'
@@ -15,7 +15,7 @@ const eatKeyword = <Entry>(scanner: Scanner, table: { readonly [word: string]: E
 
 const scanOperationCondition = (scanner: Scanner, clients: NodeSetExpression): Condition => {
   const selector = scanOperationSelector(scanner, clients)
-  const statuses = Object.keys(OPERATION_STATUS_SYNTAX) as readonly OperationStatusFilter[]
+  const statuses = Object.keys(OPERATION_STATUS_EXAMPLES) as readonly OperationStatusFilter[]
   const is = scanner.eatOneOf(statuses)
   if (is === undefined) {
     return scanner.fail(

@@ -70,7 +70,7 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
  * - `found`: puts the run that was found on the stage.
  * - `not-found`: ends the search, and tells the learner why.
  */
-export const onSandboxSearchReport = (
+export const onFindingSearchProgress = (
   model: AppModel,
   { soFar: progress }: AppMessageOf<'finding-search-progress'>,
 ): AppModel => {

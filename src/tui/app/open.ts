@@ -27,7 +27,10 @@ export const openIncident = (model: AppModel, id: string): AppModel => {
 export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
   const system = model.atlas.find(candidate => candidate.id === id)
   return system
-    ? pushScreen(model, { kind: 'atlas-system', state: { experiments: runExperimentsOnPreset(system, 0), page: 0 } })
+    ? pushScreen(model, {
+        kind: 'atlas-system',
+        state: { simulatedSystem: runExperimentsOnPreset(system, 0), page: 0 },
+      })
     : model
 }
 

@@ -19,9 +19,9 @@ import { applyScreenTransition } from './apply-screen-transition.ts'
 import {
   onCourseChanged,
   onExerciseMessage,
+  onFindingSearchProgress,
   onProgressSaved,
   onQuizQuestionLoaded,
-  onSandboxSearchReport,
   onSweepProgress,
 } from './background-messages.ts'
 import { goBack } from './go-back.ts'
@@ -112,7 +112,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
     case 'question-loaded':
       return [onQuizQuestionLoaded(model, message), []]
     case 'finding-search-progress':
-      return [onSandboxSearchReport(model, message), []]
+      return [onFindingSearchProgress(model, message), []]
     case 'sweep-progress':
       return [onSweepProgress(model, message), []]
     case 'course-changed':

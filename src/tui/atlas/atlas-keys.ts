@@ -49,15 +49,15 @@ export const onAtlasSystemKey = (
   key: PressedKey,
   { atlas }: ScreenContext,
 ): ScreenTransition<AtlasSystemScreenState, OpenedScreen> => {
-  const { experiments, page } = state
-  if (key.id === 'space') return { state, opens: { kind: 'sandbox', state: openExperiment(experiments) } }
+  const { simulatedSystem, page } = state
+  if (key.id === 'space') return { state, opens: { kind: 'sandbox', state: openExperiment(simulatedSystem) } }
   if (key.id === 'c')
-    return { state, opens: { kind: 'compare-with', first: experiments, highlighted: atlas[0]?.id ?? '' } }
+    return { state, opens: { kind: 'compare-with', first: simulatedSystem, highlighted: atlas[0]?.id ?? '' } }
   const index = Number(key.id) - 1
-  if (index in experiments.system.presets)
-    return { state: { page, experiments: runExperimentsOnPreset(experiments.system, index) }, focus: 'stage' }
+  if (index in simulatedSystem.system.presets)
+    return { state: { page, simulatedSystem: runExperimentsOnPreset(simulatedSystem.system, index) }, focus: 'stage' }
   return {
-    state: { experiments, page: moveIndex(page, systemPagesOf(experiments.system).length, key) },
+    state: { simulatedSystem, page: moveIndex(page, systemPagesOf(simulatedSystem.system).length, key) },
     focus: 'prose',
   }
 }

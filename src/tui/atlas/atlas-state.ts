@@ -39,7 +39,7 @@ export const systemPagesOf = (system: AtlasSystem): readonly AtlasSystemPageName
 /** The state of the screen that describes one real system, such as MongoDB. */
 export type AtlasSystemScreenState = {
   /** The system on display, with the results of its two experiments: with a network partition, and without faults. */
-  readonly experiments: SimulatedSystem
+  readonly simulatedSystem: SimulatedSystem
   /** The index of the current page in the array that `systemPagesOf` returns. */
   readonly page: number
 }

@@ -68,13 +68,13 @@ const presetRows = (
 const MAP_ROWS = 9
 
 const experimentPanels = (
-  experiments: SimulatedSystem,
+  simulatedSystem: SimulatedSystem,
   isPartitioned: boolean,
   layout: Layout,
   theme: Theme,
 ): readonly Panel[] => {
   const width = layout.stageColumns - 1
-  const experiment = isPartitioned ? experiments.partitioned : experiments.faultFree
+  const experiment = isPartitioned ? simulatedSystem.partitioned : simulatedSystem.faultFree
   const { rows } = experiment
   const setUp = isPartitioned ? PARTITION_EXPERIMENT_CAPTION : 'The price is $200. The reads follow the OK.'
   const table = rows.map((row, index) => [
@@ -90,15 +90,15 @@ const experimentPanels = (
     describe: () => [],
   }
   return [
-    rowsPanel(presetRows(experiments, layout, theme)),
+    rowsPanel(presetRows(simulatedSystem, layout, theme)),
     rowsPanel([...wrapText(line(setUp, 'strong'), width), ...table]),
-    ...(isPartitioned ? [rowsPanel(wrapText(experiments.preset.description, width))] : []),
+    ...(isPartitioned ? [rowsPanel(wrapText(simulatedSystem.preset.description, width))] : []),
     map,
   ]
 }
 
 const panelsOf = (
-  experiments: SimulatedSystem,
+  simulatedSystem: SimulatedSystem,
   page: AtlasSystemPageName,
   layout: Layout,
   theme: Theme,
@@ -109,17 +109,17 @@ const panelsOf = (
     rowsPanel([line(title, 'title')]),
     ...paragraphs(...texts),
   ]
-  const { failure, sources } = experiments.system
+  const { failure, sources } = simulatedSystem.system
   if (page === 'settings')
     return [
-      rowsPanel(presetRows(experiments, layout, theme, true)),
-      ...paragraphs(experiments.preset.description, explainPacelcClasses([experiments.preset])),
+      rowsPanel(presetRows(simulatedSystem, layout, theme, true)),
+      ...paragraphs(simulatedSystem.preset.description, explainPacelcClasses([simulatedSystem.preset])),
     ]
   if (page === 'comparedWith') return section('How it was compared', HOW_REAL_SYSTEMS_WERE_TESTED)
   if (page === 'leftOut') return section('In every model', ATLAS_MODEL_CAVEATS, OVERLAPPING_REQUESTS_CAVEAT)
   if (page === 'failure')
     return [...section('Source', failure.source), ...section('Sources of the other pages', ...sources)]
-  return experimentPanels(experiments, page !== 'withoutPartition', layout, theme)
+  return experimentPanels(simulatedSystem, page !== 'withoutPartition', layout, theme)
 }
 
 /**
@@ -127,7 +127,7 @@ const panelsOf = (
  * behaviour.
  */
 export const AtlasSystemScreen = ({ context, state }: ScreenComponentProps<AtlasSystemScreenState>): ReactNode => {
-  const { system, preset } = state.experiments
+  const { system, preset } = state.simulatedSystem
   const pages = systemPagesOf(system)
   const page = pages[state.page] ?? 'duringPartition'
   const layout = layoutOf(context.size)
@@ -139,7 +139,7 @@ export const AtlasSystemScreen = ({ context, state }: ScreenComponentProps<Atlas
       indicator={<StyledText style="dim">{`page ${state.page + 1} of ${pages.length}`}</StyledText>}
       prose={<Prose blocks={proseOf(system, page)} />}
       stage={drawPanelStack(
-        panelsOf(state.experiments, page, layout, context.theme),
+        panelsOf(state.simulatedSystem, page, layout, context.theme),
         layout.stageColumns,
         layout.rows,
         context.theme,

@@ -4,7 +4,7 @@ import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import { formatConsoleArguments } from '../../code/format-console-arguments.ts'
 import type { MachineRuntime } from '../../code/supplied/realm-host.ts'
 import type { ExerciseNetwork } from '../network.ts'
-import type { NoteLog } from '../note-log.ts'
+import type { NoteHandler } from '../note-handler.ts'
 import type { ExercisePacket } from '../packet.ts'
 import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
@@ -129,7 +129,7 @@ interface WorldApiDependencies {
   readonly setup: unknown
   readonly simulation: ExerciseSimulation
   readonly network: ExerciseNetwork
-  readonly notes: NoteLog
+  readonly notes: NoteHandler
 }
 
 /**

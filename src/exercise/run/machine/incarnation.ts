@@ -7,7 +7,7 @@ import type { DiskContents } from '../disk-contents.ts'
 import type { FaultInjector } from '../faults/fault-injector.ts'
 import type { InvariantMonitor } from '../invariant-monitor.ts'
 import type { ExerciseNetwork } from '../network.ts'
-import type { NoteLog } from '../note-log.ts'
+import type { NoteHandler } from '../note-handler.ts'
 import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseScenario } from '../scenario.ts'
 import type { MachineEventHandler } from '../sim-spec.ts'
@@ -26,7 +26,7 @@ interface RunEnvironment {
   readonly simulation: ExerciseSimulation
   readonly injector: FaultInjector
   readonly network: ExerciseNetwork
-  readonly notes: NoteLog
+  readonly notes: NoteHandler
   readonly quota: SolutionResourceQuota
   readonly invariantMonitor: InvariantMonitor | null
   readonly recorder: ExerciseRecorder | null

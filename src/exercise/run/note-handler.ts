@@ -9,7 +9,7 @@ import type { ExerciseSimulation } from './simulation.ts'
  * `world.note`. The exercise's rules read the notes, and the story mentions them. A note can also trigger faults, such
  * as "crash the leader once it is elected".
  */
-export class NoteLog {
+export class NoteHandler {
   readonly all: Note[] = []
   readonly #simulation: ExerciseSimulation
   readonly #injector: FaultInjector
