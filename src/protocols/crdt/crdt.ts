@@ -205,6 +205,7 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
   const dot = { node: disk.incarnationId, n: 1 + (local?.context.vector[disk.incarnationId] ?? 0) }
   const value: CrdtChange = { name: idempotencyKey ?? formatDot(dot), type, does: copyJson(effect) }
   const atUs = Math.max(now, 1 + (local?.versions.at(-1)?.atUs ?? 0))
+  // Put only the new change's own dot in the context. Otherwise the merge would discard earlier changes as overwritten.
   mergeIntoReplica(state, key, { versions: [{ value, op, dot, atUs }], context: withDot(emptyCausalContext, dot) }, out)
   const item = itemOf(disk, key)
   if (item !== null && memory.config.sendAtOnce)

@@ -234,6 +234,8 @@ const lock = (state: Node, from: NodeId, { op, keys }: MessageOf<'lock'>, out: O
 }
 
 const unlock = (state: Node, op: RequestId, out: Out): void => {
+  // Do not force a sync, because no reply depends on this record. If a crash loses the record, a late `lock` blocks its
+  // keys, just as it would after a lost `unlock`.
   state.disk.unlocked[op] = true
   const remaining = state.memory.locks.filter(request => request.op !== op)
   changeLocks(state, remaining, out)

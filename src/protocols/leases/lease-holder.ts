@@ -272,6 +272,8 @@ const onWorkDone = (state: LeaseHolderState, activeJob: ActiveJob, now: number, 
 /**
  * Handles a client's update that has lost its lease. With the `repeat` option, the update starts again under a new
  * lease. Otherwise the client's call fails.
+ *
+ * Call this function only if the update has written nothing, because neither outcome is safe after a write.
  */
 const retryOrFail = (state: LeaseHolderState, activeJob: ActiveJob, reason: string, now: number, out: Out): void => {
   if (state.memory.config.repeat) acquire(state, activeJob.job, now, out)

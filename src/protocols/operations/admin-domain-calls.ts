@@ -90,6 +90,7 @@ const refuseWrite = (
   out: AdministrativeDomainOutbox,
 ): void => {
   out.note(WRITE_BLOCKED_NOTE, { op: pendingCall.call.op })
+  // Leave this refusal out of the service's error rate, because the refusal is intentional.
   reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${state.memory.self}` }, out)
 }
 

@@ -14,5 +14,6 @@ export const replyToCall = (
   result: CallReply['result'],
 ): void => {
   if (to !== self) out.send(to, { t: 'answer', op, attempt, result })
+  // Drop a redirect to `self`, because there is no client to follow it. The operation's outcome stays unknown.
   else if (result.outcome !== 'redirect') out.complete(op, { ...result, servedBy: self })
 }

@@ -183,6 +183,7 @@ export const recordAttemptReply = (
   const { config, retry } = caller
   const isLateReply = attemptNumberInReply !== inFlight.number
   if (isLateReply) {
+    // Do not close the circuit, because only a reply that arrives in time shows that the server is healthy.
     // The caller may accept this reply to an older attempt and abandon `inFlight`. Reopen a half-open circuit, which
     // would otherwise wait for ever for the outcome of `inFlight`.
     reopenCircuitIfHalfOpen(caller, now)
