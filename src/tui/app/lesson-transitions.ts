@@ -120,6 +120,7 @@ const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
 /**
  * Whether to prepare the page's run by playing the author's solutions to the goals of earlier pages. That takes a
  * second or two, so a learner who simply resumes a lesson on their own gets a quick start without the solutions.
+ * A workshop always plays the solutions, because everybody's screen must show the same run.
  */
 const shouldSolveEarlierGoals = (
   model: AppModel,

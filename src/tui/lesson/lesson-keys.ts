@@ -115,6 +115,7 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   const shouldEndTick = (view: RunView): boolean => !wereUnreachable && areGoalsUnreachable(state, view)
   const run = tickStageRun(state.run, elapsedMs, shouldEndTick)
   // Once the learner has made a prediction and watched the run, turn to the page that reveals the answer.
+  // The learner cannot pause on a prediction's page, so a run that has stopped has finished.
   const hasPredictionRunEnded = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
   if (hasPredictionRunEnded) return turnPage({ ...state, run }, 1, progress)
   const transition = onRunChanged(state, run)

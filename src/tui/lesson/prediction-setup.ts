@@ -31,7 +31,7 @@ export const faultsToPreview = (
       ? (labKeyBindingOf(lab, command)?.commands.some(isFault) ?? false)
       : PREVIEWED_FAULT_VERBS.includes(command.verb)
   // Preview nothing if the first command is not scheduled at a fixed time, because we cannot tell whether the faults
-  // come before that command.
+  // come before that command. We check only the first, assuming that authors list commands in the order they run.
   if (commands[0]?.when.type !== 'at') return null
   const atUs = Math.min(...commands.flatMap(({ when }) => (when.type === 'at' ? when.atUs : [])))
   const earliestFaults = commands.filter(

@@ -76,7 +76,10 @@ const NUMBER_KEY = /^[0-9.-]$/
 /** The longest number that the learner can type. It is a rough choice. */
 const MAX_TYPED_CHARACTERS = 12
 
-/** Whether the key is `s` ("I am sure"), `g` ("this is a guess"), or a character of a numeric answer. */
+/**
+ * Whether the key is `s` ("I am sure"), `g` ("this is a guess"), or a character of a numeric answer. Enter and the
+ * digits that pick an option are left out, because the result is used only to detect keyboard layout mistakes.
+ */
 export const isKeyBoundInAnswerInput = ({ format }: AnswerInput, key: string): boolean =>
   CERTAINTY_KEYS.some(entry => entry.key === key) || (format === 'number' && NUMBER_KEY.test(key))
 

@@ -227,7 +227,8 @@ export const tickPlaybackWithoutAutoPause = <Run>(
     return { ...run, watchedMs, wasJustStartedByLabKey, readingLeftMs: run.readingLeftMs - elapsedMs * speedup }
   const next = { ...advanceAtPace(driver, run, elapsedMs, speedup), watchedMs, wasJustStartedByLabKey }
   const hasNewStoryLine = driver.storyLineCount(next) > driver.storyLineCount(run)
-  // Give the learner time to read each new story line, unless the run is meant to play at a fixed pace.
+  // Give the learner time to read each new story line. Skip the wait in a run with a fixed pace, because its clients
+  // keep sending requests and can add lines forever.
   const waitsForReading = hasNewStoryLine && driver.fixedPaceUsPerS(run) === 0
   return waitsForReading ? { ...next, readingLeftMs: READING_MS, sinceStoryLineMs: 0 } : { ...next, readingLeftMs: 0 }
 }

@@ -24,6 +24,7 @@ const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
 export const instructorNotice = (state: LessonState, focus: Pane): string | null => {
   const { task, run } = state
   if (showsUntouchedQuestion(state)) return 'Answer on your own screen. Here, enter skips the question.'
+  // Give no advice, because the advice would replace the warning about skipping an unfinished task.
   if (state.hasWarnedAboutSkipping) return null
   const goal = firstOpenGoal(state)
   if (goal === undefined) return task.kind === 'goal' ? 'The goal is reached. Next: enter turns the page.' : null

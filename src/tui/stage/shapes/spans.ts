@@ -126,8 +126,8 @@ const drawBreak = (
 }
 
 /**
- * Draws a vertical dashed line from the end of one bar down to the axis, to show that the bar ended before another bar
- * began.
+ * Draws a vertical dashed line to show that one bar ended before another bar began. The line marks the end of the
+ * earlier bar, and runs from the upper of the two bars down to the axis.
  */
 const drawPrecedenceLine = (
   plot: PlotCanvas,
