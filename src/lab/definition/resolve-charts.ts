@@ -70,6 +70,7 @@ export const resolveTradeoffChart = (
     const names = knobs.map(candidate => candidate.name)
     throw new LabError(['tradeoff', 'knob'], `there is no knob "${name}"; ${formatSuggestion(name, names)}`)
   }
+  // Accept only clients that have a home server, because that server coordinates their requests.
   const clients = nodes.filter(({ homeServer }) => homeServer !== null)
   return {
     knob,

@@ -155,6 +155,8 @@ export class FindingMonitor {
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
     const followsLeaders = finding === 'split-brain' || finding === 'two-leaders'
+    // Use distinct times if the detector compares clients' operations with events on the servers. Other detectors only
+    // need to know which operations overlap, and shared times preserve that.
     this.#needsDistinctTimes = this.readsClusterState || followsLeaders
     const state = run.detectorStates[run.constants.detectors.indexOf(detector)]
     const logicalTime = initialLogicalTime(world.nowUs)
@@ -234,6 +236,8 @@ export class FindingMonitor {
       history,
       ended: false,
       endedWithEventsPending: false,
+      // Keep the detector from timing the recovery itself, because these timestamps give only the order of events.
+      // `stateShowsFinding` enforces the grace period instead.
       settlingUs: Number.POSITIVE_INFINITY,
     }
     const state = this.#detector.observe(detectorState, event, context)

@@ -20,8 +20,8 @@ const REQUEST_GAPS_MS = [10, 100, 0, 1000]
 type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly finding: FindingName }
 
 /**
- * Estimates when the cluster will have recovered from `commands`: the time of the last timed command, plus the lab's
- * settling time, doubled for safety.
+ * Estimates when the cluster will have recovered from `commands`: the time of the last timed command, plus twice the
+ * lab's settling time to leave a margin.
  */
 const recoveredByUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs

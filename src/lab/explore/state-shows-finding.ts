@@ -28,6 +28,7 @@ export const stateShowsFinding = (space: StateSpace, state: Int32Array): boolean
  * now. With `requiresNoFaults`, no fault may be active either.
  */
 const isAnomalyPresent = (space: StateSpace, state: Int32Array, { requiresNoFaults }: FindingGracePeriod): boolean => {
+  // Ignore an anomaly while servers exchange more than heartbeats, because those messages may still repair it.
   if ((requiresNoFaults && space.inspector.hasActiveFault(state)) || !space.inspector.isQuiet(state)) return false
   return space.monitor.wouldReportIfRunEnded(
     state[FINDING_MONITOR_SLOT] as number,

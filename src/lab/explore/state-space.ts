@@ -344,6 +344,7 @@ export class StateSpace {
     visit: SuccessorVisitor,
     change: StateDelta,
   ): void {
+    // Give a node that ignores its clock a fixed time, so that one cached transition serves for all times.
     const nowUs = this.#usesClock[node] ? (state[NOW_SLOT] as number) + (change.elapsedUs ?? 0) : this.#startUs
     const localTransition = this.localTransitions.transitionOf(
       node,

@@ -7,7 +7,7 @@ import type { RunInputs } from '../run/run-state.ts'
 
 /**
  * Whether a finding is certain enough to count as reproduced. An `unacked-but-kept` finding is accepted without being
- * `final`, because it only becomes final when the run ends.
+ * `final`, because an unacknowledged write that has reached a live replica already shows the anomaly.
  */
 export const isConclusiveFinding = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 

@@ -53,7 +53,10 @@ interface Row {
 const EMPTY_SERIES: Series = { entries: [], droppedCount: 0, wasConditionTrue: false }
 /** How many entries each series keeps, because a panel's state must be bounded. */
 const MAX_SERIES_ENTRIES = 300
-/** A bar that ends within this time of its start, or of the start of the time axis, is too short to draw. */
+/**
+ * A bar that ends within this time of its start, or of the start of the time axis, is too short to draw. Each key press
+ * advances the clock by 1 µs, so with a limit of 0, a few quick presses could leave a sliver of a bar.
+ */
 const MIN_BAR_US = 10
 /**
  * Limits how far the time axis follows the clock while nothing in the diagram changes. For example, if the last change
