@@ -101,7 +101,8 @@ const withTiesInProgramOrder = (history: History): History => {
     const delayUs = (0.5 * count) / (count + 1)
     const invokedUs = op.invokedUs + delayUs
     // Move each response half a microsecond earlier, so that a write that returns at 10 µs strictly precedes a read
-    // that starts at 10 µs.
+    // that starts at 10 µs. Ordering different clients' ties too is safe, because an extra constraint cannot make an
+    // illegal history pass.
     return { ...op, invokedUs, returnedUs: op.returnedUs === null ? null : Math.max(invokedUs, op.returnedUs - 0.5) }
   })
 }

@@ -4,6 +4,7 @@ import { jsonTextWrittenBy, succeededBeforeInvocationOf } from './written-values
 
 /** The amounts, possibly negative, by which `op` increments `key`. */
 const incrementsOf = (op: Operation, key: string): readonly number[] => {
+  // Count a transaction's increment only if its result is unknown, because a known result already counts as a write.
   if (op.kind === 'txn')
     return transactionAccessesOf(op).flatMap(access => (access.key === key ? (access.incrementBy ?? []) : []))
   return op.kind === 'add' && op.key === key ? [Number(op.input)] : []

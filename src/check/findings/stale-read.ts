@@ -31,6 +31,8 @@ const withAcknowledgedWrite = (
   key: string,
 ): StaleReads['latestWrites'] => {
   const known = latestWrites.get(key) ?? []
+  // Sort by invocation rather than by response, because a write is only certain to overwrite the writes that returned
+  // before it began.
   const sorted = [...known, write].sort((a, b) => b.invokedUs - a.invokedUs)
   // Keep two writes, because a read that begins at the very instant when the newest write returns need not see that
   // write. The read is then checked against the second write.

@@ -61,7 +61,8 @@ export const replicationHistoryAfterEvent = memoizeFold<ReplicationHistory>((sta
     const isDuplicateInLog =
       logIndex !== null &&
       known.some(edge => edge.op === op && edge.node === node && edge.logIndex !== null && edge.logIndex < logIndex)
-    // Record each overwrite only once, however many replicas repeat it.
+    // Record each overwrite only once, however many replicas repeat it. Otherwise a replica that catches up late would
+    // seem to be resolving a conflict.
     const isCatchingUp = !isDuplicateInLog && known.some(edge => edge.op === op && edge.predecessor === predecessor)
     if (isCatchingUp) continue
     const responseUs =

@@ -2,7 +2,7 @@ import type { Operation } from '../../kernel/operation.ts'
 import { isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
-/** The keys that `op` writes or may write. A cas that found an unexpected value writes none. */
+/** The keys that `op` tries to write, even if it fails. A cas that found an unexpected value has none. */
 export const writtenKeys = (op: Operation): readonly string[] => {
   switch (op.kind) {
     case 'read':

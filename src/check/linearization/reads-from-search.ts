@@ -68,6 +68,8 @@ const lengthOf = ({ earliestResponse, latestInvocation }: TimeBounds): number =>
 /**
  * Whether real time requires each of two groups of operations to come before the other. A group must come first if any
  * of its operations returned before an operation of the other group was invoked.
+ *
+ * Testing pairs of groups is enough, because every longer cycle in this order contains a cycle of two.
  */
 const conflicts = (a: TimeBounds, b: TimeBounds): boolean =>
   a.earliestResponse < b.latestInvocation && b.earliestResponse < a.latestInvocation

@@ -54,7 +54,7 @@ export const classResultsForPuzzles = (
 /** Which participants broke one rule of an exercise. A rule is a property that the judge checks in every run. */
 interface ClassResultForRule {
   readonly id: string
-  /** The rule's description. */
+  /** The rule's description. Do not rename this field, because it appears in the report's JSON. */
   readonly say: string
   /** The people who never passed, and whose last attempt failed on this rule. */
   readonly stopped: Headcount

@@ -167,6 +167,7 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
   // Keep the goals on a prediction page too, because their solutions determine which knobs are worth printing.
   const needsGoals = ['goal', 'predict'].includes(pageAt(lesson, index).task.kind)
+  // Later pages do not need this run's goals, because `playGoalSolution` always starts a new run.
   return { ...lab, panels, goals: needsGoals ? lab.goals : [] }
 }
 
