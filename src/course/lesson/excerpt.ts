@@ -39,7 +39,7 @@ const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
  * prediction or its answer page shows both.
  *
  * The other pages stay in the copy, marked `skipped`, because a shown page may continue a run that a skipped page
- * starts.
+ * starts. The copy's `minutes` still includes the skipped pages.
  */
 export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): Lesson => {
   const entryFor = ({ id }: Page): SelectedPage | undefined => selection.find(({ pageId }) => pageId === id)

@@ -6,7 +6,10 @@ import { DAY_MS } from '../../kernel/time.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 
-/** Formats a value on one line. Strings of up to 40 characters stay whole, and longer strings are cut to ten. */
+/**
+ * Formats a value on one line. A string of over 40 characters is cut to ten, so that the string does not crowd out the
+ * fields after it.
+ */
 const formatInline = (value: unknown): string =>
   inspect(value, { breakLength: Infinity, compact: true, maxStringLength: 40 }).replace(
     /.{30}(['"`])\.{3} \d+ more characters?/g,

@@ -41,6 +41,7 @@ export class ExerciseCluster {
       onUndelivered: packet => recorder?.recordUndelivered(network.packets[packet]!),
     })
     const recorder = isRecorded ? new ExerciseRecorder(exercise, simulation.world) : null
+    // Find source lines only in recorded runs, because taking stack traces is slow.
     const lineFinder = isRecorded ? new CallerLineFinder(compiled.solutionText) : null
     const requests = new RequestScheduler(exercise.machines, simulation, recorder)
     const faults = new FaultLog(simulation, scenario.faults)

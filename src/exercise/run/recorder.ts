@@ -74,6 +74,7 @@ export class ExerciseRecorder {
     const entries = outline ? markIrrelevantEntriesAsBackground(all, lookup(outline, brokenRule ?? '')) : all
     const { steps, ...rest } = buildAbridgedRecording(entries, this.#narrator)
     const hash = createHash('sha256').update(`${this.#world.nowUs / 1000}`)
+    // Leave variable changes out of the hash, because runs with and without `machine.inspect` must get the same hash.
     for (const entry of this.#entries)
       if (entry.kind !== 'change') hash.update(`${entry.atUs} ${entry.repeatKey} ${entry.exactRepeatKey}`)
     return {

@@ -42,7 +42,7 @@ export class ExerciseSimulation {
    * this id to pick a message, as in "lose the second call that r3 caused".
    */
   originId = ''
-  /** True once the run has moved on to checking the system at rest. No new faults are injected in this phase. */
+  /** True once the run is checking the system at rest. From then on, nothing that a machine does triggers a fault. */
   isInFinalPhase = false
   readonly #spec: SimSpec
   readonly #syncMs: number

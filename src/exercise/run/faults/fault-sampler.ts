@@ -115,7 +115,8 @@ export class FaultSampler {
       const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, salt))
       const isNoteTriggered = fault.when !== undefined
       // Record the fault for this message alone (`injectionPointId`), so that a failing run can be simplified by
-      // removing one loss, delay or duplicate at a time.
+      // removing one loss, delay or duplicate at a time. Skip note-triggered faults, because
+      // `NoteTriggeredFaultScheduler` has already recorded them.
       if (!isNoteTriggered) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.extraDelayMs += byMs
       this.#log.addFaultAndExtendRun(

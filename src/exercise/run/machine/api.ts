@@ -106,7 +106,7 @@ const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isAr
 
 /**
  * Returns the hint 'Is an "await" missing on line N?', or '' if the hint does not apply. A machine that makes a call
- * and sends a malformed reply in the same instant has probably replied with a promise instead of the call's result.
+ * and sends a malformed reply in the same instant cannot have waited for the call's result.
  */
 const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: ExerciseNetwork): string => {
   const isReply = malformed !== null && malformed.call !== null
