@@ -111,11 +111,11 @@ const openCourse = async (folder: string | null, onProgress: (text: string) => v
  */
 const createCourseWatcher = async (folder: string | null, course: Course): Promise<CourseWatcher | undefined> => {
   if (folder === null) return undefined
-  const [{ readUserCourse }, { createCourseFolderWatcher: createCourseChangeSubscriber }] = await Promise.all([
+  const [{ readUserCourse }, { createCourseFolderWatcher }] = await Promise.all([
     import('../course/loading/read-lessons.ts'),
     import('../course/loading/course-watcher.ts'),
   ])
-  return createCourseChangeSubscriber(folder, course, () =>
+  return createCourseFolderWatcher(folder, course, () =>
     readUserCourse(folder, openCompiledCourse(compiledCourseFolder)),
   )
 }

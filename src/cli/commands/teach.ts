@@ -30,9 +30,7 @@ export const teachCommand = defineCommand({
     const launchCommand = parseLaunchCommand(args.launch)
     const fullCourse = await context.course()
     requireLearnTarget('track or lesson', track, fullCourse)
-    const { resolveChosenCourse, titleOfChosenCourse: titleOfCourse } = await import(
-      '../../course/workshop/chosen-course.ts'
-    )
+    const { resolveChosenCourse, titleOfChosenCourse } = await import('../../course/workshop/chosen-course.ts')
     const { readGroupProgress } = await import('../workshop/group.ts')
     const { workshopMinutesToCoverAll, planWorkshop } = await import('../../course/workshop/plan.ts')
     const { workshopMaterialsOf } = await import('./teach/materials.ts')
@@ -67,7 +65,7 @@ export const teachCommand = defineCommand({
       exerciseIds: course.localExerciseIds,
     }
     const workshop: WorkshopContext = {
-      title: titleOfCourse(course),
+      title: titleOfChosenCourse(course),
       plan,
       misconceptions: course.index.misconceptions,
       launchCommand,

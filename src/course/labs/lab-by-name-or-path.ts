@@ -6,12 +6,16 @@ import { loadLabByName } from './labs.ts'
 
 /** The file's path becomes the lab's id, which is how run codes refer to it. */
 const loadLabFile = async (file: string): Promise<Lab> => {
-  const [{ readContentFile }, { loadLabDefinition: loadLab }] = await Promise.all([
+  const [{ readContentFile }, { loadLabDefinition }] = await Promise.all([
     import('../loading/read-content-file.ts'),
     import('../loading/load-lab.ts'),
   ])
   return resolveLabWithBuiltIns(
-    loadLab(readContentFile(dirname(file), basename(file)), { id: file, title: basename(file) }, createLabEvaluator()),
+    loadLabDefinition(
+      readContentFile(dirname(file), basename(file)),
+      { id: file, title: basename(file) },
+      createLabEvaluator(),
+    ),
   )
 }
 

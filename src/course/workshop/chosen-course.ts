@@ -47,7 +47,7 @@ type ErrorFactory = (key: string, sentence: string) => ContentError
  * is wrapped in a `Course`, so that the screens need to handle only one type.
  */
 export interface ChosenCourse extends Course {
-  /** The title to show for the material. If absent, `titleOfCourse` uses the tracks' titles. */
+  /** The title to show for the material. If absent, `titleOfChosenCourse` uses the tracks' titles. */
   readonly title?: string
   /**
    * True if the user has specified the exact pages and exercises, through a workshop file, a route, or a list of
