@@ -154,7 +154,7 @@ export function* checkSessionGuaranteeInterruptibly(
   return { answer: 'violated', consistency: guarantee, steps, evidence }
 }
 
-/** Runs `checkSessionGuaranteeInterruptibly` to its end. */
+/** Checks whether `history` satisfies a session guarantee, such as read your writes. Blocks until the check is done. */
 export const checkSessionGuarantee = (
   history: History,
   model: ObjectModel,

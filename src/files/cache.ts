@@ -38,10 +38,7 @@ const isWritableOnlyByUser = (stats: fs.Stats): boolean =>
  */
 const withVerificationCopy = (data: Buffer): Buffer => Buffer.concat([data, data])
 
-/**
- * Returns the data in a cache file, or undefined if the file is corrupt. The file holds two copies of the data, which
- * must match. Comparing the copies takes 0.05 ms, whereas loading node:crypto for a checksum would take 3 ms.
- */
+/** Returns the data in a cache file, or undefined if the file is corrupt. */
 const verifiedData = (file: Buffer): Buffer | undefined => {
   const half = file.length / 2
   if (half === 0 || !Number.isInteger(half)) return undefined

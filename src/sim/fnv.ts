@@ -9,7 +9,10 @@ export const FNV_OFFSET_BASIS: Word64 = { hi: 0xcbf29ce4, lo: 0x84222325 }
 
 /**
  * The 64-bit FNV-1a hash of the UTF-8 bytes of `text`. To hash a text in pieces, pass the hash of the earlier pieces as
- * `from`. The hash tells traces apart, but it does not resist deliberate collisions.
+ * `from`. The hash does not resist deliberate collisions.
+ *
+ * Never change the output. Random substreams, lab hashes and the checksums of run codes derive from this hash, so seeds
+ * would give different runs and saved run codes would stop working.
  *
  * The FNV prime is 2^40 + 0x1b3, so multiplying by it takes only a small product and a shift. Source: Fowler, Noll, Vo
  * and Eastlake, draft-eastlake-fnv.

@@ -143,14 +143,16 @@ const convert = (pairs: readonly JepsenEntryPair[], context: Context): Converted
 
 /**
  * Encodes the value of `--initial` like the values in the file, so that the two can be compared.
- * @throws HistoryFileError if keys with and without appends would need different encodings.
+ * @throws HistoryFileError if the file has appends and `initial` must be escaped to tell it from another value.
  */
 const convertInitialValue = (initial: Json, context: Context): Json => {
   const value = initialValueToEdn(initial)
   const converted = stateToJson(value, context)
   if (context.appendedKeys.size === 0) return converted
-  // Require both encodings to agree, because all keys share one initial value, but keys with appends use `ednToJson`.
-  if (canonicalJson(converted) === canonicalJson(ednToJson(value))) return initial
+  // Keep `initial` as given if it needs no escaping, and otherwise give up. All keys share one initial value, but keys
+  // with appends cannot use escaped values, because the added quotes would end up inside the concatenated string.
+  const needsEscaping = canonicalJson(converted) !== canonicalJson(ednToJson(value))
+  if (!needsEscaping) return initial
   const reason = `the initial value ${sanitizeAndElideMiddle(canonicalEdn(value))} looks like another value in this file; check the keys that have appends in a separate file`
   throw new HistoryFileError(context.file, undefined, reason)
 }

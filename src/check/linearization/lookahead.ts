@@ -125,8 +125,8 @@ const createUnobservableState = (history: IndexedHistory): ObjectState => {
 }
 
 /**
- * For each element that is added to a set, all of the history's reads that lack it, in order of completion. Also
- * returns the elements that some read contains.
+ * Maps each element that `operations` add to a set to the reads that lack the element, in order of completion. Also
+ * returns the added elements that appear in at least one read.
  */
 const indexReadsByElement = (history: IndexedHistory, operations: readonly RankedOperation[]) => {
   const elements = new Set(operations.flatMap(operation => operation.transition.addedElement ?? []))

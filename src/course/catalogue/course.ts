@@ -27,9 +27,9 @@ export interface TeachingPage {
 
 export type TeachingPageByQuestion = { readonly [questionId: string]: TeachingPage }
 
-/** The ids of the questions of one lesson, or of a track's own `quiz.yaml`. */
+/** A lesson or track as the course index lists it for quizzes. Questions appear only by id, without their text. */
 export interface QuestionSet {
-  /** The id of the lesson, such as `cap/cp-or-ap`, or of the track. */
+  /** The id of the lesson, such as `cap/cp-or-ap`, or of the track. Each question has this id as its `ownerId`. */
   readonly id: string
   readonly title: string
   /** The ids of the questions in `quiz.yaml`. */

@@ -285,10 +285,8 @@ const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration =
 }
 
 /**
- * Returns what the learner has done in the lesson with the id `lesson`, or an empty record if there is no activity.
- *
- * Activity outside lessons is stored in the same form. Pass a track's id to get the answers to the track's own quiz, or
- * `INCIDENTS_PSEUDO_LESSON_ID` to get the incidents.
+ * Returns the learner's progress in a lesson, or an empty record if there is none. `id` may also be a track's id, for
+ * the track's own quiz, or `INCIDENTS_PSEUDO_LESSON_ID`, for the incidents.
  */
-export const lessonProgress = (progress: Progress, lesson: string): LessonProgress =>
-  progress.lessons.get(lesson) ?? emptyLessonProgress(lesson)
+export const lessonProgress = (progress: Progress, id: string): LessonProgress =>
+  progress.lessons.get(id) ?? emptyLessonProgress(id)

@@ -157,8 +157,8 @@ export class ExerciseRecorder {
   }
 
   /**
-   * Logs a custom fault that the exercise defines. `type` is the fault's name, such as 'outage', and `body` holds its
-   * parameters.
+   * Logs a fault of kind `event`, whose effect the exercise itself defines. `type` is the fault's name, such as
+   * 'outage', and `body` holds its parameters.
    */
   recordEventFault(machine: string, type: string, body: unknown): void {
     const sentence = this.#narrator.fillTemplate(`event ${type}`, { by: machine }, body)

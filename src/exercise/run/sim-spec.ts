@@ -28,7 +28,8 @@ export interface MachineEventHandler {
   /**
    * Handles one simulator event. Events can hold only JSON, so they refer to objects by index:
    * - In a `message` event, `message` is an index into `ExerciseNetwork.packets`.
-   * - In a `configured` event, `config` is an index into `ExerciseSimulation.commands`.
+   * - In a `configured` event, `config` is an index into `ExerciseSimulation.commands`. Exercises reuse this event type
+   *   to deliver a scenario's commands, such as telling a client to send a request.
    */
   handleEvent(event: NodeEvent<PacketIndex, TimerName, CommandIndex>, outbox: Outbox<PacketIndex, TimerName>): void
 }

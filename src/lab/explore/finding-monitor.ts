@@ -13,28 +13,28 @@ import type { SearchOrigin } from './search-origin.ts'
 interface MonitorState {
   readonly history: History
   /** A counter that orders the clients' invocations and responses. Detectors get timestamps derived from it. */
-  readonly logicalTime: number
+  readonly clientTick: number
   readonly detectorState: unknown
   readonly isFound: boolean
 }
 
 /**
- * Converts the monitor's logical time, a counter of clients' invocations and responses, into the µs that detectors
+ * Converts the monitor's `clientTick`, a counter of clients' invocations and responses, into the µs that detectors
  * expect. The factor of 2 leaves a free microsecond between two such events, for a crash or another event.
  */
-const US_PER_LOGICAL_TIME = 2
+const US_PER_CLIENT_TICK = 2
 /**
  * Makes up a timestamp for a client's invocation or response. Detectors expect timestamps in µs, but the monitor has
- * only `logicalTime`, a counter that invocations and responses advance.
+ * only `clientTick`, a counter that invocations and responses advance.
  */
-const clientEventUs = (logicalTime: number): number => US_PER_LOGICAL_TIME * logicalTime
-/** The timestamp for an event, such as a crash, that falls between the client event at `logicalTime` and the next. */
-const otherEventUs = (logicalTime: number): number => clientEventUs(logicalTime) + 1
+const clientEventUs = (clientTick: number): number => US_PER_CLIENT_TICK * clientTick
+/** The timestamp for an event, such as a crash, that falls between the client event at `clientTick` and the next. */
+const otherEventUs = (clientTick: number): number => clientEventUs(clientTick) + 1
 
 const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
 
-/** Picks the first logical time, such that its timestamp (`clientEventUs`) is later than `startUs`. */
-const initialLogicalTime = (startUs: number): number => roundUpToEven(startUs / US_PER_LOGICAL_TIME) + 2
+/** Picks the first `clientTick`, such that its timestamp (`clientEventUs`) is later than `startUs`. */
+const initialClientTick = (startUs: number): number => roundUpToEven(startUs / US_PER_CLIENT_TICK) + 2
 
 /** What detectors can see of the cluster after a transition. */
 export type DetectorClusterView = Pick<
@@ -114,7 +114,7 @@ const DETECTOR_NOTES: readonly string[] = [
  * An automaton that runs the detector for one kind of finding, such as `stale-read`, along every path of the model
  * checker's search. The monitor's states are interned, and each state of the search holds the id of a monitor state.
  *
- * The monitor replaces simulated time by logical time: the order of the clients' invocations and responses. Paths on
+ * The monitor replaces simulated time by `clientTick`: the order of the clients' invocations and responses. Paths on
  * which the clients saw the same things in the same order therefore share a monitor state, whatever happened in
  * between.
  */
@@ -159,8 +159,8 @@ export class FindingMonitor {
     // need to know which operations overlap, and shared times preserve that.
     this.#needsDistinctTimes = this.readsClusterState || followsLeaders
     const state = run.detectorStates[run.constants.detectors.indexOf(detector)]
-    const logicalTime = initialLogicalTime(world.nowUs)
-    this.initialStateId = this.#intern({ history: world.history, logicalTime, detectorState: state, isFound: false })
+    const clientTick = initialClientTick(world.nowUs)
+    this.initialStateId = this.#intern({ history: world.history, clientTick, detectorState: state, isFound: false })
   }
 
   /** Whether, in this monitor state, the detector has reported the finding and no later event can retract it. */
@@ -205,9 +205,9 @@ export class FindingMonitor {
 
   /** Whether the detector would report the finding if the run ended here. */
   wouldReportIfRunEnded(stateId: number, cluster: DetectorClusterView): boolean {
-    const { history, logicalTime, detectorState } = this.#states.at(stateId)
+    const { history, clientTick, detectorState } = this.#states.at(stateId)
     const cause: TraceCause = { type: 'act', kind: 'end', label: 'end', nodes: [], links: [], messages: [] }
-    const atUs = otherEventUs(logicalTime)
+    const atUs = otherEventUs(clientTick)
     const context = { ...cluster, nowUs: atUs, history, ended: true, endedWithEventsPending: false, settlingUs: 0 }
     const state = this.#detector.observe(detectorState, { index: atUs, atUs, cause, effects: [] }, context)
     return this.#detector.report(state, context).some(({ final }) => final)
@@ -218,13 +218,13 @@ export class FindingMonitor {
     { cause, effects, completions }: LocalTransition,
     cluster: DetectorClusterView,
   ): number {
-    const { history: past, logicalTime: previousTime, detectorState, isFound: wasFound } = this.#states.at(stateId)
+    const { history: past, clientTick: previousTick, detectorState, isFound: wasFound } = this.#states.at(stateId)
     const isInvocation = cause.type === 'invoke'
     const advancesTime = isInvocation || completions.length > 0
-    const logicalTime = advancesTime
-      ? this.#nextLogicalTime(previousTime, isInvocation && completions.length === 0)
-      : previousTime
-    const atUs = advancesTime ? clientEventUs(logicalTime) : otherEventUs(logicalTime)
+    const clientTick = advancesTime
+      ? this.#nextClientTick(previousTick, isInvocation && completions.length === 0)
+      : previousTick
+    const atUs = advancesTime ? clientEventUs(clientTick) : otherEventUs(clientTick)
     let history = past
     if (isInvocation) history = withOperation(history, openOperation(cause, atUs))
     for (const { op, result } of completions)
@@ -243,19 +243,18 @@ export class FindingMonitor {
     const state = this.#detector.observe(detectorState, event, context)
     const isFound =
       state === detectorState ? wasFound : this.#detector.report(state, context).some(({ final }) => final)
-    return this.#intern({ history, logicalTime, detectorState: state, isFound })
+    return this.#intern({ history, clientTick, detectorState: state, isFound })
   }
 
-  /** Returns the logical time of the next invocation or response. */
-  #nextLogicalTime(previousTime: number, isInvocation: boolean): number {
-    if (this.#needsDistinctTimes) return previousTime + 1
-    // Give invocations even times and responses odd times, so that consecutive events of one kind share a time.
-    const isSameKindAsPrevious = (previousTime % 2 === 0) === isInvocation
-    return isSameKindAsPrevious ? previousTime : previousTime + 1
+  #nextClientTick(previousTick: number, isInvocation: boolean): number {
+    if (this.#needsDistinctTimes) return previousTick + 1
+    // Give invocations even ticks and responses odd ticks, so that consecutive events of one kind share a tick.
+    const isSameKindAsPrevious = (previousTick % 2 === 0) === isInvocation
+    return isSameKindAsPrevious ? previousTick : previousTick + 1
   }
 
   #intern(state: MonitorState): number {
-    const parts = [state.logicalTime, this.#internKeyPart(state.detectorState)]
+    const parts = [state.clientTick, this.#internKeyPart(state.detectorState)]
     for (const op of state.history) parts.push(this.#internKeyPart(op))
     return this.#states.intern(parts.join(), () => state)
   }

@@ -13,8 +13,8 @@ export const hasDetectorConfirmedFinding = ({ monitor }: StateSpace, state: Int3
   monitor.isFound(state[FINDING_MONITOR_SLOT] as number)
 
 /**
- * Whether `state` is a counterexample: either the detector has already confirmed the finding, or `state` has an anomaly
- * (a missing write, say) that persists when the run is continued for the finding's grace period.
+ * Whether `state` shows the finding that the search is looking for, such as a missing write. The detector must either
+ * have confirmed the finding already, or still see it after the run is continued for the finding's grace period.
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array): boolean => {
   if (hasDetectorConfirmedFinding(space, state)) return true

@@ -118,7 +118,7 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   const hasCondition = command.when.type === 'when'
   if (hasCondition && !waiting.isCheckingCondition) {
     replace([{ ...waiting, isCheckingCondition: true }])
-    // Check the condition straight away, in case it already holds.
+    // Update the due times of all waiting commands now, because this command's condition may already hold.
     assignDueTimesIgnoringLatestEvent(run)
     return
   }

@@ -7,8 +7,8 @@ import { runStalenessTrials, type WarsModel } from '../staleness/wars.ts'
 import { type LabSweepResults, runSeedBatch } from './lab-runs.ts'
 
 /**
- * The work that a worker thread repeats, as plain data: Monte Carlo trials of a quorum store's staleness, or the runs
- * of a `LabSweepRequest`.
+ * The work that a sweep's worker thread repeats, as plain data: either runs of a lab, or Monte Carlo trials that
+ * measure stale reads. For the trials, `model` gives a store's quorum sizes and message latencies.
  */
 export type SweepWorkerJob =
   | { readonly kind: 'staleness-trials'; readonly model: WarsModel; readonly seed: number }

@@ -317,8 +317,9 @@ const receiveKnown = (state: Node, from: NodeId, { known }: MessageOf<'known'>, 
 const onStart = (state: Node, restarted: boolean, now: number, out: Out): void => {
   const { disk, memory } = state
   if (restarted && !disk.isInitialised) {
-    // The disk was lost, so take a new id and continue the commit numbers from the clock, which should exceed them all.
-    // Otherwise we would reuse numbers that peers and open transactions still remember.
+    // The disk was lost, so take a new id and restart the commit numbers at the clock's value, to avoid reusing numbers
+    // that peers and open transactions remember. This assumes that `now` exceeds every earlier commit number, which may
+    // be false if the clock was set back.
     disk.originId = `${memory.self}~${now}`
     disk.lastCommitNumber = now
   }

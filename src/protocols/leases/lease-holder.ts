@@ -153,7 +153,7 @@ const startNext = (state: LeaseHolderState, now: number, out: Out): void => {
   if (job !== undefined) acquire(state, job, now, out)
 }
 
-/** Requests the lock for a client's call. If the call is being retried, any earlier progress on it is discarded. */
+/** Requests the lock for `job`, and makes `job` the active job, starting from scratch. */
 const acquire = (state: LeaseHolderState, job: ClientJob, now: number, out: Out): void => {
   const { memory } = state
   const { key } = job.call

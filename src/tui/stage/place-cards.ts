@@ -208,16 +208,16 @@ const withoutOverlappingCards = (view: MapView, size: BoxSize): MapView => {
 }
 
 const MAX_COLUMNS_PER_NODE = 24
-const MAX_WIDTH_OF_SMALL_MAP = 74
+const MIN_WIDTH_LIMIT = 74
 
 /**
- * The most columns that the map uses. Cards have a maximum width, so filling a very wide screen would only stretch the
- * links. The limit grows with the number of nodes in the fullest row. Both constants are rough choices.
+ * Returns the map's maximum width in columns, which grows with the number of nodes in the fullest row. Cards have a
+ * maximum width, so filling a very wide screen would only stretch the links.
  */
 const maxWidthOf = ({ cards, clients }: MapView): number => {
   const spots = [...cards, ...clients].map(({ spot }) => spot)
   return Math.max(
-    MAX_WIDTH_OF_SMALL_MAP,
+    MIN_WIDTH_LIMIT,
     ...spots.map(({ y }) => MAX_COLUMNS_PER_NODE * spots.filter(other => other.y === y).length),
   )
 }

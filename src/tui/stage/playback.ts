@@ -28,7 +28,7 @@ export type ActivePlayback<Run> = Run &
   PlaybackTimers & {
     readonly playing: true
     /**
-     * True for `SPACE_KEEPS_PLAYING_MS` after a lab action, such as crashing a node, starts playback automatically.
+     * True for `SPACE_KEEPS_PLAYING_MS` after a lab key, such as `w` for a write, starts playback.
      * While this is true, the space bar does not pause. The learner may not have noticed that the run is playing, and
      * may press the space bar to start it.
      */
@@ -216,7 +216,6 @@ export const tickPlaybackWithoutAutoPause = <Run>(
   elapsedMs: number,
 ): ActivePlayback<Run> => {
   const watchedMs = run.watchedMs + elapsedMs
-  // End the grace period in which the space bar cannot pause a run that started automatically.
   const wasJustStartedByLabKey = run.wasJustStartedByLabKey && watchedMs <= SPACE_KEEPS_PLAYING_MS
   const maxDoublings = driver.showsBackgroundTraffic(run)
     ? MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC

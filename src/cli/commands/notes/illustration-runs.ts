@@ -142,7 +142,8 @@ const pressKeys = (keys: readonly string[], from: StageRun): IllustrationRun => 
     const { lab, nowUs, settings } = run.session
     // Space plays the run. Stop halfway to the end, so that the remaining keys have time to take effect.
     if (key === 'space') run = playUntil(run, (nowUs + lab.untilUs) / 2)
-    // Treat u (undo) as a restart. The page may ask for several undos ("Press it again") while `keys` has only one u.
+    // Treat u (undo) as a restart, because the page may ask the learner to press u repeatedly, while `keys` has only
+    // one u.
     else if (key === 'u') run = restartStageRun(run, settings)
     else run = onLabKey(run, key).run
     presses.push({ letter: key, atUs: nowUs })

@@ -10,9 +10,8 @@ import { uncaughtErrorOf } from './call-error.ts'
 import type { QuotaResource, SolutionResourceQuota } from './quota.ts'
 
 /**
- * One incarnation of a simulated machine, from a start to the next crash (not a real OS process). The machine's timers,
- * disk and messaging use this object to find the running source line, to report errors, and to charge the solution's
- * quota.
+ * Finds the running source line, reports errors and charges the solution's quota for one simulated machine. Each
+ * `MachineIncarnation` owns one `MachineProcess`, and shares it with the machine's timers, disk and messaging.
  */
 export class MachineProcess {
   readonly id: string
@@ -75,13 +74,13 @@ export class MachineProcess {
    * Returns the current line number in the solution, or null unless this machine runs the solution and the run is being
    * recorded.
    *
-   * If several lines are on the call stack, prefers a line whose source text contains `typeOrKey` (a message type or a
+   * If several lines are on the call stack, prefers a line whose source text contains `searchText` (a message type or a
    * disk key).
    */
-  line(typeOrKey?: string): number | null {
+  line(searchText?: string): number | null {
     return this.#lineFinder === null
       ? null
-      : this.#lineFinder.find(typeOrKey, `${this.id} ${this.#simulation.originId}`)
+      : this.#lineFinder.find(searchText, `${this.id} ${this.#simulation.originId}`)
   }
 
   /**
@@ -97,15 +96,14 @@ export class MachineProcess {
   /**
    * Converts a value to JSON, and charges its length to the quota on data sent and stored.
    *
-   * If the value is not valid JSON, this halts the code with an error. The error begins with `errorPrefix` and the
-   * quoted `typeOrKey`, as in `The message "charge"`. It points at the running line, or at `fallbackLine` if that is
-   * unknown.
+   * Halts the code if the value is not valid JSON. The error begins with `errorPrefix` and `label`, as in `The message
+   * "charge"`, and points at `fallbackLine` if the running line is unknown.
    */
-  serialize(value: unknown, errorPrefix: string, typeOrKey: string, fallbackLine: number | null = null): string {
+  serialize(value: unknown, errorPrefix: string, label: string, fallbackLine: number | null = null): string {
     const problem = findJsonProblem(value)
     if (problem !== null)
       this.halt(
-        `${errorPrefix} "${sanitizeAndTruncate(typeOrKey, 40)}" contains ${problem}${problem.endsWith('?') ? '' : '.'}`,
+        `${errorPrefix} "${sanitizeAndTruncate(label, 40)}" contains ${problem}${problem.endsWith('?') ? '' : '.'}`,
         fallbackLine,
       )
     const json = JSON.stringify(value)

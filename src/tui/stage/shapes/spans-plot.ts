@@ -60,8 +60,8 @@ const fitsText = ({ left, right, lines }: PlacedSpanBar): boolean => maxTextWidt
 const MIN_BLANKS_BEFORE_NOTE = 3
 
 /**
- * Returns the bar's text with its annotation (`bar.note`) right-aligned after it, or undefined if the annotation does
- * not qualify for a place inside the bar.
+ * Returns the bar's text with `bar.note` right-aligned after it. Returns undefined unless the bar is thick and
+ * unfinished, the note is grey, and the text and the note fit on one line.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: PlacedSpanBar): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
