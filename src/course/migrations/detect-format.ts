@@ -3,6 +3,7 @@
  * their version, so the format is inferred from their content. A legacy file is migrated in memory and then checked
  * like any other; it is never rewritten.
  */
+import type * as z from 'zod'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { labSchema } from '../../lab/definition/lab-schema.ts'
 import type { Lesson } from '../lesson/lesson.ts'
@@ -11,17 +12,32 @@ import type { YamlFile } from '../loading/yaml-file.ts'
 import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'
 
+/** The keys of a knob's value that the legacy format did not have. */
+const CURRENT_ONLY_KNOB_VALUE_KEYS: readonly string[] = ['set', 'zones']
+
+/** Whether an error from the legacy schema is about a key that only the current format has, such as `map`. */
+const isAboutCurrentOnlyKey = (issue: z.core.$ZodIssue): boolean => {
+  if (issue.code !== 'unrecognized_keys') return false
+  const { path, keys } = issue
+  if (path.length === 0) return keys.some(key => Object.hasOwn(labSchema.shape, key))
+  return path[0] === 'knobs' && keys.some(key => CURRENT_ONLY_KNOB_VALUE_KEYS.includes(key))
+}
+
 /**
  * Whether a lab file is in the legacy format, judged by the legacy and the current schema:
  * - If only one schema accepts the file, that one decides.
- * - If neither does, the file is taken to be current, unless the legacy schema finds fewer errors.
+ * - If neither does, the file is legacy only if it has no current-only key and the legacy schema finds fewer errors.
  * - If both do, the file is legacy only if it cannot be run as it is, for example because it sets a removed option.
  */
 export const isLegacyLab = ({ value }: YamlFile): boolean => {
   const current = labSchema.safeParse(value)
   if (!current.success) {
     const legacy = legacyLabSchema.safeParse(value)
-    return legacy.success || legacy.error.issues.length < current.error.issues.length
+    if (legacy.success) return true
+    // Check the keys before counting errors, because the legacy schema is looser. Otherwise a current lab with two
+    // typos could count as legacy, and the error message would blame a correct line.
+    if (legacy.error.issues.some(isAboutCurrentOnlyKey)) return false
+    return legacy.error.issues.length < current.error.issues.length
   }
   try {
     resolveLabWithBuiltIns({ ...current.data, id: '', title: '' })
