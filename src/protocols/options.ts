@@ -23,7 +23,8 @@ export interface OptionDeclaration<Value extends Json> {
   extractNodeName?(text: string): string
   /**
    * Which links the map draws for this option (default: none). If node `a` sets the option to `[b, c]`, then `each`
-   * draws a-b and a-c, and `path` draws a-b and b-c.
+   * draws a-b and a-c, and `path` draws a-b and b-c. A `path` that contains the node itself is drawn as written, so
+   * `[a, b, c]` draws a-b and b-c whichever of the three nodes sets the option.
    */
   readonly mapLinks?: 'each' | 'path'
 }
@@ -210,12 +211,7 @@ export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   mapLinks: 'each',
 })
 
-/**
- * Declares an option whose value is a list of nodes or addresses, empty by default.
- *
- * `mapLinks` selects the lines that the map on the screen draws for the list. If node `a` has the value `[b, c]`, the
- * map normally draws a–b and a–c. Pass `'path'` if the list is a route, to draw a–b and b–c instead.
- */
+/** Declares an option whose value is a list of nodes or addresses, empty by default. `mapLinks` defaults to `each`. */
 export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly doc: string
   readonly mapLinks?: 'path'

@@ -15,19 +15,17 @@ import type { DirectedCutLink, MapView, UncutLink } from './map-view.ts'
 type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
 
 /**
- * Lists the paths along which a node's protocol options (`config`) tell the node to send messages. A path is a list of
- * node ids, without the sender.
- *
- * - An option declared with `mapLinks: 'path'` names a chain. `via: [nat, proxy]` gives the single path `[nat, proxy]`.
- * - An option declared with `mapLinks: 'each'` names separate targets. `[a, b]` gives the paths `[a]` and `[b]`.
+ * Lists the paths that a node's protocol options (`config`) put on the map, following each option's `mapLinks`. A path
+ * is a list of node ids in which each node sends to the next.
  */
-const pathsIn = ({ protocol }: NodeSpec, config: Json | undefined): readonly (readonly string[])[] => {
+const pathsIn = ({ id, protocol }: NodeSpec, config: Json | undefined): readonly (readonly string[])[] => {
   const declared = protocolsByName.get(protocol.name)?.options.declared ?? {}
   return Object.entries(config ?? {}).flatMap(([option, value]) => {
     const links = lookup(declared, option)?.mapLinks
     if (links === undefined) return []
     const nodes = [value].flat().filter(node => typeof node === 'string')
-    return links === 'path' ? [nodes] : nodes.map(node => [node])
+    if (links === 'each') return nodes.map(node => [id, node])
+    return [nodes.includes(id) ? nodes : [id, ...nodes]]
   })
 }
 
@@ -39,7 +37,7 @@ const configurableNeighboursOf = memoizeLast((lab: LabSession['lab'], spec: LabS
       const role = lab.nodes.find(({ id }) => id === node.id)?.role ?? ''
       const configs = changes.flatMap(change => [change.optionsByRole[role], change.optionsByNode[node.id]])
       const paths = [node.config, ...configs].flatMap(config => pathsIn(node, config))
-      return [node.id, new Set(paths.map(([firstHop]) => firstHop))]
+      return [node.id, new Set(paths.map(path => path[path.indexOf(node.id) + 1]))]
     }),
   )
 })
@@ -110,8 +108,8 @@ const declaredPairsOf = ({ spec, world }: LabSession): ReadonlySet<string> =>
     spec.nodes.flatMap(node => {
       const isMeshed = node.kind === 'server' && protocolsByName.get(node.protocol.name)?.isFullMesh
       const paths = pathsIn(node, world.nodes[node.id]?.config ?? node.config)
-      return [...paths, ...(isMeshed ? node.peers.map(peer => [peer]) : [])].flatMap(hops =>
-        hops.map((to, at) => undirectedLinkIdOf({ from: hops[at - 1] ?? node.id, to })),
+      return [...paths, ...(isMeshed ? node.peers.map(peer => [node.id, peer]) : [])].flatMap(path =>
+        path.slice(1).map((to, at) => undirectedLinkIdOf({ from: path[at]!, to })),
       )
     }),
   )

@@ -59,6 +59,12 @@ test.each([
 describe('links', () => {
   const wiresOf = (running: StageRun) => buildMapViewOfRun(running).uncutLinks.map(({ from, to }) => `${from}-${to}`)
 
+  test.each([[['n1', 'n2', 'n3']], [['n2', 'n3']]])('follow the path %j without closing it into a ring', via => {
+    const roles = { store: { protocol: 'web-client', kind: 'server' as const, config: { via } }, client }
+    const nodes = { ...three.nodes, n4: { role: 'store', config: { via: ['n3'] } } }
+    expect(wiresOf(runOf({ roles, nodes }, 0))).toEqual(['n1-n2', 'n2-n3', 'n4-n3', 'alice-n1'])
+  })
+
   test('join those who talk, unless they are cut', () => {
     expect(wiresOf(runOf({}, 0))).toEqual(['n1-n2', 'n1-n3', 'n2-n3', 'alice-n1'])
     expect(wiresOf(runOf({ script: 'cut(n1|n2)@10' }))).toEqual(['n1-n3', 'n2-n3', 'alice-n1'])
