@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { prepareCourseChecks } from '../../src/cli/commands/lesson/check-lessons.ts'
+import { loadCoursePartsForLessonCheck } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
@@ -40,14 +40,14 @@ const missing = ({ track, lab, quiz, pages, puzzle }: Lesson): readonly string[]
   ]
 }
 
-it.each(prepareCourseChecks('lessons'))('$name is complete, and its runs prove it', part => {
+it.each(loadCoursePartsForLessonCheck('lessons'))('$name is complete, and its runs prove it', part => {
   const { lesson, errors, warnings } = part.check()
   expect([...errors, ...warnings].map(({ message }) => message)).toEqual([])
   expect(lesson === null ? [] : missing(lesson)).toEqual([])
 })
 
 it('the lesson that others begin with is proved by its runs, too', () => {
-  const checks = prepareCourseChecks('lessons/template', bundledCourse).map(part => part.check())
+  const checks = loadCoursePartsForLessonCheck('lessons/template', bundledCourse).map(part => part.check())
   expect(checks).toMatchObject([{ lesson: { id: 'my-lessons/first-steps' }, errors: [], warnings: [] }])
 })
 

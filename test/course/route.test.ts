@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { prepareCourseChecks } from '../../src/cli/commands/lesson/check-lessons.ts'
+import { loadCoursePartsForLessonCheck } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { excerptOf } from '../../src/course/lesson/excerpt.ts'
 import { toSelectedPage } from '../../src/course/lesson/selected-page.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
@@ -27,7 +27,7 @@ const troubles = (change: object, name = 'short'): string => {
   }
   mkdirSync(join(folder, 'routes'))
   writeFileSync(join(folder, 'routes', `${name}.yaml`), JSON.stringify(route, null, 2))
-  const part = prepareCourseChecks(folder).find(one => one.name === `routes/${name}`)
+  const part = loadCoursePartsForLessonCheck(folder).find(one => one.name === `routes/${name}`)
   return part!
     .check()
     .errors.map(({ message }) => message)

@@ -7,11 +7,11 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 import {
   canCheckWriteForLoss,
-  EMPTY_REPLICATION_HISTORY,
+  EMPTY_OVERWRITE_RECORD,
   isQuiescent,
   lossCheckDueUs,
-  type ReplicationHistory,
-  replicationHistoryAfterEvent,
+  type OverwriteRecord,
+  overwriteRecordAfterEvent,
   survivingWritesOf,
 } from './write-survival.ts'
 import { writtenKeys } from './written-keys.ts'
@@ -44,7 +44,7 @@ interface TrackedWriteState extends TrackedWrite {
 /** The state of a detector that follows writes to see whether the replicas keep them or lose them. */
 export interface WriteSurvivalDetectorState {
   /** Which write overwrote which on the replicas, and when the last fault ended. */
-  readonly replication: ReplicationHistory
+  readonly replication: OverwriteRecord
   readonly trackedWrites: readonly TrackedWriteState[]
   /** The earliest time at which a tracked write is due to be checked for loss, or Infinity if none is. */
   readonly nextCheckUs: number
@@ -116,7 +116,7 @@ const isAbout = (write: TrackedWrite) => (finding: Finding) =>
   finding.key === write.key && finding.ops[0] === write.affectedOp.id && finding.ops.at(-1) === write.writeId
 
 const earliestCheckUs = (
-  replication: ReplicationHistory,
+  replication: OverwriteRecord,
   writes: readonly TrackedWriteState[],
   context: DetectorContext,
 ): number => {
@@ -214,7 +214,7 @@ export const createWriteSurvivalDetector = (
   name: options.name,
   definition: options.definition,
   initial: {
-    replication: EMPTY_REPLICATION_HISTORY,
+    replication: EMPTY_OVERWRITE_RECORD,
     trackedWrites: [],
     nextCheckUs: Number.POSITIVE_INFINITY,
     hasSeenEndOfRun: false,
@@ -222,7 +222,7 @@ export const createWriteSurvivalDetector = (
     finalFindings: NO_FINDINGS,
   },
   observe(state, event, context) {
-    const replication = replicationHistoryAfterEvent(state.replication, event, context)
+    const replication = overwriteRecordAfterEvent(state.replication, event, context)
     const newWrites = newlyTrackedWrites(options, state, event, context)
     let next = state
     if (newWrites.length > 0)

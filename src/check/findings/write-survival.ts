@@ -26,7 +26,7 @@ interface PredecessorEdge {
  * What detectors need in order to decide whether a write was lost. The record of overwrites tells a lost write from a
  * write that was simply replaced. The end of the last fault tells whether the replicas have had time to recover.
  */
-export interface ReplicationHistory {
+export interface OverwriteRecord {
   /**
    * For each key, a record of which write replaced which on the replicas, oldest first. Each edge links a write to the
    * write that the replica held just before.
@@ -38,7 +38,7 @@ export interface ReplicationHistory {
   readonly faultFreeSinceUs: number | null
 }
 
-export const EMPTY_REPLICATION_HISTORY: ReplicationHistory = {
+export const EMPTY_OVERWRITE_RECORD: OverwriteRecord = {
   predecessorsByKey: new Map(),
   evictedUpToUs: new Map(),
   faultFreeSinceUs: 0,
@@ -51,7 +51,7 @@ const MAX_PREDECESSOR_EDGES_PER_KEY = 96
  * Records which writes replaced which in this event, and since when the cluster has been free of faults. Memoized
  * because several detectors call this function for the same event.
  */
-export const replicationHistoryAfterEvent = memoizeFold<ReplicationHistory>((state, event, context) => {
+export const overwriteRecordAfterEvent = memoizeFold<OverwriteRecord>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []
@@ -89,7 +89,7 @@ export const replicationHistoryAfterEvent = memoizeFold<ReplicationHistory>((sta
  * or from the end of the last fault, whichever is later. A run that has ended with no events pending needs no wait.
  */
 export const lossCheckDueUs = (
-  state: ReplicationHistory,
+  state: OverwriteRecord,
   opEndedUs: number,
   context: DetectorContext,
 ): number | undefined => {
@@ -104,7 +104,7 @@ export const lossCheckDueUs = (
  * superseded, directly or through others. Being overwritten in the ordinary way is not a loss.
  */
 export const survivingWritesOf = (
-  state: ReplicationHistory,
+  state: OverwriteRecord,
   key: string,
   context: DetectorContext,
 ): ReadonlySet<RequestId> => {
@@ -130,7 +130,7 @@ export const survivingWritesOf = (
  * Whether the record of overwrites for `key` exists and reaches back to `invokedUs`. Without that record, a write that
  * was simply overwritten would look lost.
  */
-export const canCheckWriteForLoss = (replication: ReplicationHistory, key: string, invokedUs: number): boolean => {
+export const canCheckWriteForLoss = (replication: OverwriteRecord, key: string, invokedUs: number): boolean => {
   const hasRecordedOverwrites = replication.predecessorsByKey.has(key)
   const doesRecordReachBack = invokedUs > (replication.evictedUpToUs.get(key) ?? -1)
   return hasRecordedOverwrites && doesRecordReachBack

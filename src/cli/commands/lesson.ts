@@ -106,8 +106,8 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
  */
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
-    const { prepareCourseChecks } = await import('./lesson/check-lessons.ts')
-    return prepareCourseChecks(folder, openCompiledCourse(compiledCourseFolder))
+    const { loadCoursePartsForLessonCheck } = await import('./lesson/check-lessons.ts')
+    return loadCoursePartsForLessonCheck(folder, openCompiledCourse(compiledCourseFolder))
   } catch (error) {
     if (error instanceof ContentError) return error
     throw error

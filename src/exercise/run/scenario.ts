@@ -24,7 +24,7 @@ export const isMessageFault = (fault: ScenarioFault): fault is ScenarioFault & M
   fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate'
 
 /** True for a crash or pause that follows an action, such as a send or a sync, rather than a fixed time. */
-export const strikesAfterMachineAction = (fault: ScenarioFault): fault is ScenarioFault & MachineFault =>
+export const isTriggeredByMachineAction = (fault: ScenarioFault): fault is ScenarioFault & MachineFault =>
   'after' in fault
 
 /**
@@ -34,7 +34,7 @@ export const strikesAfterMachineAction = (fault: ScenarioFault): fault is Scenar
  * - A fault with a `when` field is triggered by a note from the exercise's code, such as "a leader is elected".
  */
 export const waitsForTrigger = (fault: ScenarioFault): boolean =>
-  isMessageFault(fault) || strikesAfterMachineAction(fault) || 'when' in fault
+  isMessageFault(fault) || isTriggeredByMachineAction(fault) || 'when' in fault
 
 /** The input of one run: everything that the run depends on besides the code, above all its requests and faults. */
 export interface ExerciseScenario {

@@ -42,7 +42,7 @@ export const RATE_CHART_MEASURES: { readonly [measure: string]: (event: TraceEve
 }
 
 /** Counts an event in each chart series that it matches. Returns `before` itself if no series matches. */
-export const rateChartCountsAfterEvent = (
+export const countEventInRateCharts = (
   before: RateChartCounts,
   charts: readonly LabChart[],
   event: TraceEvent,

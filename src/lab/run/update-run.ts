@@ -7,7 +7,7 @@ import { storyAfterEvent } from '../story/narrate-run.ts'
 import { goalHoldsNow } from './condition-holds.ts'
 import { updateRunCounters } from './counters.ts'
 import { linearizabilityCheckStateAfterEvent } from './history-check.ts'
-import { rateChartCountsAfterEvent } from './rate-chart-counts.ts'
+import { countEventInRateCharts } from './rate-chart-counts.ts'
 import { assignDueTimes, skipWaitingCommands } from './run-commands.ts'
 import type { RunState } from './run-state.ts'
 import { RunView } from './run-view.ts'
@@ -95,7 +95,7 @@ export const updateRunAfterEvent = (run: RunState, event: TraceEvent): TraceEven
   run.linearizabilityCheck = linearizabilityCheckStateAfterEvent(run.linearizabilityCheck, event, view.history, lab)
   if (run.constants.collectsDisplayData) {
     run.story = storyAfterEvent(run, event)
-    run.rateChartCounts = rateChartCountsAfterEvent(run.rateChartCounts, lab.charts, event)
+    run.rateChartCounts = countEventInRateCharts(run.rateChartCounts, lab.charts, event)
     run.panelStates = panelStatesAfterEvent(run.panelStates, event, view)
   }
   recordReachedGoals(run, view)

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { prepareCourseChecks } from '../../../src/cli/commands/lesson/check-lessons.ts'
+import { loadCoursePartsForLessonCheck } from '../../../src/cli/commands/lesson/check-lessons.ts'
 import { loadLabByNameOrPath } from '../../../src/course/labs/lab-by-name-or-path.ts'
 import { listLabs } from '../../../src/course/labs/labs.ts'
 import { resolveRunCode } from '../../../src/course/labs/resolve-run-code.ts'
@@ -101,7 +101,9 @@ describe('lessons in the first format', () => {
   })
 
   it('pass the check, but for the lines that need a removed feature', () => {
-    const lines = prepareCourseChecks(LESSONS, bundled).map(part => part.check().errors.map(({ line }) => line))
+    const lines = loadCoursePartsForLessonCheck(LESSONS, bundled).map(part =>
+      part.check().errors.map(({ line }) => line),
+    )
     expect(lines).toEqual([[], [28, 34, 44, 51], []])
   })
 

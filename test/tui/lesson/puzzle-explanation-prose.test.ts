@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { prepareCourseChecks } from '../../../src/cli/commands/lesson/check-lessons.ts'
+import { loadCoursePartsForLessonCheck } from '../../../src/cli/commands/lesson/check-lessons.ts'
 import { formatProgress } from '../../../src/cli/commands/progress/format-progress.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -55,7 +55,7 @@ it.each([
 
 it('lesson check holds only a puzzle with reasons to their rules', () => {
   const errors = (added: string) =>
-    prepareCourseChecks(editedCourse({ 'puzzle.yaml': text => text + added }))
+    loadCoursePartsForLessonCheck(editedCourse({ 'puzzle.yaml': text => text + added }))
       .find(({ name }) => name.includes('again'))
       .check()
       .errors.join()

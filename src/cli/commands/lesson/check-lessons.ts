@@ -12,5 +12,5 @@ import { findPageProblems } from '../../../tui/lesson/page-problems.tsx'
  *
  * `bundled` is the course that ships with netsplit, whose glossary and misconceptions the lessons may use.
  */
-export const prepareCourseChecks = (folder: string, bundled?: Course): readonly CoursePart[] =>
+export const loadCoursePartsForLessonCheck = (folder: string, bundled?: Course): readonly CoursePart[] =>
   coursePartsToCheck(folder, { reservedKeys: keysThatLabsCannotBind, findPageProblems, ...(bundled && { bundled }) })

@@ -3,7 +3,7 @@ import type { Exercise } from '../../../course/exercises/exercise.ts'
 import type { Word64 } from '../../../sim/fnv.ts'
 import { RANDOM_STREAM_IDS, randomSubstreamIdOf, sampleUniform } from '../../../sim/random.ts'
 import type { ExercisePacket, PacketFate } from '../packet.ts'
-import { type ExerciseScenario, isMessageFault, type ScenarioFault, strikesAfterMachineAction } from '../scenario.ts'
+import { type ExerciseScenario, isMessageFault, isTriggeredByMachineAction, type ScenarioFault } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 
@@ -73,7 +73,7 @@ export class FaultSampler {
     // Give each fault a different `salt` for its random numbers. Otherwise, faults would tend to hit the same messages.
     for (const [index, fault] of faults.filter(isMessageFault).entries())
       this.#addMessageFault(fault.injectionPointId ?? ANY_MESSAGE, { fault, salt: BASE_LATENCY_SALT + 1 + index })
-    this.#afterActionFaults = faults.filter(strikesAfterMachineAction)
+    this.#afterActionFaults = faults.filter(isTriggeredByMachineAction)
   }
 
   /**
