@@ -1,2 +1,3 @@
+export const fingerprint: (...paths: string[]) => string
 export const sourcesOfDist: () => string
 export const isMadeFrom: (folder: string, sources: string) => boolean
