@@ -1,4 +1,5 @@
 import { type Line, line, lineWidth, type TextSpan, takeColumns } from './line.ts'
+import type { Theme } from './theme.ts'
 import { stringWidth } from './width.ts'
 
 /** By default, prose is wrapped no wider than this, however wide the screen is. */
@@ -9,7 +10,10 @@ interface Word {
   readonly width: number
 }
 
-/** Splits a line into words at spaces. A word may have several styles. A newline becomes the marker 'line end'. */
+/**
+ * Splits a line into words at spaces. A word may have several styles. A newline becomes the marker 'line end', and a
+ * no-break space becomes an ordinary space inside its word.
+ */
 const splitIntoWords = (spans: Line): (Word | 'line end')[] => {
   const words: (Word | 'line end')[] = []
   let current: TextSpan[] = []
@@ -26,27 +30,11 @@ const splitIntoWords = (spans: Line): (Word | 'line end')[] => {
         finish()
         words.push('line end')
       } else if (piece.startsWith(' ')) finish()
-      else current.push({ ...span, text: piece })
+      else current.push({ ...span, text: piece.replaceAll('\u00a0', ' ') })
     }
   }
   finish()
   return words
-}
-
-const splitLongWord = (word: Word, width: number): Word[] => {
-  if (word.width <= width) return [word]
-  return word.spans.flatMap(span => {
-    const parts: Word[] = []
-    let rest = span.text
-    while (rest !== '') {
-      // A wide character does not fit in a row of one column. It is taken anyway, so that the loop advances.
-      const [firstCharacter = rest] = rest
-      const text = takeColumns(rest, width) || firstCharacter
-      parts.push({ spans: [{ ...span, text }], width: stringWidth(text) })
-      rest = rest.slice(text.length)
-    }
-    return parts
-  })
 }
 
 /**
@@ -56,7 +44,7 @@ const splitLongWord = (word: Word, width: number): Word[] => {
 const needsNoWrapping = ([first, second]: Line, width: number): boolean =>
   first !== undefined &&
   second === undefined &&
-  !/^$|^ | $| {2}|\n/.test(first.text) &&
+  !/^$|^ | $| {2}|[\n\u00a0]/.test(first.text) &&
   stringWidth(first.text) <= width
 
 /**
@@ -67,43 +55,64 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
   const width = Math.max(1, Math.min(columns, maxColumns))
   const spans = typeof prose === 'string' ? [{ text: prose }] : prose
   if (needsNoWrapping(spans, width)) return [spans]
-  const lines: TextSpan[][] = [[]]
+  let row: TextSpan[] = []
+  const rows = [row]
   let used = 0
-  let needsSpace = false
-  for (const entry of splitIntoWords(spans)) {
-    if (entry === 'line end') {
-      lines.push([])
-      used = 0
-      continue
-    }
-    for (const word of splitLongWord(entry, width)) {
-      const current = lines.at(-1) ?? []
-      needsSpace = used > 0
-      if (needsSpace && used + 1 + word.width > width) {
-        lines.push([...word.spans])
-        used = word.width
-        continue
-      }
-      if (needsSpace) current.push(spaceBetween(current.at(-1), word.spans[0]))
-      current.push(...word.spans)
-      used += word.width + (needsSpace ? 1 : 0)
+  const startRow = (): void => {
+    row = []
+    rows.push(row)
+    used = 0
+  }
+  const append = (span: TextSpan): void => {
+    for (let rest = span.text; rest !== ''; ) {
+      // A wide character does not fit in a row of one column. It is taken anyway, so that the loop advances.
+      const [firstCharacter = rest] = rest
+      const text = takeColumns(rest, width - used) || (used === 0 ? firstCharacter : '')
+      if (text !== '') row.push({ ...span, text })
+      used += stringWidth(text)
+      rest = rest.slice(text.length)
+      if (rest !== '') startRow()
     }
   }
-  return lines
+  for (const word of splitIntoWords(spans)) {
+    if (word === 'line end') {
+      startRow()
+      continue
+    }
+    // A word that is wider than a row starts in the current row only if that saves a row.
+    const overhang = ((word.width - 1) % width) + 1
+    if (used > 0 && used + 1 + overhang > width) startRow()
+    if (used > 0) {
+      row.push(spaceBetween(row.at(-1), word.spans[0]))
+      used += 1
+    }
+    if (used + word.width > width) word.spans.forEach(append)
+    else {
+      row.push(...word.spans)
+      used += word.width
+    }
+  }
+  return rows
 }
 
 /** Creates the space between two words. It is styled only if the text on both sides has the same style. */
 const spaceBetween = (before: TextSpan | undefined, after: TextSpan | undefined): TextSpan =>
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
 
-/** Wraps text to fill the rest of each row after the indent, even beyond `MAX_PROSE_COLUMNS`. */
-const wrapBesideIndent = (text: Line, columns: number, indent: number): Line[] =>
-  wrapText(text, columns - indent, Number.POSITIVE_INFINITY)
+/** Wraps text to all of `columns`, even beyond `MAX_PROSE_COLUMNS`. */
+export const wrapToWidth = (text: Line | string, columns: number): Line[] => wrapText(text, columns, columns)
+
+/** The width at which to wrap a pane's text. It is infinite for a screen reader, which pauses at every line break. */
+export const wrapWidthOf = (columns: number, { screenReader }: Theme): number =>
+  screenReader ? Number.POSITIVE_INFINITY : columns
+
+export const indentLines = (lines: readonly Line[], columns: number): Line[] =>
+  lines.map(row => [{ text: ' '.repeat(columns) }, ...row])
 
 /** Wraps text after `prefix`, which keeps its own styles. Later rows are indented by the prefix's width. */
 export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line[] => {
   const indent = lineWidth(prefix)
-  return wrapBesideIndent(text, columns, indent).map((row, index) => [
+  return wrapToWidth(text, columns - indent).map((row, index) => [
     ...(index === 0 ? prefix : line(' '.repeat(indent))),
     ...row,
   ])
@@ -111,7 +120,7 @@ export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line
 
 /** Wraps text with a dim `marker`, such as a bullet or a time, before its first row. Later rows are indented. */
 export const wrapWithHangingMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
-  wrapBesideIndent(text, columns, indent).map((row, at) => [
+  wrapToWidth(text, columns - indent).map((row, at) => [
     { text: at === 0 ? marker : ' '.repeat(indent), style: 'dim' },
     ...row,
   ])

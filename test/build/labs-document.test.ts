@@ -15,7 +15,7 @@ import { MEASURES, parseMeasureExpression } from '../../src/lab/language/measure
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
-import { findPageProblems } from '../../src/tui/lesson/page-problems.tsx'
+import { findPageProblems } from '../../src/tui/lesson/page-problems.ts'
 
 const text = readFileSync('docs/labs.md', 'utf8')
 const blocks = [...text.matchAll(/^```(\w*) ?(\S*)\n(.*?)^```$/gms)].map(([, , file = '', content = '']) => ({

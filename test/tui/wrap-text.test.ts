@@ -23,6 +23,22 @@ describe('wrap', () => {
     expect(texts(wrapText('abcdefgh ij', 3))).toEqual(['abc', 'def', 'gh', 'ij'])
   })
 
+  it('starts a long word beside the previous one if that saves a row', () => {
+    expect(texts(wrapText('a bcdefgh', 5))).toEqual(['a bcd', 'efgh'])
+  })
+
+  it('adds no space where a long word changes style', () => {
+    expect(texts(wrapText([{ text: '日本' }, { text: '語', style: 'strong' }, { text: 'です' }], 8))).toEqual([
+      '日本語で',
+      'す',
+    ])
+  })
+
+  it('keeps words together at a no-break space, and prints an ordinary one', () => {
+    expect(texts(wrapText('in 5\u00a0ms', 5))).toEqual(['in', '5 ms'])
+    expect(texts(wrapText('5\u00a0ms', 5))).toEqual(['5 ms'])
+  })
+
   it('gives each wide character a row of its own if only one column is left', () => {
     expect(texts(wrapText('日本語😀', 1))).toEqual(['日', '本', '語', '😀'])
   })

@@ -10,7 +10,8 @@ import {
 } from '../../course/atlas/system.ts'
 import { type ProseBlock, paragraphBlock } from '../../course/lesson/prose.ts'
 import { alignLeftAndRight, type Line, line } from '../line.ts'
-import { Prose } from '../prose/prose.tsx'
+import { Lines } from '../prose/lines.tsx'
+import { proseLines } from '../prose/prose-lines.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import type { ScreenComponentProps } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
@@ -19,7 +20,7 @@ import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
-import { wrapText } from '../wrap-text.ts'
+import { wrapText, wrapWidthOf } from '../wrap-text.ts'
 import type { AtlasSystemScreenState } from './atlas-state.ts'
 import { type AtlasSystemPageName, type SimulatedSystem, systemPagesOf } from './atlas-state.ts'
 import {
@@ -137,7 +138,7 @@ export const AtlasSystemScreen = ({ context, state }: ScreenComponentProps<Atlas
       context={context}
       title={preset.lab.title}
       indicator={<StyledText style="dim">{`page ${state.page + 1} of ${pages.length}`}</StyledText>}
-      prose={<Prose blocks={proseOf(system, page)} />}
+      prose={<Lines lines={proseLines(proseOf(system, page), wrapWidthOf(layout.proseColumns, context.theme))} />}
       stage={drawPanelStack(
         panelsOf(state.simulatedSystem, page, layout, context.theme),
         layout.stageColumns,

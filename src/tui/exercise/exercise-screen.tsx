@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { nextExerciseInProject } from '../../course/exercises/exercise.ts'
 import { activityAfterLesson } from '../home/optional-pages.ts'
+import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
@@ -11,7 +12,7 @@ import { lessonBeforeExercise, shortLabelOfNextActivity } from '../workshop/plan
 import { drawExerciseStage, tabKeyDestinationInExercise } from './exercise-stage.ts'
 import { type ExerciseState, hasPassedExercise, showsFullWidthText } from './exercise-state.ts'
 import { fullWidthTextLines } from './full-width-text.ts'
-import { VerdictProse } from './verdict-prose.tsx'
+import { verdictLines } from './verdict-prose.ts'
 
 const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])
 
@@ -37,7 +38,8 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
   const { judgingSetup, attempt, playback, mode, scrolledRows, undoStack } = state
   const { id, title, keys } = judgingSetup.exercise
   const { exercises } = context.course
-  const { rows, isWide } = layoutOf(context.size)
+  const layout = layoutOf(context.size)
+  const { rows } = layout
   const common = {
     context,
     title: sanitizeLine(mode === 'solution' ? `${title}: our solution` : title),
@@ -82,7 +84,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
       {...common}
       {...(mode === 'timeline' && hasRun ? { fullWidthLines: stage } : { stage })}
       screenReaderGetsFullStage
-      prose={<VerdictProse state={state} isWide={isWide} />}
+      prose={<Lines lines={verdictLines(state, layout, context.theme)} />}
       keys={[
         ...hint('e', 'edit'),
         ...hint('r', 'task'),

@@ -4,13 +4,12 @@ import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import type { PressedKey } from '../keymap.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { drawPageRun } from '../lesson/page-run.ts'
-import { paintLines } from '../line.ts'
+import { Lines } from '../prose/lines.tsx'
 import { proseLines } from '../prose/prose-lines.ts'
 import { type ScrollWindow, scrollWindowOf } from '../prose/scroll.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { PaintedRows } from '../terminal/rows.tsx'
 import { MAX_PROSE_COLUMNS } from '../wrap-text.ts'
 import type { MenuState } from './menus.ts'
 
@@ -72,7 +71,7 @@ export const FurtherReadingScreen = ({
       context={context}
       title={state.lesson.title}
       notice={null}
-      prose={<PaintedRows rows={paintLines(lines, theme)} width={columns} height={lines.length} />}
+      prose={<Lines lines={lines} />}
       proseColumns={columns}
       stage={
         hasStage(state) ? drawPageRun({ ...state, stageMode: 'default' }, pageWithMore, layoutOf(size), theme) : []

@@ -1,4 +1,3 @@
-import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { allLessons } from '../../course/catalogue/course.ts'
 import { describeLastingDamage, explainWrongCause, failedButCharged } from '../../course/incidents/debrief.ts'
@@ -14,8 +13,9 @@ import {
 } from '../../course/incidents/incident-simulation.ts'
 import { fillDbPlaceholders, REMEDIES, REMEDY_NAMES } from '../../course/incidents/shop.ts'
 import { line } from '../line.ts'
-import { Choices } from '../prose/choices.tsx'
-import { WrappedText } from '../prose/prose.tsx'
+import { choiceLines } from '../prose/choices.ts'
+import { joinWithBlankRows } from '../prose/line-blocks.ts'
+import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
@@ -25,6 +25,7 @@ import { Screen } from '../screen/screen.tsx'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
+import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { drawIncidentDashboard, drawIncidentEvidence, drawShopArchitecture } from './incident-stage.ts'
 import {
   currentIncidentShareText,
@@ -176,8 +177,15 @@ export const IncidentScreen = ({ context, state }: ScreenComponentProps<Incident
   const { id } = state.simulation.incident
   const wasSolvedBefore = savedIncidentShareText(context.progress, id) !== undefined
   const hasBegunNewAttempt = state.guessedCauses.length > 0
-  const { stageColumns, rows } = layoutOf(context.size)
+  const { proseColumns, stageColumns, rows } = layoutOf(context.size)
   const isViewingEvidence = state.phase.kind === 'evidence' && state.shownEvidence !== 'dashboard'
+  const chosen = isViewingEvidence ? [EVIDENCE_MENU_CHOICES.indexOf(state.shownEvidence)] : []
+  const columns = wrapWidthOf(proseColumns, context.theme)
+  const prose = joinWithBlankRows([
+    wrapToWidth(line(heading, isIncidentSolved(state) ? ['ok', 'title'] : 'title'), columns),
+    ...paragraphs.map(text => wrapToWidth(text, columns)),
+    choiceLines({ options, chosen, compact: true }, columns),
+  ])
   return (
     <Screen
       context={context}
@@ -185,21 +193,7 @@ export const IncidentScreen = ({ context, state }: ScreenComponentProps<Incident
       indicator={
         wasSolvedBefore && !hasBegunNewAttempt ? <StyledText style="dim">solved; y copies result</StyledText> : null
       }
-      prose={
-        <Box flexDirection="column" rowGap={1} flexShrink={0}>
-          <StyledText style={isIncidentSolved(state) ? ['ok', 'title'] : 'title'}>{heading}</StyledText>
-          {paragraphs.map(text => (
-            <WrappedText key={text}>
-              <StyledText>{text}</StyledText>
-            </WrappedText>
-          ))}
-          <Choices
-            options={options}
-            chosen={isViewingEvidence ? [EVIDENCE_MENU_CHOICES.indexOf(state.shownEvidence)] : []}
-            compact
-          />
-        </Box>
-      }
+      prose={<Lines lines={prose} />}
       stage={drawPanelStack(panelsOf(context, state), stageColumns, rows, context.theme)}
       keys={options.length === 0 ? [] : [{ key: `1-${options.length}`, label: 'choose' }]}
       commonKeyHints={[...keys, { key: '?', label: 'more' }]}

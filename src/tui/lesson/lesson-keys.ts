@@ -11,7 +11,7 @@ import { areShallowEqual } from '../memoize-last.ts'
 import { isAnswerInputEmpty, isKeyBoundInAnswerInput } from '../quiz/answer-input.ts'
 import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
 import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
-import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
+import { wronglyAnsweredQuestions } from '../quiz/result.ts'
 import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
 import {
   createStageRun,

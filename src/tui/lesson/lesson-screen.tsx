@@ -1,4 +1,4 @@
-import { Box, Text } from 'ink'
+import { Text } from 'ink'
 import type { ReactNode } from 'react'
 import { allLessons } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
@@ -13,16 +13,17 @@ import { formatCount } from '../../kernel/plural.ts'
 import { activityAfterLesson, offeredOptionalPages } from '../home/optional-pages.ts'
 import type { Line } from '../line.ts'
 import { areShallowEqual, memoizeLast } from '../memoize-last.ts'
-import { Prose, WrappedText } from '../prose/prose.tsx'
+import { joinWithBlankRows } from '../prose/line-blocks.ts'
+import { Lines } from '../prose/lines.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText } from '../prose/styled-text.tsx'
-import { drawQuestionStage, QuestionProse, questionProseWidth } from '../quiz/question-screen.tsx'
-import { drawLessonQuizResult } from '../quiz/result.tsx'
+import { drawQuestionStage, questionProseWidth } from '../quiz/question-lines.ts'
+import { drawLessonQuizResult } from '../quiz/result.ts'
 import { enterKeyLabelAtRouteEnd } from '../route/route-entries.ts'
 import { hasClosingScreen } from '../route/route-overview.ts'
 import { RouteProgressIndicator } from '../route/route-progress-indicator.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
-import { type Layout, layoutOf, type Size } from '../screen/layout.ts'
+import { layoutOf, type Size } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
 import { redrawDependenciesOf, storyViewOf } from '../stage/stage.ts'
@@ -32,17 +33,16 @@ import type { NextActivity } from '../workshop/plan-order.ts'
 import { answerExplanationFooter, instructorNotice } from '../workshop/projector.ts'
 import { footerDuringVote } from '../workshop/vote.ts'
 import type { WorkshopFooter } from '../workshop/workshop.ts'
-import { wrapText } from '../wrap-text.ts'
+import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { exerciseOffersOf } from './exercise-offer.ts'
 import { correctionOfMissedPrediction, taskExplanationOf } from './explanation.ts'
 import { scrollWindowOfFullWidthPage } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
-import { pageFitsInto } from './page-fit.ts'
+import { stageFitsInto } from './page-fit.ts'
+import { pageLines } from './page-lines.ts'
 import { drawPageRun } from './page-run.ts'
-import { PageGlossaryTerms } from './page-terms.tsx'
-import { PuzzleExplanationProse } from './puzzle-explanation-prose.tsx'
-import { PredictionFeedback, TaskBox } from './task.tsx'
+import { glossaryLines } from './page-terms.ts'
 
 /**
  * The progress indicator, with one dot per page. A lesson on a route gets `RouteProgressIndicator` instead. The text
@@ -116,43 +116,6 @@ const cachedStage = memoizeLast(drawLessonStage, (lastArgs, args) =>
   areShallowEqual(stageDependencies(...lastArgs), stageDependencies(...args)),
 )
 
-const titleOf = (page: Page, task: LessonState['task']): string =>
-  task.kind === 'questions' && task.quiz !== null
-    ? `Question ${task.quiz.questionIndex + 1} of ${task.quiz.questions.length}`
-    : page.title
-
-/**
- * A page's title, text and task box. A question replaces the last two, and a puzzle's explanation replaces all three.
- */
-export const PageProse = ({
-  state,
-  isSideBySide,
-}: {
-  readonly state: LessonState
-  readonly isSideBySide: boolean
-}): ReactNode => {
-  const { task } = state
-  const page = currentPageOf(state)
-  if (task.kind === 'puzzle' && task.isShowingExplanation && task.puzzle.explanation !== null)
-    return <PuzzleExplanationProse why={task.puzzle.explanation} isSideBySide={isSideBySide} />
-  return (
-    <Box flexDirection="column" rowGap={1} flexShrink={0}>
-      <WrappedText>
-        <StyledText style="title">{titleOf(page, task)}</StyledText>
-      </WrappedText>
-      {task.kind === 'answer' ? <PredictionFeedback task={task} /> : null}
-      {task.kind === 'questions' && task.quiz !== null ? (
-        <QuestionProse quiz={task.quiz} isSideBySide={isSideBySide} />
-      ) : (
-        <>
-          <Prose blocks={page.blocks} />
-          <TaskBox state={state} isSideBySide={isSideBySide} />
-        </>
-      )}
-    </Box>
-  )
-}
-
 /** The activity to which enter leads from the last page, as the footer names it. Null for the home screen. */
 const activityAfterLastPage = (
   context: ScreenContext,
@@ -170,13 +133,6 @@ const activityAfterLastPage = (
     ? { label: 'going deeper' }
     : activityAfterLesson(context, id)
 }
-
-/**
- * The most rows that these texts take below the prose, with a blank row before each. They are measured one column
- * narrower than the pane, because Ink may carry a space over to the start of a wrapped line.
- */
-const maxRowsOfTexts = (texts: readonly string[], { proseColumns }: Layout): number =>
-  texts.reduce((rows, text) => rows + 1 + wrapText(withNoBreakSpaces(text), proseColumns - 1).length, 0)
 
 const tipTextOf = (task: LessonState['task']): string | null => {
   if (task.kind === 'goal') return task.tipText
@@ -243,26 +199,18 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
     )
     return <Screen {...frameProps} fullWidthLines={rows} />
   }
-  const prose = (
-    <>
-      <PageProse state={state} isSideBySide={layout.isSideBySide} />
-      {textsBelowProse.map(text => (
-        <Box key={text} marginTop={1} flexShrink={0}>
-          <WrappedText>
-            <StyledText style="unknown">{withNoBreakSpaces(text)}</StyledText>
-          </WrappedText>
-        </Box>
-      ))}
-      <PageGlossaryTerms
-        page={page}
-        glossary={context.glossary}
-        size={size}
-        feedbackRows={maxRowsOfTexts(textsBelowProse, layout) + 1}
-      />
-    </>
-  )
-  const stage = (rows: number): readonly Line[] => cachedStage(state, page, size, theme, rows)
-  const fitsInto = (rows: number): boolean => layout.isSideBySide && pageFitsInto(state, layout, rows)
   const columns = task.kind === 'questions' && task.quiz ? questionProseWidth(task.quiz, layout) : layout.proseColumns
+  const words = joinWithBlankRows([
+    pageLines(state, { ...layout, proseColumns: columns }, theme),
+    ...textsBelowProse.map(text => wrapToWidth(withNoBreakSpaces(text), wrapWidthOf(columns, theme))),
+  ])
+  const prose = (rows: number): ReactNode => {
+    // One blank row stays above the glossary, and one below it.
+    const room = { columns, rows: layout.isTall ? rows - words.length - 2 : 0 }
+    return <Lines lines={joinWithBlankRows([words, glossaryLines(page, context.glossary, room, theme)])} />
+  }
+  const stage = (rows: number): readonly Line[] => cachedStage(state, page, size, theme, rows)
+  const fitsInto = (rows: number): boolean =>
+    layout.isSideBySide && words.length <= rows && stageFitsInto(state, layout, rows)
   return <Screen {...frameProps} prose={prose} proseColumns={columns} stage={stage} contentFitsIn={fitsInto} />
 }

@@ -20,7 +20,7 @@ export const withNoBreakSpaces = (text: string): string =>
   text.replace(/(?<=\d) (?=%|(?:s|ms|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
 
 /** Converts parsed prose into styled text that is safe to print. */
-export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
+const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
   inlines.map(({ text, style, colour }) => ({
     text: withNoBreakSpaces(sanitizeLine(text)),
     // Draw a `stage:` link, which refers to something shown on the stage, in the same `colour` as its target.
@@ -31,7 +31,7 @@ export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
  * The bullet or number of the list item at `index`. In a nested list, it is preceded by the list's indent or quote
  * bars.
  */
-export const listMarkerOf = (
+const listMarkerOf = (
   { margin = '', ordered, start = 1 }: Extract<ProseBlock, { kind: 'list' }>,
   index: number,
 ): string => margin + (ordered ? `${start + index}. ` : '• ')

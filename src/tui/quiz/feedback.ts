@@ -1,10 +1,10 @@
 import { CERTAINTY_SURE, type OptionFeedback } from '../../course/quiz/grade.ts'
 import { type Line, line, lineWidth, type TextSpan } from '../line.ts'
+import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
-import { joinWithBlankRows, type LineBlock } from './line-blocks.ts'
 import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
 /**

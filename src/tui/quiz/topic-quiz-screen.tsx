@@ -4,6 +4,7 @@ import { whereQuestionIsTaught } from '../../course/quiz/scores.ts'
 import { describeReviewStatus } from '../../course/review/due.ts'
 import { drawLessonStage } from '../lesson/lesson-screen.tsx'
 import { currentPageOf } from '../lesson/lesson-state.ts'
+import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { SPACED_REVIEW_TOPIC } from '../review/review.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -14,10 +15,10 @@ import { Screen } from '../screen/screen.tsx'
 import {
   drawQuestionStage,
   keyHintsForSubmitting,
-  QuestionProse,
   questionKeyHints,
+  questionLines,
   questionProseWidth,
-} from './question-screen.tsx'
+} from './question-lines.ts'
 import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from './quiz-keys.ts'
 import { canStartQuizRound, firstTryResults, mistakesOf, type TopicQuizState } from './topic-quiz.ts'
 import { drawTopicQuizResult, paginateWeakLessons } from './topic-result.ts'
@@ -100,18 +101,13 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
     )
   if (isQuestionLoading)
     return <Screen {...common} prose={<StyledText style="dim">Preparing the run.</StyledText>} keys={[]} />
+  const proseColumns = predictionLessonState ? layout.proseColumns : questionProseWidth(quiz, layout)
+  const prose = questionLines(quiz, { ...layout, proseColumns }, theme, predictionLessonState !== undefined)
   return (
     <Screen
       {...common}
-      prose={
-        <QuestionProse
-          quiz={quiz}
-          isSideBySide={layout.isSideBySide}
-          rows={layout.rows}
-          isRunOnStage={predictionLessonState !== undefined}
-        />
-      }
-      proseColumns={predictionLessonState ? layout.proseColumns : questionProseWidth(quiz, layout)}
+      prose={<Lines lines={prose} />}
+      proseColumns={proseColumns}
       aside={
         predictionLessonState?.task.kind === 'predict'
           ? predictionLessonState.task.knobSummary

@@ -1,16 +1,16 @@
-import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import type { FirstAttemptMistake } from '../../course/review/first-mistakes.ts'
 import { type QuestionHistory, questionHistories } from '../../course/review/question-history.ts'
-import { blankLine, type Line, line } from '../line.ts'
-import { WrappedText } from '../prose/prose.tsx'
+import { type Line, line } from '../line.ts'
+import { joinWithBlankRows } from '../prose/line-blocks.ts'
+import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Theme } from '../theme.ts'
-import { wrapText } from '../wrap-text.ts'
+import { wrapAfterPrefix, wrapText, wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import type { TrackRecapState } from './track-recap.ts'
 import { TRACK_RECAP_TITLE } from './track-recap.ts'
 
@@ -39,7 +39,7 @@ const drawMistake = (
     part(line(`${glyph.bad} You first believed`, 'bad'), mistake.wrongAnswer),
     part(line(`${glyph.ok} Now you know`, 'ok'), mistake.correction),
   ]
-  const withBlankRows = parts.flatMap(lines => [blankLine, ...lines]).slice(1)
+  const withBlankRows = joinWithBlankRows(parts)
   return withBlankRows.length <= rows ? withBlankRows : parts.flat()
 }
 
@@ -49,22 +49,15 @@ export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackR
   const layout = layoutOf(context.size)
   const mistake = mistakes[mistakeIndex]
   const mistakeLines = mistake === undefined ? [] : drawMistake(mistake, layout, context.theme)
-  const prose = (
-    <Box flexDirection="column" rowGap={1}>
-      {summaryOf(questionHistories(track.lessons, context.progress)).map(text => (
-        <WrappedText key={text}>
-          <StyledText>{text}</StyledText>
-        </WrappedText>
-      ))}
-      <Box flexDirection="column">
-        {[...new Set(mistakes.map(({ lessonTitle }) => lessonTitle))].map(lesson => (
-          <StyledText key={lesson} style={lesson === mistake?.lessonTitle ? 'strong' : 'dim'}>
-            {`${lesson === mistake?.lessonTitle ? context.theme.glyph.pointer : ' '} ${sanitizeLine(lesson)}`}
-          </StyledText>
-        ))}
-      </Box>
-    </Box>
-  )
+  const columns = wrapWidthOf(layout.proseColumns, context.theme)
+  const prose = joinWithBlankRows([
+    ...summaryOf(questionHistories(track.lessons, context.progress)).map(text => wrapToWidth(text, columns)),
+    [...new Set(mistakes.map(({ lessonTitle }) => lessonTitle))].flatMap(lesson => {
+      const [pointer, style] =
+        lesson === mistake?.lessonTitle ? ([context.theme.glyph.pointer, 'strong'] as const) : ([' ', 'dim'] as const)
+      return wrapAfterPrefix(line(`${pointer} `, style), line(sanitizeLine(lesson), style), columns)
+    }),
+  ])
   return (
     <Screen
       context={context}
@@ -74,7 +67,7 @@ export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackR
           <StyledText style="dim">{`surprise ${mistakeIndex + 1} of ${mistakes.length}`}</StyledText>
         )
       }
-      prose={prose}
+      prose={<Lines lines={prose} />}
       // A small screen has room for only one pane, so it shows the mistake and leaves out the prose.
       {...(layout.isSideBySide || mistake === undefined
         ? { stage: mistakeLines }

@@ -1,7 +1,6 @@
 import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import { type Line, paintLines, plainText } from '../line.ts'
-import { ProseColumnsContext } from '../prose/prose.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { PaintedRows } from '../terminal/rows.tsx'
 import { wrapText } from '../wrap-text.ts'
@@ -149,7 +148,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
             flexDirection="column"
             overflowY="hidden"
           >
-            <ProseColumnsContext value={props.proseColumns ?? layout.proseColumns}>{prose}</ProseColumnsContext>
+            {prose}
           </Box>
         ) : null}
         {showsStage ? <PaintedRows rows={painted} width={layout.stageColumns} height={rows} /> : null}

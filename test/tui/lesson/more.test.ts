@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
-import { maxProseRows } from '../../../src/tui/prose/prose.tsx'
+import { proseLines } from '../../../src/tui/prose/prose-lines.ts'
 import { layoutOf, MIN_TERMINAL_SIZE } from '../../../src/tui/screen/layout.ts'
 import { parseTiny, tinyLesson } from '../../course/tiny-lesson.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -12,8 +12,8 @@ it('every "More" fits on the smallest screen', () => {
   const tooLong = allLessons(bundledCourse.index).flatMap(({ id }) =>
     bundledCourse
       .lesson(id)
-      .pages.filter(({ more }) => maxProseRows(more, proseColumns) > rows)
-      .map(({ title, more }) => `${id}, ${title}: ${maxProseRows(more, proseColumns)} rows`),
+      .pages.filter(({ more }) => proseLines(more, proseColumns).length > rows)
+      .map(({ title, more }) => `${id}, ${title}: ${proseLines(more, proseColumns).length} rows`),
   )
   expect(tooLong).toEqual([])
 })

@@ -1,7 +1,7 @@
 import { type CoursePart, coursePartsToCheck } from '../../../course/loading/check-course.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { keysThatLabsCannotBind } from '../../../tui/keymap.ts'
-import { findPageProblems } from '../../../tui/lesson/page-problems.tsx'
+import { findPageProblems } from '../../../tui/lesson/page-problems.ts'
 
 /**
  * Lists the lessons, routes and sandbox labs in `folder` for `netsplit lesson check`. Each entry has a `check` function

@@ -1,18 +1,15 @@
-import { Box } from 'ink'
-import { type ReactNode, useContext } from 'react'
 import { optionTexts } from '../../course/quiz/grade.ts'
-import { type Line, line, paintLines } from '../line.ts'
-import { Choices, ChosenOptionList } from '../prose/choices.tsx'
-import { ProseColumnsContext, WrappedText } from '../prose/prose.tsx'
-import { StyledText, useTheme } from '../prose/styled-text.tsx'
+import { type Line, line } from '../line.ts'
+import { choiceLines, chosenOptionLines } from '../prose/choices.ts'
+import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { type Layout, stageStartColumn } from '../screen/layout.ts'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
-import { PaintedRows } from '../terminal/rows.tsx'
 import type { Theme } from '../theme.ts'
+import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { CERTAINTY_KEYS } from './answer-input.ts'
 import { drawAnsweredQuestion, drawOptionExplanations, optionMarkOf } from './feedback.ts'
 import type { GradableQuestion } from './gradable-question.ts'
@@ -48,17 +45,6 @@ export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
 export const keyHintsForSubmitting = ({ input: { format } }: QuizState): readonly KeyHint[] =>
   format === 'multiple' || format === 'number' ? [{ key: 'enter', label: 'done' }] : []
 
-/** The number being typed, in a question that asks for an estimate instead of offering options. */
-const TypedNumber = ({
-  quiz,
-  question,
-}: {
-  readonly quiz: QuizState
-  readonly question: Extract<GradableQuestion, { kind: 'estimate' }>
-}): ReactNode => (
-  <StyledText style="accent">{`${quiz.input.typed}${quiz.input.phase === 'answer' ? '_' : ''} ${question.unit}`}</StyledText>
-)
-
 const codeOf = (question: GradableQuestion): readonly string[] =>
   'code' in question && question.code ? question.code.trimEnd().split('\n') : []
 
@@ -79,46 +65,21 @@ export const questionProseWidth = (quiz: QuizState, layout: Layout): number =>
     ? Math.min(MAX_QUESTION_COLUMNS, stageStartColumn(layout) + layout.stageColumns - BOTH_MARGINS_COLUMNS)
     : layout.proseColumns
 
-const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
+const answerLines = (quiz: QuizState, columns: number, theme: Theme): readonly Line[] => {
   const question = currentQuizQuestion(quiz)
   const { input } = quiz
+  if (question.kind === 'line') return []
+  if (question.kind === 'estimate')
+    return wrapToWidth(line(`${input.typed}${input.phase === 'answer' ? '_' : ''} ${question.unit}`, 'accent'), columns)
   const texts = optionTexts(question).map(sanitizeLine)
   const textsOf = (options: readonly number[]): readonly string[] => options.map(index => texts[index] ?? '')
-  if (question.kind === 'line') return null
-  if (question.kind === 'estimate') return <TypedNumber quiz={quiz} question={question} />
-  if (input.phase !== 'answer') return <ChosenOptionList options={textsOf(input.picked)} />
+  const picked = chosenOptionLines(textsOf(input.picked), columns, theme)
+  if (input.phase !== 'answer') return picked
   const chosen = input.picked.map(option => input.displayOrder.indexOf(option))
-  const isOrder = input.format === 'order'
-  return (
-    <>
-      {isOrder && chosen.length > 0 ? <ChosenOptionList options={textsOf(input.picked)} /> : null}
-      <Choices
-        options={textsOf(input.displayOrder)}
-        chosen={isOrder ? [] : chosen}
-        omitted={isOrder ? chosen : []}
-        compact={question.isCompact === true}
-        multiSelect={input.format === 'multiple'}
-      />
-    </>
-  )
-}
-
-/**
- * The height to assume for a question when the caller passes no `rows`. Each value is the space below a lesson page's
- * title in a small terminal: 80x24 for `sideBySide`, and 60x18 for `singlePane`. Update the values by hand if the title
- * or the footer changes height.
- */
-const DEFAULT_QUESTION_ROWS = { sideBySide: 17, singlePane: 12 }
-
-interface QuestionProseProps {
-  readonly quiz: QuizState
-  readonly isSideBySide: boolean
-  readonly isRunOnStage?: boolean
-  /**
-   * The height available, in rows. Used only after the question is answered, to decide how much of the feedback fits.
-   * Defaults to the `DEFAULT_QUESTION_ROWS` for the layout.
-   */
-  readonly rows?: number
+  const choices = { options: textsOf(input.displayOrder), compact: question.isCompact === true }
+  return input.format === 'order'
+    ? joinWithBlankRows([picked, choiceLines({ ...choices, omitted: chosen }, columns)])
+    : choiceLines({ ...choices, chosen, multiSelect: input.format === 'multiple' }, columns)
 }
 
 /**
@@ -127,32 +88,25 @@ interface QuestionProseProps {
  * - If an illustration or code is beside the prose, `drawQuestionStage` draws the explanations.
  * - A "choose a line" question has its options on the stage, so only the explanations appear here.
  */
-export const QuestionProse = ({
-  quiz,
-  isSideBySide,
+export const questionLines = (
+  quiz: QuizState,
+  { proseColumns, rows, isSideBySide }: Layout,
+  theme: Theme,
   isRunOnStage = false,
-  rows = isSideBySide ? DEFAULT_QUESTION_ROWS.sideBySide : DEFAULT_QUESTION_ROWS.singlePane,
-}: QuestionProseProps): ReactNode => {
-  const theme = useTheme()
-  const columns = useContext(ProseColumnsContext)
+): readonly Line[] => {
   const question = currentQuizQuestion(quiz)
-  if (quiz.feedback === null)
-    return (
-      <Box flexDirection="column" rowGap={1}>
-        <WrappedText>
-          <StyledText style="strong">{sanitizeLine(question.stem)}</StyledText>
-        </WrappedText>
-        <Answers quiz={quiz} />
-      </Box>
-    )
+  if (quiz.feedback === null) {
+    const columns = wrapWidthOf(proseColumns, theme)
+    const stem = wrapToWidth(line(sanitizeLine(question.stem), 'strong'), columns)
+    return joinWithBlankRows([stem, answerLines(quiz, columns, theme)])
+  }
   const parts =
     question.kind === 'line'
       ? 'explanations'
       : isRunOnStage || (isSideBySide && needsStage(question))
         ? 'options'
         : 'both'
-  const lines = drawAnsweredQuestion(quiz, parts, { columns, rows }, theme)
-  return <PaintedRows rows={paintLines(lines, theme)} width={columns} height={lines.length} />
+  return drawAnsweredQuestion(quiz, parts, { columns: proseColumns, rows }, theme)
 }
 
 /** Draws the code of a "choose a line" question, with a number on each line that can be chosen. */
@@ -181,7 +135,7 @@ const panelOf = (rows: readonly Line[]): readonly Panel[] => (rows.length === 0 
 /** The question's illustration and code, followed by the explanations, which take priority if there is little room. */
 const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly Panel[] => {
   const question = currentQuizQuestion(quiz)
-  // For a "choose a line" question, draw only the code. `QuestionProse` shows the explanations in that case.
+  // For a "choose a line" question, draw only the code. `questionLines` shows the explanations in that case.
   if (question.kind === 'line') return panelOf(drawCodeChoices(quiz, question, theme))
   const illustration =
     question.illustration === undefined ? [] : [illustrationPanel(question.illustration, layout.stageColumns)]

@@ -1,11 +1,8 @@
-import { renderToString } from 'ink'
 import { foldProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { ProseColumnsContext } from '../prose/prose.tsx'
-import { ThemeContext } from '../prose/styled-text.tsx'
 import { startQuiz } from '../quiz/quiz-state.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
 import { nodesWithOverlongCardText } from '../stage/stage.ts'
@@ -13,8 +10,8 @@ import type { StageRun } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 import { findStageProblems } from './check-stage.ts'
 import { fullWidthPageFitErrors } from './full-width-page.ts'
-import { PageProse } from './lesson-screen.tsx'
 import { initialLessonStateAt, type LessonState } from './lesson-state.ts'
+import { pageLines } from './page-lines.ts'
 import { isSolutionPlayableByHand } from './play-solution.ts'
 import { createPuzzleRun, type PuzzleTaskState, withScenarioResults } from './puzzle-state.ts'
 
@@ -134,12 +131,4 @@ const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   }))
 }
 
-const countProseRows = (state: LessonState): number =>
-  renderToString(
-    <ThemeContext value={theme}>
-      <ProseColumnsContext value={layout.proseColumns}>
-        <PageProse state={state} isSideBySide />
-      </ProseColumnsContext>
-    </ThemeContext>,
-    { columns: layout.proseColumns },
-  ).split('\n').length
+const countProseRows = (state: LessonState): number => pageLines(state, layout, theme).length

@@ -1,15 +1,11 @@
-import { Box } from 'ink'
-import type { ReactNode } from 'react'
 import { CERTAINTY_SURE } from '../../course/quiz/grade.ts'
 import { type Line, line } from '../line.ts'
-import { WrappedText } from '../prose/prose.tsx'
-import { StyledText } from '../prose/styled-text.tsx'
+import { headingWithBlocksThatFit, joinWithBlankRows } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout, Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
-import { wrapAfterPrefix } from '../wrap-text.ts'
+import { wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
 import type { GradableQuestion } from './gradable-question.ts'
-import { headingWithBlocksThatFit, joinWithBlankRows } from './line-blocks.ts'
 import type { AnsweredQuestion } from './quiz-state.ts'
 
 export const wronglyAnsweredQuestions = (results: readonly AnsweredQuestion[]): readonly GradableQuestion[] =>
@@ -19,19 +15,13 @@ export const wronglyAnsweredQuestions = (results: readonly AnsweredQuestion[]): 
 export const formatScore = (results: readonly Pick<AnsweredQuestion, 'right'>[]): string =>
   `${results.filter(({ right }) => right).length} of ${results.length}`
 
-/** Shows how many answers were right, in all and among those marked as sure. */
-export const QuizScoreBox = ({ results }: { readonly results: readonly AnsweredQuestion[] }): ReactNode => {
+/** How many answers were right, in all and among those marked as sure. */
+export const quizScoreLines = (results: readonly AnsweredQuestion[], columns: number): readonly Line[] => {
   const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
-  return (
-    <Box flexDirection="column" rowGap={1}>
-      <StyledText style="strong">{`${formatScore(results)} right`}</StyledText>
-      {sure.length === 0 ? null : (
-        <WrappedText>
-          <StyledText>{`When you were sure: ${formatScore(sure)} right`}</StyledText>
-        </WrappedText>
-      )}
-    </Box>
-  )
+  return joinWithBlankRows([
+    [line(`${formatScore(results)} right`, 'strong')],
+    sure.length === 0 ? [] : wrapToWidth(`When you were sure: ${formatScore(sure)} right`, columns),
+  ])
 }
 
 const rightAnswerOf = (question: GradableQuestion): string => {

@@ -1,18 +1,14 @@
 import { basename } from 'node:path'
-import { Box } from 'ink'
-import type { ReactNode } from 'react'
 import { formatCodeError } from '../../exercise/code/code-error.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { WrappedText } from '../prose/prose.tsx'
-import { StyledText, useTheme } from '../prose/styled-text.tsx'
+import { type Line, line } from '../line.ts'
+import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import type { Style } from '../theme.ts'
+import type { Layout } from '../screen/layout.ts'
+import type { Style, Theme } from '../theme.ts'
+import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { currentExerciseTips, type ExerciseState, hasEnoughRunsToPass } from './exercise-state.ts'
 import { inlineCodeSpans } from './full-width-text.ts'
-
-interface Props {
-  readonly state: ExerciseState
-}
 
 const BAR_COLUMNS = 16
 /**
@@ -28,51 +24,21 @@ const MAX_RULES_TO_LIST_ALL = 5
  */
 const MAX_LISTED_BROKEN_RULES = 2
 
-const Paragraph = ({ style = 'plain', children }: { readonly style?: Style; readonly children: string }): ReactNode => (
-  <WrappedText>
-    <StyledText style={style}>{sanitizeLine(children)}</StyledText>
-  </WrappedText>
-)
-
-const Tip = ({ style, children }: { readonly style: Style; readonly children: string }): ReactNode => (
-  <WrappedText>
-    {inlineCodeSpans(sanitizeLine(children), style).map((span, index) => (
-      // biome-ignore lint/suspicious/noArrayIndexKey: a text never changes its parts
-      <StyledText key={index} style={span.style ?? style}>
-        {span.text}
-      </StyledText>
-    ))}
-  </WrappedText>
-)
-
-const Status = ({ state: { judgingSetup, attempt } }: Props): ReactNode => {
-  const { glyph, screenReader } = useTheme()
+const statusOf = ({ judgingSetup, attempt }: ExerciseState, { glyph, screenReader }: Theme): Line => {
   const { status, runs } = attempt.verdict
-  if (status === 'passed')
-    return <StyledText style={['ok', 'strong']}>{`Passed in ${formatCount(runs, 'run')}`}</StyledText>
-  if (status !== 'judging') return <Paragraph>{`Edit ${basename(judgingSetup.file)} and save.`}</Paragraph>
+  if (status === 'passed') return line(`Passed in ${formatCount(runs, 'run')}`, ['ok', 'strong'])
+  if (status !== 'judging') return line(sanitizeLine(`Edit ${basename(judgingSetup.file)} and save.`))
   const filled = Math.round((BAR_COLUMNS * runs) / judgingSetup.runs)
   const bar = glyph.block.repeat(filled) + glyph.shade.repeat(BAR_COLUMNS - filled)
-  return <StyledText style="accent">{screenReader ? 'Judging' : `Judging ${bar} ${runs}`}</StyledText>
+  return line(screenReader ? 'Judging' : `Judging ${bar} ${runs}`, 'accent')
 }
 
-const Rule = ({ state: { judgingSetup, attempt }, id }: Props & { readonly id: string }): ReactNode => {
-  const { glyph } = useTheme()
+const ruleLines = (id: string, { judgingSetup, attempt }: ExerciseState, columns: number, { glyph }: Theme): Line[] => {
   const { status, runs, broken, codeError } = attempt.verdict
   const mark = broken[id] ? 'bad' : status === 'judging' || codeError !== null ? 'unknown' : 'ok'
-  return (
-    <Box>
-      <Box width={2} flexShrink={0}>
-        <StyledText style={mark}>{glyph[mark]}</StyledText>
-      </Box>
-      <Box flexDirection="column" flexGrow={1} flexBasis={0}>
-        <Paragraph>{judgingSetup.exercise.rules[id] ?? id}</Paragraph>
-        {broken[id] ? (
-          <StyledText style="dim">{`broken in ${broken[id]} of ${formatCount(runs, 'run')}`}</StyledText>
-        ) : null}
-      </Box>
-    </Box>
-  )
+  const rule = line(sanitizeLine(judgingSetup.exercise.rules[id] ?? id))
+  const count = broken[id] ? line(`\nbroken in ${broken[id]} of ${formatCount(runs, 'run')}`, 'dim') : []
+  return wrapAfterPrefix(line(`${glyph[mark]} `, mark), [...rule, ...count], columns)
 }
 
 /** The style and text of the pane's last paragraph: a tip, a code error, how the run failed, or a caveat on a pass. */
@@ -81,14 +47,14 @@ const remarkOf = (state: ExerciseState): readonly [Style, string] => {
   const [{ verdict }, tips] = [state.attempt, currentExerciseTips(state)]
   if (state.tipIndex !== null && tips.length > 0) {
     const index = Math.min(state.tipIndex, tips.length - 1)
-    return ['unknown', `Tip ${index + 1} of ${tips.length}: ${tips[index]}`]
+    return ['plain', `Tip ${index + 1} of ${tips.length}: ${tips[index]}`]
   }
   const codeError = playback?.replay.swallowedError ?? playback?.replay.codeError ?? verdict.codeError
   if (codeError !== null) return ['bad', formatCodeError({ ...codeError, file: basename(codeError.file) })]
   if (playback?.replay.rule) return ['plain', `In this run: ${playback.replay.steps.at(-1)?.text.replace(/\.?$/, '.')}`]
   if (verdict.status !== 'passed') return ['plain', '']
   if (!hasEnoughRunsToPass(judgingSetup))
-    return ['unknown', 'That is too few to count. Open the exercise without --runs.']
+    return ['plain', 'That is too few to count. Open the exercise without --runs.']
   return ['plain', 'That is good evidence, though not a proof. Press enter to compare your code with ours.']
 }
 
@@ -109,27 +75,18 @@ const rulesForSmallScreen = ({ judgingSetup, attempt, playback }: ExerciseState,
  * The prose pane of an exercise. It shows the judge's progress, the rules that are checked, and a closing remark, such
  * as a tip or an explanation of what went wrong. Only a wide screen is sure to list all the rules.
  */
-export const VerdictProse = ({ state, isWide }: Props & { readonly isWide: boolean }): ReactNode => {
+export const verdictLines = (state: ExerciseState, { proseColumns, isWide }: Layout, theme: Theme): readonly Line[] => {
+  const columns = wrapWidthOf(proseColumns, theme)
   const [style, remark] = remarkOf(state)
   const { status } = state.attempt.verdict
   const allRules = Object.keys(state.judgingSetup.exercise.rules)
   const rules = isWide ? allRules : rulesForSmallScreen(state, remark)
-  return (
-    <Box flexDirection="column" rowGap={1} flexShrink={0}>
-      <Status state={state} />
-      {rules.length === 0 ? null : (
-        <Box flexDirection="column">
-          {rules.map(id => (
-            <Rule key={id} id={id} state={state} />
-          ))}
-        </Box>
-      )}
-      {status === 'passed' && rules.length === 0 ? (
-        <StyledText style="dim">
-          {allRules.length === 1 ? 'The rule holds' : `All ${allRules.length} rules hold`}
-        </StyledText>
-      ) : null}
-      {state.tipIndex !== null ? <Tip style={style}>{remark}</Tip> : <Paragraph style={style}>{remark}</Paragraph>}
-    </Box>
-  )
+  const allHold = allRules.length === 1 ? 'The rule holds' : `All ${allRules.length} rules hold`
+  const spansOf = state.tipIndex === null ? line : inlineCodeSpans
+  return joinWithBlankRows([
+    wrapToWidth(statusOf(state, theme), columns),
+    rules.flatMap(id => ruleLines(id, state, columns, theme)),
+    status === 'passed' && rules.length === 0 ? [line(allHold, 'dim')] : [],
+    remark === '' ? [] : wrapToWidth(spansOf(sanitizeLine(remark), style), columns),
+  ])
 }

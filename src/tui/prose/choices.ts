@@ -1,0 +1,39 @@
+import { type Line, line } from '../line.ts'
+import type { Theme } from '../theme.ts'
+import { wrapAfterPrefix } from '../wrap-text.ts'
+import { joinWithBlankRows } from './line-blocks.ts'
+import { withNoBreakSpaces } from './prose-lines.ts'
+
+interface Choices {
+  readonly options: readonly string[]
+  readonly chosen?: readonly number[]
+  /** Leaves out the blank rows between options. */
+  readonly compact?: boolean
+  /** Shows a checkbox beside each option. */
+  readonly multiSelect?: boolean
+  /** The indexes of options to leave out because they are shown elsewhere. The others keep their digits. */
+  readonly omitted?: readonly number[]
+}
+
+/** The options that the learner chose. They are not numbered, because the digit keys no longer select them. */
+export const chosenOptionLines = (options: readonly string[], columns: number, { glyph }: Theme): readonly Line[] =>
+  joinWithBlankRows(
+    options.map(option => wrapAfterPrefix(line(`${glyph.event} `, 'accent'), line(option, 'strong'), columns)),
+  )
+
+/** A numbered list of options, each chosen by pressing its digit. */
+export const choiceLines = (
+  { options, chosen = [], compact = false, multiSelect = false, omitted = [] }: Choices,
+  columns: number,
+): readonly Line[] => {
+  // If an option's text starts with a number, a wider gap separates it from the digit key shown before it.
+  const blanks = !multiSelect && options.some(option => /^\d/.test(option)) ? '   ' : ' '
+  const blocks = options.map((option, index) => {
+    if (omitted.includes(index)) return []
+    const isChosen = chosen.includes(index)
+    const mark = multiSelect ? (isChosen ? '[x] ' : '[ ] ') : ''
+    const style = isChosen ? 'strong' : chosen.length > 0 && !multiSelect ? 'dim' : 'plain'
+    return wrapAfterPrefix(line(`${index + 1}${blanks}${mark}`, 'key'), line(withNoBreakSpaces(option), style), columns)
+  })
+  return compact ? blocks.flat() : joinWithBlankRows(blocks)
+}
