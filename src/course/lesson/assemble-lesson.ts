@@ -15,6 +15,7 @@ import type { Lesson } from './lesson.ts'
 import type { LessonFiles } from './lesson-files.ts'
 import { inReadingOrder, validateOptionalPages, withOptionalQuestionsPage } from './main-path.ts'
 import type { Page } from './page.ts'
+import type { PageStop } from './page-stops.ts'
 import { validatePuzzlePage, withDefaultPuzzleKeys } from './puzzle-page.ts'
 import { namesInShowList } from './show-list.ts'
 import { validateShownPanels } from './shown-panels.ts'
@@ -56,6 +57,8 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   // Validating the lab also yields the names that it defines, such as node ids, which the pages' scripts may use.
   const labNames = labEvaluator.validate(lab)
   validatePageScripts(pages, labNames, files.lesson, parts.scriptLinePrefix)
+  for (const { task, stops } of pages)
+    if (stops) validateStops(stops, task.kind === 'puzzle' ? labEvaluator.validate(puzzleLab ?? lab) : labNames, file)
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',
@@ -106,6 +109,16 @@ const validatePredictionOrder = (pages: readonly Page[], file: string): void => 
         { file, line: page.line },
         `the page with "predict: ${prediction ?? answered}" must be followed by the one with "answer: ${prediction ?? answered}"; put the two together`,
       )
+  }
+}
+
+const validateStops = (stops: readonly PageStop[], names: LabNames, file: string): void => {
+  for (const { when, line } of stops) {
+    try {
+      parseCondition(when, names)
+    } catch (error) {
+      throw error instanceof ScriptError ? new ContentError({ file, line }, error.message) : error
+    }
   }
 }
 

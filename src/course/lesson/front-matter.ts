@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, type YamlFile } from '../loading/yaml-file.ts'
+import { MOVE_MODES } from './page-stops.ts'
 
 const source = z.strictObject({
   cite: z.string().min(1).describe('Authors, title, venue, year.'),
@@ -40,6 +41,10 @@ export const frontMatterSchema = z.strictObject({
     .describe(
       'The pages that a short workshop shows. Each is an id, or `{ page, scene }`, where `scene` is a sentence that sets the scene. By default the workshop shows the pages up to the first goal page or answer page, and then "To remember".',
     ),
+  moves: z
+    .enum(MOVE_MODES)
+    .optional()
+    .describe('Whether a move starts the run (`at-once`) or waits for space (`lined-up`, the default).'),
   supplementary: z
     .boolean()
     .optional()

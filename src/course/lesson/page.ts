@@ -2,6 +2,7 @@ import { idFromText, STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { parseMarkdown } from './markdown.ts'
+import { type MoveMode, type PageStop, parseMoveMode, parseStop } from './page-stops.ts'
 import type { ProseBlock } from './prose.ts'
 import { DEFAULT_SHOW_LIST, isLabDefinedShowEntry, type LabDefinedShowEntry, namesInShowList } from './show-list.ts'
 
@@ -62,6 +63,9 @@ export interface Page {
    * moment at which the condition first holds.
    */
   readonly jumpToCondition: string | null
+  readonly stops?: readonly PageStop[]
+  /** Overrides the lesson's `moves`. */
+  readonly moves?: MoveMode
   /**
    * Whether background traffic, such as heartbeats, is shown too. An author turns this on by adding `chatter` to the
    * page's `show:` setting.
@@ -117,7 +121,21 @@ export const PAGE_SETTING_DOCS = {
     example: 'start: numbers=on w@500',
     means: "A new run, with these switches and commands. Without this line, the previous page's run continues.",
   },
-  at: { example: 'at: alice ok', means: 'The stage shows the moment at which this condition first holds.' },
+  at: {
+    example: 'at: alice ok',
+    means:
+      "The stage shows the moment at which this condition first holds. On an answer page, the prediction's run stops there.",
+  },
+  stop: {
+    example: 'stop: alice ok => Alice has her OK.',
+    means:
+      'The run waits for a key when the condition first holds, and the sentence appears below the text. A page can have several.',
+  },
+  moves: {
+    example: 'moves: at-once',
+    means:
+      "Whether a move starts the run (`at-once`) or waits for space (`lined-up`), which lets several happen together. The default is the lesson's `moves`.",
+  },
   show: {
     example: 'show: map bars',
     means: [
@@ -290,7 +308,11 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
   if (title === '') throw new ContentError({ file, line }, 'this page has no title; write one after the ##')
   const settingLines = settingLinesOf(lines.slice(1), file, line + 1)
   const settings: PageSettings = new Map(settingLines.map(setting => [setting.name, setting]))
-  const overriddenSettings = settingLines.filter(setting => settings.get(setting.name) !== setting)
+  const stops = settingLines.filter(({ name }) => name === 'stop').map(setting => parseStop(setting, file))
+  const moves = settings.get('moves')
+  const overriddenSettings = settingLines.filter(
+    setting => setting.name !== 'stop' && settings.get(setting.name) !== setting,
+  )
   const from = 1 + settingLines.length
   const end = lines.findIndex(text => MORE.test(text))
   const blocks = parseMarkdown(lines.slice(from, end < 0 ? undefined : end).join('\n'), file, line + from)
@@ -308,6 +330,8 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
     offeredKeys: splitWords(settings.get('keys')?.value ?? ''),
     startScript: settings.get('start')?.value ?? null,
     jumpToCondition: settings.get('at')?.value ?? null,
+    ...(stops.length > 0 && { stops }),
+    ...(moves && { moves: parseMoveMode(moves, file) }),
     showsBackgroundTraffic: splitWords(settings.get('show')?.value ?? '').includes('chatter'),
     blocks,
     more,

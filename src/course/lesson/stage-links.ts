@@ -15,7 +15,9 @@ const unparsedLinkTargetOf = ({ text, style }: InlineText): string | undefined =
  * prose at something in the pictures beside it. Throws ContentError if a link is malformed.
  */
 export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
-  const inlines = [...page.blocks, ...page.more].flatMap(inlinesOfBlock).flat()
+  const inlines = [...page.blocks, ...page.more, ...(page.stops ?? []).flatMap(stop => stop.blocks)]
+    .flatMap(inlinesOfBlock)
+    .flat()
   const [unparsedTarget] = inlines.flatMap(inline => unparsedLinkTargetOf(inline) ?? [])
   if (unparsedTarget !== undefined)
     throw new ContentError(
@@ -27,9 +29,12 @@ export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file
     const colour = target === undefined ? undefined : lookup(lab.colours ?? {}, target)
     return colour === undefined ? inline : { ...inline, colour }
   }
+  const coloured = (blocks: Page['blocks']): Page['blocks'] =>
+    blocks.map(block => transformBlockText(block, withColour))
   return {
     ...page,
-    blocks: page.blocks.map(block => transformBlockText(block, withColour)),
-    more: page.more.map(block => transformBlockText(block, withColour)),
+    blocks: coloured(page.blocks),
+    more: coloured(page.more),
+    ...(page.stops && { stops: page.stops.map(stop => ({ ...stop, blocks: coloured(stop.blocks) })) }),
   }
 }

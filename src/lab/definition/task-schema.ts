@@ -52,6 +52,12 @@ const step = z.strictObject({
   say: text.describe('What must be true, in a few words.'),
   when: condition.describe('It is ticked while this condition holds.'),
   now: text.exactOptional().describe('How far it is, with measures in braces: `{waiting of alice} s so far`.'),
+  column: text
+    .max(14, 'keep the heading of a column to 14 characters')
+    .exactOptional()
+    .describe(
+      'The heading of its column in the table of tries, which shows `now`. If no step has one, the table picks the steps that measure something.',
+    ),
 })
 
 const losingConditions = z

@@ -64,6 +64,8 @@ export interface GoalPart {
    * lab file.
    */
   readonly progressTemplate: string | null
+  /** The heading of the part's column in the table of tries. */
+  readonly column: string | null
 }
 
 /** Something that the learner has to make happen in a run. The goal is reached once the condition `when` holds. */

@@ -1,0 +1,36 @@
+import { ContentError } from '../loading/content-error.ts'
+import { parseMarkdown } from './markdown.ts'
+import type { ProseBlock } from './prose.ts'
+
+/** A moment at which the page's run waits for a key, with a sentence about what the picture shows. */
+export interface PageStop {
+  /** A condition in the lab's language. The run stops when it first holds. */
+  readonly when: string
+  readonly blocks: readonly ProseBlock[]
+  readonly line: number
+}
+
+export const MOVE_MODES = ['at-once', 'lined-up'] as const
+/** Whether a move starts the run, or waits for space so that several can happen together. */
+export type MoveMode = (typeof MOVE_MODES)[number]
+
+interface Setting {
+  readonly value: string
+  readonly line: number
+}
+
+export const parseStop = ({ value, line }: Setting, file: string): PageStop => {
+  const [, when, sentence] = /^(.*?\S)\s*=>\s*(\S.*)$/.exec(value) ?? []
+  if (when === undefined || sentence === undefined)
+    throw new ContentError(
+      { file, line },
+      'a stop is a condition, => and a sentence; write it as "stop: alice ok => Alice has her answer."',
+    )
+  return { when, blocks: parseMarkdown(sentence, file, line), line }
+}
+
+export const parseMoveMode = ({ value, line }: Setting, file: string): MoveMode => {
+  const mode = MOVE_MODES.find(name => name === value)
+  if (mode === undefined) throw new ContentError({ file, line }, '"moves:" must be followed by at-once or lined-up')
+  return mode
+}
