@@ -1,8 +1,10 @@
 import { z } from 'zod'
 import { allLessons } from '../../src/course/catalogue/course.ts'
+import { findPageById } from '../../src/course/lesson/page-aliases.ts'
 import { ContentError } from '../../src/course/loading/content-error.ts'
 import type { Course } from '../../src/course/loading/load.ts'
 import { parseYamlWithSchema, type YamlFile } from '../../src/course/loading/yaml-file.ts'
+import { idFromText } from '../../src/kernel/stable-ids.ts'
 
 /** Where a concept is taught: the title of the lesson, and its page, counted from 1. */
 export interface IndexEntry {
@@ -16,6 +18,7 @@ const conceptsByPage = z.record(z.string(), z.record(z.string(), z.array(z.strin
 
 /**
  * The entries of `docs/concepts.yaml` in alphabetical order. Throws where it names a page that is not on the main way.
+ * A former title still finds its page, through the id or alias that was made from it.
  */
 export const conceptIndex = (yaml: YamlFile, course: Course): readonly IndexEntry[] =>
   Object.entries(parseYamlWithSchema(yaml, conceptsByPage))
@@ -24,20 +27,20 @@ export const conceptIndex = (yaml: YamlFile, course: Course): readonly IndexEntr
         throw new ContentError(yaml.locate([id]), `there is no lesson ${id}; name one from course.yaml`)
       const { title: lesson, pages } = course.lesson(id)
       return Object.entries(headings).flatMap(([heading, concepts]) => {
-        const page =
-          1 +
-          pages.findIndex(({ title, more }) => heading === title || (more.length > 0 && heading === `${title} (More)`))
-        if (page === 0)
+        const title = heading.replace(/ \(More\)$/, '')
+        const page = pages.find(one => one.title === title) ?? findPageById(pages, idFromText(title, []))
+        if (page === undefined || (title !== heading && page.more.length === 0))
           throw new ContentError(
             yaml.locate([id, heading]),
             `${id} has no page "${heading}"; name the page that teaches this now`,
           )
-        if (pages[page - 1]?.optional)
+        if (page.optional)
           throw new ContentError(
             yaml.locate([id, heading]),
             `"${heading}" is optional; teach its concepts on the main path`,
           )
-        return concepts.map(concept => ({ concept, lesson, page, heading }))
+        const place = { lesson, page: pages.indexOf(page) + 1, heading: page.title + heading.slice(title.length) }
+        return concepts.map(concept => ({ concept, ...place }))
       })
     })
     .sort((a, b) => a.concept.localeCompare(b.concept, 'en'))

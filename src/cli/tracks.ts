@@ -46,7 +46,7 @@ export const loadTrackRows = async (context: CommandContext): Promise<readonly T
       minutes: lesson.minutes,
       goals: lesson.goalIds.length,
       quizItems: lesson.questionIds.length,
-      predictions: lesson.predictionIds.length,
+      predictions: lesson.predictionCount,
       claims: lesson.claimIds.length,
       status: lessonProgress(progress, lesson.id).status,
       teaches: lesson.teaches,

@@ -1,5 +1,7 @@
 import { allLessons, NO_PRECEDING_LESSON_ID } from '../../course/catalogue/course.ts'
+import { nearestShownPage } from '../../course/lesson/excerpt.ts'
 import { findPage, formatPageList, type Lesson } from '../../course/lesson/lesson.ts'
+import { hasAliases } from '../../course/lesson/page-aliases.ts'
 import { compiledCourseFolder } from '../../course/loading/compiled-course-folder.ts'
 import { type CourseWatcher, createCourseFolderWatcher } from '../../course/loading/course-watcher.ts'
 import { type Course, openCompiledCourse } from '../../course/loading/load.ts'
@@ -155,7 +157,9 @@ const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequ
 }
 
 const startAtPage = (lesson: Lesson, pageIdOrNumber: string): AppStartOptions => {
-  const page = findPage(lesson, pageIdOrNumber)
+  const named = findPage(lesson, pageIdOrNumber)
+  // The route or core of a rebuilt lesson may have shown this page when the command was written.
+  const page = named && lesson.isRenumbered && hasAliases(lesson) ? nearestShownPage(lesson, named) : named
   if (page !== undefined && !page.skipped)
     return { kind: 'lesson', lesson: lesson.id, page: lesson.pages.indexOf(page) + 1 }
   const choices = formatPageList(lesson.pages.filter(({ skipped }) => !skipped))

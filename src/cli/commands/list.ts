@@ -33,11 +33,11 @@ export const listCommand = defineCommand({
 /**
  * The lesson's pages in reading order, for `netsplit list --json`. A page's `number` can differ from its position,
  * because an author may give a page a permanent number that survives reordering. `core` says whether a short workshop
- * shows the page.
+ * shows the page. Aliases come last, each described like the page that it was `mergedInto`.
  */
 const pageRows = (lesson: Lesson) => {
   const { pages } = excerptOf(lesson, corePagesOf(lesson))
-  return lesson.pages.map(({ id, number, title, task, optional = false }) => ({
+  const rows = lesson.pages.map(({ id, number, title, task, optional = false }) => ({
     id,
     number,
     title,
@@ -45,6 +45,10 @@ const pageRows = (lesson: Lesson) => {
     optional,
     core: pages.some(page => page.id === id && !page.skipped),
   }))
+  const aliasRows = rows.flatMap((row, at) =>
+    (lesson.pages[at]?.aliases ?? []).map(alias => ({ ...row, ...alias, mergedInto: row.id })),
+  )
+  return [...rows, ...aliasRows]
 }
 
 const cellsOf = (lesson: LessonRow, glyphs: Glyphs): string[] => {

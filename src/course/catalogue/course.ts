@@ -1,4 +1,5 @@
 import type { ExerciseSummary } from '../exercises/exercise.ts'
+import type { PageAlias } from '../lesson/page-aliases.ts'
 import type { CourseDefinition } from '../loading/course-file.ts'
 import type { Misconceptions } from '../quiz/misconceptions.ts'
 import type { BrokenRoute, Route } from '../route/route.ts'
@@ -6,6 +7,7 @@ import type { BrokenRoute, Route } from '../route/route.ts'
 /** The index entry of a page that learners may skip. A menu at the end of the lesson offers these pages. */
 export interface OptionalPageSummary {
   readonly id: string
+  readonly aliases?: readonly PageAlias[] | undefined
   readonly title: string
   /** The page's position among all pages of its lesson, from 1. */
   readonly position: number
@@ -51,11 +53,16 @@ export interface LessonSummary extends QuestionSet {
    * gives their positions in the full lesson. With `[1, 4, 5]`, the learner's page 2 is really page 4.
    */
   readonly shownPagePositions?: readonly number[]
+  /** The number of pages and aliases, if there are aliases. An older handout may name any page up to this one. */
+  readonly formerPageCount?: number
   /** One sentence, shown beside the list of lessons. */
   readonly about: string
   /** What the learner can do or knows afterwards. */
   readonly teaches: readonly string[]
+  /** The goals that its pages set. */
   readonly goalIds: readonly string[]
+  /** Unlike `predictionIds`, this leaves out retired predictions, which only the review still asks. */
+  readonly predictionCount: number
   readonly hasPuzzle: boolean
   readonly claimIds: readonly string[]
 }

@@ -15,6 +15,7 @@ import type { Lesson } from './lesson.ts'
 import type { LessonFiles } from './lesson-files.ts'
 import { inReadingOrder, validateOptionalPages, withOptionalQuestionsPage } from './main-path.ts'
 import type { Page } from './page.ts'
+import { validateAliases } from './page-aliases.ts'
 import type { PageStop } from './page-stops.ts'
 import { validatePuzzlePage, withDefaultPuzzleKeys } from './puzzle-page.ts'
 import { namesInShowList } from './show-list.ts'
@@ -49,6 +50,8 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
     validateShownPanels(page, pageLab, file)
     return validateAndColourStageLinks(page, pageLab, file)
   })
+  const allPages = withOptionalQuestionsPage(pages, quiz)
+  validateAliases(allPages, file)
   for (const page of pages) if (page.task.kind !== 'puzzle') validatePage(page, lab, file)
   for (const [at, { page }] of quiz.entries()) if (page !== undefined) validateQuestionPage(yaml.quiz, at, page, pages)
   validatePredictionOrder(pages, file)
@@ -62,7 +65,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',
-    pages: inReadingOrder(withOptionalQuestionsPage(pages, quiz)),
+    pages: inReadingOrder(allPages),
     lab,
     quiz,
     ...(puzzleLab && { puzzle: puzzleLab }),

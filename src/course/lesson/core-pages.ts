@@ -5,7 +5,8 @@ import type { FrontMatter } from './front-matter.ts'
 import type { Lesson } from './lesson.ts'
 import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
-import { type SelectedPage, toSelectedPage } from './selected-page.ts'
+import { findPageById } from './page-aliases.ts'
+import { type SelectedPage, toSelectedPage, withCurrentPageIds } from './selected-page.ts'
 import { isToRememberPage } from './to-remember-page.ts'
 
 /** The pages that a short workshop may show: the main path without the puzzle. */
@@ -20,7 +21,7 @@ export const mainPathWithoutPuzzle = (pages: readonly Page[]): readonly Page[] =
  * remember". If there is no goal page or answer page, the core is the whole main path. The puzzle is always left out.
  */
 export const corePagesOf = ({ core, pages }: Lesson): readonly SelectedPage[] => {
-  if (core !== undefined) return core.map(toSelectedPage)
+  if (core !== undefined) return withCurrentPageIds(core.map(toSelectedPage), pages)
   const candidates = mainPathWithoutPuzzle(pages)
   const firstTaskEndIndex = candidates.findIndex(({ task: { kind } }) => kind === 'goal' || kind === 'answer')
   return candidates.flatMap((page, at) =>
@@ -40,8 +41,9 @@ export const validateCorePages = (
     const errorHere = (sentence: string): ContentError =>
       new ContentError(frontMatterYaml.locate(['core', at]), sentence)
     if (pageIds.indexOf(id) < at) throw errorHere(`the page "${id}" is listed twice; remove one entry`)
-    if (known.includes(id)) continue
-    if (pages.some(page => page.id === id))
+    const page = findPageById(pages, id)
+    if (page !== undefined && known.includes(page.id)) continue
+    if (page !== undefined)
       throw errorHere(`"${id}" is the puzzle or an optional page, and neither can be in the core; remove it`)
     throw errorHere(`there is no page "${id}"; ${formatSuggestion(id, known)}`)
   }

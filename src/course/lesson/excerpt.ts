@@ -61,3 +61,13 @@ export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): L
   const isExcerpt = mainPath(lesson.pages).some(({ id }) => pages.some(page => page.id === id && page.skipped))
   return { ...promoted, pages: inReadingOrder(pages), isExcerpt, isRenumbered: true }
 }
+
+/**
+ * The page itself if the excerpt shows it. Otherwise the next page that it shows, in the order of the lesson's file, or
+ * its last page.
+ */
+export const nearestShownPage = ({ pages }: Lesson, page: Page): Page => {
+  if (!page.skipped) return page
+  const shown = pages.filter(({ skipped }) => !skipped)
+  return shown.find(({ line }) => line > page.line) ?? shown.at(-1) ?? page
+}

@@ -2,6 +2,7 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import type { QuizQuestion } from '../quiz/quiz-question.ts'
 import type { FrontMatter } from './front-matter.ts'
 import type { Page } from './page.ts'
+import { findPageById } from './page-aliases.ts'
 
 /** A parsed and checked lesson. It must be plain JSON, because the build stores it in that form. */
 export interface Lesson extends FrontMatter {
@@ -28,12 +29,16 @@ export interface Lesson extends FrontMatter {
  */
 export const puzzleLabId = (lesson: string): string => `${lesson}/puzzle`
 
+/** The id of the page or alias that has this `Page.number`. Any other name is returned as text. */
+export const pageIdOfName = ({ pages }: Lesson, name: number | string): string =>
+  pages.flatMap(page => [page, ...(page.aliases ?? [])]).find(({ number }) => number === Number(name))?.id ?? `${name}`
+
 /**
- * Finds a page by its id or its `Page.number`. That number can differ from the page's position, because an author may
- * set it.
+ * Finds a page by its id or its `Page.number`, or by those of an alias. That number can differ from the page's
+ * position, because an author may set it.
  */
-export const findPage = ({ pages }: Lesson, name: number | string): Page | undefined =>
-  pages.find(({ number }) => number === Number(name)) ?? pages.find(({ id }) => id === name)
+export const findPage = (lesson: Lesson, name: number | string): Page | undefined =>
+  findPageById(lesson.pages, pageIdOfName(lesson, name))
 
 /** Lists pages for an error message: `1 (one-room-left), 2 (the-cut)`. */
 export const formatPageList = (pages: readonly Page[]): string =>

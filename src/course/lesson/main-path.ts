@@ -25,6 +25,7 @@ export const withOptionalQuestionsPage = (pages: readonly Page[], quiz: readonly
     ...questions,
     id: 'optional-questions',
     number: OPTIONAL_QUESTIONS_NUMBER,
+    aliases: undefined,
     title: 'More questions',
     task: { kind: 'questions', optional: true },
     optional: true,

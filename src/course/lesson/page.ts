@@ -2,6 +2,7 @@ import { idFromText, STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { parseMarkdown } from './markdown.ts'
+import { type PageAlias, parseAliases } from './page-aliases.ts'
 import { type MoveMode, type PageStop, parseMoveMode, parseStop } from './page-stops.ts'
 import type { ProseBlock } from './prose.ts'
 import { DEFAULT_SHOW_LIST, isLabDefinedShowEntry, type LabDefinedShowEntry, namesInShowList } from './show-list.ts'
@@ -47,6 +48,7 @@ export interface Page {
    * An author can set `number:` explicitly, to keep the number stable when pages are inserted.
    */
   readonly number: number
+  readonly aliases?: readonly PageAlias[] | undefined
   readonly title: string
   readonly task: PageTask
   /** What the stage shows on this page, from its `show:` line. */
@@ -85,6 +87,8 @@ export interface Page {
   readonly skipped?: boolean
   /** Set if a workshop file has locked the page. */
   readonly unlockCode?: string
+  /** Further codes that unlock the page, because several locked pages were merged into one. */
+  readonly otherUnlockCodes?: readonly string[]
 }
 
 const HEADING = /^##\s/
@@ -162,6 +166,11 @@ export const PAGE_SETTING_DOCS = {
     means:
       'Its number in workshop files and for `--page`. Pages without this line take the free numbers in order, so give a page that you insert the next unused number, and the others keep theirs.',
   },
+  aliases: {
+    example: 'aliases: the-cut=7 who-waits=12',
+    means:
+      'The id and number of each former page that this one replaces. [They keep working](formats.md#merged-and-dropped-pages), and no other page takes the numbers.',
+  },
 } as const
 const SETTING_NAMES = Object.keys(PAGE_SETTING_DOCS)
 const TASK_SETTINGS = ['goal', 'predict', 'answer', 'questions', 'puzzle', 'incidents'] as const
@@ -201,7 +210,8 @@ type PageDraft = Omit<Page, 'id' | 'number'> & Partial<Pick<Page, 'id' | 'number
 
 const assignIdsAndNumbers = (drafts: readonly PageDraft[], file: string): Page[] => {
   const titles = drafts.map(({ title }) => title)
-  const free = drafts.map((_, at) => at + 1).filter(number => drafts.every(draft => draft.number !== number))
+  const numbered = drafts.flatMap(draft => [draft, ...(draft.aliases ?? [])])
+  const free = numbered.map((_, at) => at + 1).filter(number => numbered.every(taken => taken.number !== number))
   const pages = drafts.map(draft => ({
     ...draft,
     id: draft.id ?? idFromText(draft.title, titles),
@@ -274,7 +284,7 @@ const taskOf = (settings: PageSettings, file: string): PageTask => {
 const showListOf = (settings: PageSettings, file: string, previous: PageDraft | undefined): readonly ShowEntry[] => {
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }
   const isProseOnly = [...settings.keys()].every(name =>
-    ['show', 'questions', 'id', 'number', 'optional'].includes(name),
+    ['show', 'questions', 'id', 'number', 'aliases', 'optional'].includes(name),
   )
   if (value === 'nothing') return []
   if (splitWords(value).includes('nothing'))
@@ -320,9 +330,11 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
   const optional = settings.get('optional')
   if (optional !== undefined && !['', 'true'].includes(optional.value))
     throw new ContentError({ file, line: optional.line }, '"optional:" takes no value; remove the value or the line')
+  const aliases = settings.get('aliases')
   const previous = earlier.findLast(page => optional !== undefined || !page.optional)
   return {
     ...parseIdAndNumber(settings, file),
+    ...(aliases && { aliases: parseAliases(aliases, file) }),
     ...(optional && { optional: true }),
     title,
     task: taskOf(settings, file),

@@ -10,6 +10,8 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
+import { hasAliases } from '../lesson/page-aliases.ts'
+import { goalIdsInUse, predictionIdsInUse } from '../lesson/tasks-in-use.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { ContentError, catchContentError } from './content-error.ts'
@@ -144,23 +146,20 @@ const duplicateIndexes = <T>(list: readonly T[], idOf: (item: T) => string): rea
   return ids.flatMap((id, index) => (ids.indexOf(id) < index ? index : []))
 }
 
-/** The ids of the goals that a page sets, or of the prediction that it asks for. */
-const taskIdsOf = ({ task }: Page): readonly string[] =>
-  task.kind === 'goal' ? task.goals : task.kind === 'predict' ? [task.prediction] : []
-
-/** Reports goals and predictions that no page or question uses, because no learner would ever see them. */
+/**
+ * Reports goals and predictions that no page or question uses, because no learner would ever see them. A lesson with
+ * aliases is exempt, because it keeps the tasks of its former pages for scripts and saved progress.
+ */
 const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
-  const usedIds = new Set(lesson.pages.flatMap(taskIdsOf))
-  const isQuizzed = (id: string): boolean =>
-    lesson.quiz.some(question => question.kind === 'run' && question.prediction === id)
+  if (hasAliases(lesson)) return []
   return [
     ...lab.goals.flatMap(({ id }, index) =>
-      usedIds.has(id)
+      goalIdsInUse(lesson).includes(id)
         ? []
         : new LabError(['goals', index], `no page sets the goal ${id}; write "goal: ${id}" below the title of one.`),
     ),
     ...lab.predictions.flatMap(({ id }, index) =>
-      usedIds.has(id) || isQuizzed(id)
+      predictionIdsInUse(lesson).includes(id)
         ? []
         : new LabError(
             ['predictions', index],

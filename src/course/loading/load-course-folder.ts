@@ -13,6 +13,8 @@ import { describeBrokenGlossaryLinks } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
+import { hasAliases, idsOfPage } from '../lesson/page-aliases.ts'
+import { goalIdsInUse, predictionIdsInUse } from '../lesson/tasks-in-use.ts'
 import { readFirstReleaseLabs } from '../migrations/first-release-labs.ts'
 import { type Misconceptions, misconceptionsSchema, validateMisconceptions } from '../quiz/misconceptions.ts'
 import { summariseTrackQuiz, teachingPagesOf } from '../quiz/teaching-pages.ts'
@@ -38,15 +40,20 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   about: lesson.about,
   teaches: lesson.teaches,
   mainPageCount: mainPath(lesson.pages).length,
-  optionalPages: lesson.pages.flatMap(({ id, title, task, optional, skipped }, index): OptionalPageSummary | [] =>
-    optional && !skipped ? { id, title, position: index + 1, revealsPredictionAnswer: task.kind === 'answer' } : [],
+  optionalPages: lesson.pages.flatMap(
+    ({ id, aliases, title, task, optional, skipped }, index): OptionalPageSummary | [] =>
+      optional && !skipped
+        ? { id, aliases, title, position: index + 1, revealsPredictionAnswer: task.kind === 'answer' }
+        : [],
   ),
   // A route or workshop may show only pages 2, 5 and 6 of a lesson, and number them 1, 2 and 3. Record [2, 5, 6], so
   // that a page number that the user types can be mapped back to the page.
   ...(lesson.isRenumbered && {
     shownPagePositions: lesson.pages.flatMap(({ skipped }, index) => (skipped ? [] : index + 1)),
   }),
-  goalIds: (lesson.lab.goals ?? []).map(goal => goal.id),
+  ...(hasAliases(lesson) && { formerPageCount: lesson.pages.flatMap(idsOfPage).length }),
+  goalIds: goalIdsInUse(lesson),
+  predictionCount: predictionIdsInUse(lesson).length,
   hasPuzzle: lesson.pages.some(({ task, skipped }) => task.kind === 'puzzle' && !skipped),
   questionIds: lesson.quiz.map(({ id }) => id),
   predictionIds: (lesson.lab.predictions ?? []).map(prediction => prediction.id),

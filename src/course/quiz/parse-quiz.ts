@@ -1,5 +1,6 @@
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import type { Page } from '../lesson/page.ts'
+import { findPageById } from '../lesson/page-aliases.ts'
 import { notInLabMessage } from '../lesson/unknown-name.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
@@ -32,7 +33,7 @@ export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizQues
  * field, and `at` is the question's index in `quiz`.
  */
 export const validateQuestionPage = (quiz: YamlFile, at: number, pageId: string, pages: readonly Page[]): void => {
-  if (pages.some(({ id }) => id === pageId)) return
+  if (findPageById(pages, pageId)) return
   throw new ContentError(
     quiz.locate(['items', at, 'page']),
     `the lesson has no page "${pageId}"; choose from ${pages.map(({ id }) => id).join(', ')}`,

@@ -1,5 +1,7 @@
 import type { TeachingPage, TeachingPageByQuestion, TrackQuizSummary } from '../catalogue/course.ts'
 import type { Lesson } from '../lesson/lesson.ts'
+import { idsOfPage } from '../lesson/page-aliases.ts'
+import { predictionIdsInUse } from '../lesson/tasks-in-use.ts'
 import { predictionQuestionId } from '../review/question-history.ts'
 import type { QuizQuestion } from './quiz-question.ts'
 
@@ -17,14 +19,14 @@ export const pageIdOfTrackQuestion = ({ page }: QuizQuestion, lesson: Lesson): s
  * If the id is unknown or undefined, the lesson's first page is used.
  */
 const teachingPage = ({ id: lesson, pages }: Lesson, pageId: string | undefined): TeachingPage => {
-  const found = pages.findIndex(({ id }) => id === pageId)
+  const found = pages.findIndex(page => pageId !== undefined && idsOfPage(page).includes(pageId))
   const at = Math.max(0, pages[found]?.task.kind === 'answer' ? found - 1 : found)
   return { lesson, id: pages[at]?.id ?? '', title: pages[at]?.title ?? '', position: at + 1 }
 }
 
 /**
  * For each question of a lesson, the page that teaches it, by the question's id. The lesson's predictions are included
- * under their `predictionQuestionId`, because the review asks them as questions.
+ * under their `predictionQuestionId`, because the review asks them as questions. A retired prediction has no page.
  */
 export const teachingPagesOf = (lesson: Lesson): TeachingPageByQuestion => {
   const pageOf = (prediction: string): string | undefined =>
@@ -35,7 +37,7 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPageByQuestion => {
       question.id,
       teachingPage(lesson, question.page ?? (question.kind === 'run' ? pageOf(question.prediction) : undefined)),
     ]),
-    ...(lesson.lab.predictions ?? []).map(({ id }) => [predictionQuestionId(id), teachingPage(lesson, pageOf(id))]),
+    ...predictionIdsInUse(lesson).map(id => [predictionQuestionId(id), teachingPage(lesson, pageOf(id))]),
   ])
 }
 

@@ -2,9 +2,10 @@ import { join, parse } from 'node:path'
 import { fileNamesIn } from '../../files/list-files.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { CourseIndex } from '../catalogue/course.ts'
-import { excerptOf } from '../lesson/excerpt.ts'
+import { excerptOf, nearestShownPage } from '../lesson/excerpt.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import { toSelectedPage } from '../lesson/selected-page.ts'
+import { hasAliases, idsOfPage } from '../lesson/page-aliases.ts'
+import { toSelectedPage, withCurrentPageIds } from '../lesson/selected-page.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
 import type { CourseDefinition } from '../loading/course-file.ts'
 import { listedLessonIds } from '../loading/course-file.ts'
@@ -57,16 +58,21 @@ const stopOf = (
       `there is no lesson "${definition.lesson}"; ${formatSuggestion(definition.lesson, known)}`,
     )
   const lesson = context.lesson(definition.lesson)
-  const parts = definition.pages.map(toSelectedPage)
-  const shownPages = excerptOf(lesson, parts).pages.filter(({ skipped }) => !skipped)
+  const entries = definition.pages.map(toSelectedPage)
+  const parts = withCurrentPageIds(entries, lesson.pages)
+  const excerpt = excerptOf(lesson, parts)
+  const shownPages = excerpt.pages.filter(({ skipped }) => !skipped)
   let previous = -1
-  for (const [index, { pageId }] of parts.entries()) {
-    const at = shownPages.findIndex(({ id }) => id === pageId)
+  for (const [index, { pageId }] of entries.entries()) {
+    const at = shownPages.findIndex(page => idsOfPage(page).includes(pageId))
     if (at < 0) {
       const ids = lesson.pages.map(({ id }) => id)
       throw errorAt(['pages', index], `${lesson.id} has no page "${pageId}"; ${formatSuggestion(pageId, ids)}`)
     }
-    if (at <= previous)
+    // A route may be older than the lesson's present order, in which case its pages are shown in that order.
+    const isRepeated = entries.slice(0, index).some(entry => entry.pageId === pageId)
+    const wasReordered = hasAliases(lesson) || (shownPages[at]?.number ?? 0) > (shownPages[previous]?.number ?? 0)
+    if (isRepeated || (at <= previous && !wasReordered))
       throw errorAt(['pages', index], `"${pageId}" is out of order; list each page once, in the order of the lesson`)
     previous = at
   }
@@ -75,6 +81,12 @@ const stopOf = (
     title: definition.title ?? lesson.title,
     advice: definition.remedy,
     shownPages: shownPages.map(({ id }) => parts.find(({ pageId: page }) => page === id) ?? toSelectedPage(id)),
+    nearestPageIds: Object.fromEntries(
+      excerpt.pages.flatMap(page => {
+        const nearest = nearestShownPage(excerpt, page).id
+        return idsOfPage(page).flatMap(id => (id === nearest ? [] : [[id, nearest]]))
+      }),
+    ),
   }
 }
 

@@ -1,17 +1,16 @@
+import { lookup } from '../../kernel/lookup.ts'
 import type { CourseIndex } from '../catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../learner/progress.ts'
 import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from './route.ts'
 
 /**
- * Whether the learner has answered every question of the route's closing quiz. Answers to the same questions in a
- * lesson or another quiz do not count.
+ * Whether the learner has completed the route's closing quiz. Answers in a lesson or another quiz do not count. Answers
+ * to questions that the quiz no longer has do, so that a finished route stays finished when its questions are replaced.
  */
-const isQuizDone = ({ id, questions }: Route, progress: Progress): boolean =>
-  questions.every(({ ownerId, questionId }) =>
-    lessonProgress(progress, ownerId)
-      .answers.get(questionId)
-      ?.history.some(({ quiz }) => quiz === id),
-  )
+const isQuizDone = ({ id, questions }: Route, { lessons }: Progress): boolean =>
+  [...lessons.values()]
+    .flatMap(({ answers }) => [...answers.values()])
+    .filter(({ history }) => history.some(({ quiz }) => quiz === id)).length >= questions.length
 
 /** A route is started once the learner opens one of its pages, and finished once they complete its closing quiz. */
 export const statusOfRoute = (route: Route, progress: Progress): LessonStatus =>
@@ -24,11 +23,14 @@ export const statusOfRoute = (route: Route, progress: Progress): LessonStatus =>
 export const routePageToContinue = (route: Route, progress: Progress): RoutePageRef | null => {
   const pages = pagesOfRoute(route)
   const saved = progress.routes.get(route.id)
-  const at = pageIndexInRoute(route, saved)
-  // If the saved page is no longer on the route, resume at the route's first page from the same lesson.
-  if (saved === undefined || at < 0) return pages.find(({ lesson }) => lesson === saved?.lesson) ?? pages[0] ?? null
+  const stop = route.stops.find(({ lesson }) => lesson === saved?.lesson)
+  if (saved === undefined || stop === undefined) return pages[0] ?? null
+  const place = { lesson: saved.lesson, page: lookup(stop.nearestPageIds, saved.page) ?? saved.page }
+  const at = pageIndexInRoute(route, place)
+  // A page that was removed without an alias has no nearest page.
+  if (at < 0) return pages.find(({ lesson }) => lesson === saved.lesson) ?? null
   const isOver = at === pages.length - 1 && lessonProgress(progress, saved.lesson).pagesRead.includes(saved.page)
-  return isOver ? null : saved
+  return isOver ? null : place
 }
 
 /**

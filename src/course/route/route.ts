@@ -15,6 +15,8 @@ export interface RouteStop {
   readonly advice?: string | undefined
   /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
   readonly shownPages: readonly SelectedPage[]
+  /** For each alias and each page that the route leaves out, the page at which a place saved there resumes. */
+  readonly nearestPageIds: Readonly<Record<string, string>>
 }
 
 /** Something that a learner who has finished a route could do next. */

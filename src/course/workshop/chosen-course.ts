@@ -5,9 +5,10 @@ import { allLessons, NO_PRECEDING_LESSON_ID } from '../catalogue/course.ts'
 import { type Exercise, type ExerciseSummary, exerciseSummaryOf } from '../exercises/exercise.ts'
 import { exerciseDefinitionFolders, readExercise } from '../exercises/read-exercise.ts'
 import { isPageShown, promoteToMainPath } from '../lesson/excerpt.ts'
-import { findPage, formatPageList, type Lesson } from '../lesson/lesson.ts'
+import { findPage, formatPageList, type Lesson, pageIdOfName } from '../lesson/lesson.ts'
 import { inReadingOrder } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
+import { hasAliases } from '../lesson/page-aliases.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { createLabEvaluator } from '../loading/lab-evaluator.ts'
 import type { Course } from '../loading/load.ts'
@@ -86,10 +87,12 @@ const courseWithOnlyLessons = (course: Course, title: string, lessons: readonly 
 
 /**
  * The three digits that the instructor announces to unlock a page. They are the same on every participant's computer.
- * Locking pages only keeps a group in step, so the code is not a secret.
+ * Locking pages only keeps a group in step, so the code is not a secret. An alias keeps the code of its former page.
  */
-const unlockCodeOf = (lesson: Lesson, page: Page): string =>
-  shuffledOrder(10, `${lesson.id} ${page.id}`).slice(0, 3).join('')
+const unlockCodeOf = (lesson: Lesson, pageName: number | string): string =>
+  shuffledOrder(10, `${lesson.id} ${pageIdOfName(lesson, pageName)}`)
+    .slice(0, 3)
+    .join('')
 
 /** Makes the pages that a workshop file's entry lists under `pages` or `locked` non-optional. */
 const withListedPagesOnMainPath = (lesson: Lesson, { pages: wanted = [], locked = [] }: Entry): Lesson =>
@@ -165,7 +168,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const known = [...courseExercises, ...localExercises]
   // A page listed under `locked` opens only with an unlock code. So that nobody can jump past it, the pages after it
   // need the same code, even in later lessons, until another listed page brings a new one.
-  let unlockCode: string | undefined
+  let lock: Pick<Page, 'unlockCode' | 'otherUnlockCodes'> = {}
   const listedExercises: ExerciseSummary[] = []
   const chosen = lessons.flatMap((entry, index): Lesson | [] => {
     const errorAt: ErrorFactory = (key, sentence) => new ContentError(yaml.locate(['lessons', index, key]), sentence)
@@ -190,15 +193,20 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
         return lesson.pages.indexOf(page)
       }),
     )
+    // In a lesson that was rebuilt, a locked page may once have been chosen as the other half of a prediction.
+    if (hasAliases(lesson)) wanted?.push(...(locked ?? []))
     // Lock everything from each `locked` page onwards, up to the next `locked` page, with the same unlock code. Do this
     // before `inReadingOrder` reorders the pages, so that optional pages get the code of their original position.
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageShown(page, at, wanted)
-      if (locked?.includes(at)) {
+      const [unlockCode, ...otherUnlockCodes] = (entry.locked ?? [])
+        .filter(name => findPage(lesson, name) === page)
+        .map(name => unlockCodeOf(lesson, name))
+      if (unlockCode !== undefined) {
         if (skipped) throw errorAt('locked', `page ${page.number} is locked but not chosen; add it to "pages"`)
-        unlockCode = unlockCodeOf(lesson, page)
+        lock = { unlockCode, otherUnlockCodes }
       }
-      return unlockCode === undefined ? { ...page, skipped } : { ...page, skipped, unlockCode }
+      return { ...page, skipped, ...lock }
     })
     return { ...lesson, pages: inReadingOrder(pages) }
   })

@@ -56,7 +56,7 @@ export const selfStudyMinutes = (lesson: Lesson): number => {
  */
 export const pagesWithDurationsOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly PageWithDuration[] => {
   const people = pastWorkshop.map(events => ({
-    spent: minutesOnPages(events, lesson.id),
+    spent: minutesOnPages(events, lesson),
     // In a workshop, participants vote on a prediction, discuss it with a neighbour and vote again. A second vote
     // therefore shows that the discussion took place.
     discussed: events.flatMap(event =>

@@ -2,7 +2,8 @@ import { allLessons } from '../catalogue/course.ts'
 import type { ExerciseSummary } from '../exercises/exercise.ts'
 import { corePagesOf, mainPathWithoutPuzzle } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
-import type { Lesson } from '../lesson/lesson.ts'
+import { findPage, type Lesson } from '../lesson/lesson.ts'
+import type { Page } from '../lesson/page.ts'
 import { toSelectedPage } from '../lesson/selected-page.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
@@ -78,6 +79,17 @@ export const applyLessonSelection = (lesson: Lesson, { withCorePages, upToPage }
   return { ...lesson, pages, isRenumbered: true }
 }
 
+/**
+ * The page at which `p4` ends, given the 4. If that page has left the main path since the plan was printed, this is the
+ * page before it.
+ */
+const lastPageOfSelection = (lesson: Lesson, number: number): Page | undefined => {
+  const page = findPage(lesson, number)
+  if (page === undefined || (page.task.kind === 'puzzle' && page.number === number)) return undefined
+  const candidates = mainPathWithoutPuzzle(lesson.pages)
+  return candidates.findLast(({ line }) => line <= page.line) ?? candidates[0]
+}
+
 const LESSON_RANGE = /^(\d{1,3})(?:-(\d{1,3}))?(c)?(?:p(\d{1,3}))?$/
 const EXERCISE = /^e(\d{1,3})$/
 
@@ -108,12 +120,12 @@ export const resolveWorkshopSelection = (
       continue
     }
     const [, first = '0', last = first, core, page] = LESSON_RANGE.exec(word) ?? []
-    const [from, to, upToPage] = [Number(first), Number(last), page === undefined ? undefined : Number(page)]
+    const [from, to] = [Number(first), Number(last)]
     if (from <= previousLesson || to < from || to > all.length) throw error
     for (const [at, { id }] of all.slice(from - 1, to).entries()) {
       const lesson = course.lesson(id)
-      if (upToPage !== undefined && !mainPathWithoutPuzzle(lesson.pages).some(({ number }) => number === upToPage))
-        throw error
+      const upToPage = page === undefined ? undefined : lastPageOfSelection(lesson, Number(page))?.number
+      if (page !== undefined && upToPage === undefined) throw error
       lessons.push(applyLessonSelection(lesson, { number: from + at, withCorePages: core !== undefined, upToPage }))
     }
     previousLesson = to

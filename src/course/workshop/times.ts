@@ -1,4 +1,6 @@
 import type { ProgressEvent } from '../learner/progress-event.ts'
+import type { Lesson } from '../lesson/lesson.ts'
+import { findPageById } from '../lesson/page-aliases.ts'
 
 /** The fixed durations, minimums and allowances that a workshop plan uses. */
 export const WORKSHOP_PLANNING_MINUTES = {
@@ -24,15 +26,16 @@ export const MAX_IDLE_MINUTES = 10
 
 /**
  * The minutes that one person spent on each page of a lesson, the first time through. Pages that they never finished
- * are left out.
+ * are left out, and the time on a former page counts for the page that it was merged into.
  */
-export const minutesOnPages = (events: readonly ProgressEvent[], lesson: string): ReadonlyMap<string, number> => {
+export const minutesOnPages = (events: readonly ProgressEvent[], lesson: Lesson): ReadonlyMap<string, number> => {
+  const currentIdOf = (id: string): string => findPageById(lesson.pages, id)?.id ?? id
   const spent = new Map<string, number>()
   const readPages = new Set<string>()
   let open: { readonly page: string; readonly at: string } | null = null
   let isFinished = false
   for (const event of events) {
-    if (!('lesson' in event) || event.lesson !== lesson) {
+    if (!('lesson' in event) || event.lesson !== lesson.id) {
       open = null
       continue
     }
@@ -44,9 +47,9 @@ export const minutesOnPages = (events: readonly ProgressEvent[], lesson: string)
       if (minutes <= MAX_IDLE_MINUTES) spent.set(open.page, (spent.get(open.page) ?? 0) + minutes)
       open = { page: open.page, at: event.at }
     }
-    if (event.kind === 'position') open = event
+    if (event.kind === 'position') open = { page: currentIdOf(event.page), at: event.at }
     if (event.kind === 'page-read') {
-      readPages.add(event.page)
+      readPages.add(currentIdOf(event.page))
       open = null
     }
     isFinished ||= event.kind === 'lesson-finished'

@@ -2,6 +2,7 @@ import type { CourseIndex, LessonSummary } from '../../course/catalogue/course.t
 import { allLessons } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
+import { findPageById, isPageRead } from '../../course/lesson/page-aliases.ts'
 import type { ScreenContext } from '../screen/context.ts'
 
 const isUnfinished = (progress: Progress, { id }: LessonSummary): boolean =>
@@ -9,7 +10,8 @@ const isUnfinished = (progress: Progress, { id }: LessonSummary): boolean =>
 
 const isMidwayThroughOptionalPage = (progress: Progress, lesson: LessonSummary): boolean => {
   const { page, pagesRead } = lessonProgress(progress, lesson.id)
-  return lesson.optionalPages.some(({ id }) => id === page && !pagesRead.includes(id))
+  const optionalPage = findPageById(lesson.optionalPages, page)
+  return optionalPage !== undefined && !isPageRead(optionalPage, pagesRead)
 }
 
 /** The first unfinished lesson after this one, wrapping around at the end of the course. */

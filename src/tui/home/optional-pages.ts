@@ -1,5 +1,6 @@
 import { allLessons, type OptionalPageSummary } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
+import { isPageRead } from '../../course/lesson/page-aliases.ts'
 import { findTrackToRecap, TRACK_RECAP_TITLE } from '../review/track-recap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
@@ -46,9 +47,9 @@ export const optionalPageMenuEntries = (context: ScreenContext, lesson: string):
       about: `You have finished this lesson. The pages in this list go deeper, and nothing later depends on them.\n\nNext: ${next}`,
       endsGroup: true,
     },
-    ...offeredOptionalPages(context, lesson).map(({ id, title, position }) => ({
-      value: `${position}`,
-      label: `${pagesRead.includes(id) ? filledCircle : emptyCircle} ${title}`,
+    ...offeredOptionalPages(context, lesson).map(page => ({
+      value: `${page.position}`,
+      label: `${isPageRead(page, pagesRead) ? filledCircle : emptyCircle} ${page.title}`,
       about: 'Read on from this optional page. You can leave at any time, and the lesson stays finished.',
     })),
   ]

@@ -1,7 +1,9 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
+import { nearestShownPage } from '../../course/lesson/excerpt.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { questionsOnPage } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
+import { findPageById, idsOfPage, isPageRead } from '../../course/lesson/page-aliases.ts'
 import { resolveLabWithBuiltIns } from '../../course/loading/lab-evaluator.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
@@ -281,16 +283,16 @@ export const initialLessonStateAt = (
  */
 export const pageIndexToResume = (lesson: Lesson, progress: Progress): number => {
   const { page, excerptPage, status, pagesRead } = lessonProgress(progress, lesson.id)
-  const isMidwayThroughOptionalPage = lesson.pages.some(
-    ({ id, optional }) => optional && id === page && !pagesRead.includes(id),
-  )
+  const lastOpened = findPageById(lesson.pages, page)
+  const isMidwayThroughOptionalPage = lastOpened?.optional && !isPageRead(lastOpened, pagesRead)
   // Start a finished lesson from the beginning, unless the learner left in the middle of an optional page. Optional
   // pages are offered at the end of a lesson, so the learner may still be reading after finishing.
   const pageInFullLesson = status === 'finished' && !isMidwayThroughOptionalPage ? null : page
   // The position in an excerpt is saved separately from the position in the full lesson.
   const storedId = lesson.isExcerpt ? excerptPage : pageInFullLesson
-  const index = indexOfStoredId(lesson.pages, storedId)
-  return index >= 0 && !lesson.pages[index]?.skipped ? index : lesson.pages.findIndex(({ skipped }) => !skipped)
+  const stored = findPageById(lesson.pages, storedId) ?? lesson.pages[indexOfStoredId(lesson.pages, storedId)]
+  const resumed = stored && lesson.isExcerpt ? nearestShownPage(lesson, stored) : stored
+  return resumed && !resumed.skipped ? lesson.pages.indexOf(resumed) : lesson.pages.findIndex(({ skipped }) => !skipped)
 }
 
 /**
@@ -303,7 +305,7 @@ export const pageIndexToResume = (lesson: Lesson, progress: Progress): number =>
  */
 export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab, progress: Progress): LessonState => {
   const before = currentPageOf(state)
-  const found = lesson.pages.findIndex(page => page.id === before.id)
+  const found = lesson.pages.findIndex(page => idsOfPage(page).includes(before.id))
   const index = found < 0 ? Math.min(state.page, lesson.pages.length - 1) : found
   const taskAndRunStartOf = ({ task, startScript, jumpToCondition, showsBackgroundTraffic }: Page): unknown => [
     task,

@@ -1,6 +1,7 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { areInSameOptionalGroup, mainPath } from '../../course/lesson/main-path.ts'
+import { isPageRead } from '../../course/lesson/page-aliases.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { inheritedRunWithGoalsSolved } from './expected-run.ts'
 import { currentPageOf, initialLessonStateAt, isLastPage, type LessonState } from './lesson-state.ts'
@@ -43,7 +44,7 @@ const pageToRejoinMainPath = (state: LessonState, direction: 1 | -1, progress: P
   if (!page.optional || status === 'finished' || (next && areInSameOptionalGroup(pages, page, next))) return null
   // The main path comes first in `pages`, so an index into `main` is also an index into `pages`.
   const main = mainPath(pages)
-  const unread = main.findIndex(mainPage => !pagesRead.includes(mainPage.id))
+  const unread = main.findIndex(mainPage => !isPageRead(mainPage, pagesRead))
   return unread < 0 ? main.length - 1 : unread
 }
 

@@ -22,12 +22,16 @@ const lastPageNumberOf = (lesson: LessonSummary): number => {
   return lesson.optionalPages.at(-1)?.position ?? lesson.mainPageCount
 }
 
-/** Opens the page that was typed: "2.5" is the page that the second lesson shows as page 5. */
+/**
+ * Opens the page that was typed: "2.5" is the page that the second lesson shows as page 5. If the lesson has become
+ * shorter since a handout was printed, a page beyond its end opens the last one.
+ */
 const goToPage = (typed: string, context: ScreenContext): ScreenTransition<string> => {
   const lessons = allLessons(context.course)
-  const [number = 0, page = 1] = typed.split('.').filter(Boolean).map(Number)
+  const [number = 0, typedPage = 1] = typed.split('.').filter(Boolean).map(Number)
   const lesson = lessons[number - 1]
   const lastPage = lesson === undefined ? 0 : lastPageNumberOf(lesson)
+  const page = typedPage <= (lesson?.formerPageCount ?? 0) ? Math.min(typedPage, lastPage) : typedPage
   if (lesson !== undefined && page >= 1 && page <= lastPage) {
     const positionInFullLesson = lesson.shownPagePositions?.[page - 1] ?? page
     return {

@@ -6,7 +6,7 @@ import type { ScreenContext } from '../screen/context.ts'
 import { onInstructorQuestionKey } from './projector.ts'
 import { onVoteKey } from './vote.ts'
 import type { WorkshopState } from './workshop.ts'
-import { requiredUnlockCode } from './workshop.ts'
+import { requiredUnlockCode, unlocksCurrentPage } from './workshop.ts'
 
 const onLockedPageKey = (
   state: LessonState,
@@ -19,7 +19,7 @@ const onLockedPageKey = (
   if (action === 'previous')
     return typedUnlockDigits === '' ? null : { state, workshop: { typedUnlockDigits: typedUnlockDigits.slice(0, -1) } }
   const digits = /^\d$/.test(id) ? typedUnlockDigits + id : typedUnlockDigits
-  if (digits === code || (role === 'instructor' && action === 'next'))
+  if (unlocksCurrentPage(state, digits) || (role === 'instructor' && action === 'next'))
     return { state, workshop: { acceptedUnlockCodes: [...acceptedUnlockCodes, code], typedUnlockDigits: '' } }
   if (digits.length < code.length) return { state, workshop: { typedUnlockDigits: digits } }
   return { state, workshop: { typedUnlockDigits: '' }, notice: `${digits} is not the code. Try again.` }
@@ -33,7 +33,7 @@ export const pasteUnlockCode = (
 ): LessonScreenTransition => {
   const code = requiredUnlockCode(state, workshop)
   if (code === null) return { state }
-  return text.replace(/\D/g, '') === code
+  return unlocksCurrentPage(state, text.replace(/\D/g, ''))
     ? {
         state,
         workshop: { acceptedUnlockCodes: [...workshop.acceptedUnlockCodes, code], typedUnlockDigits: '' },

@@ -54,3 +54,8 @@ export const requiredUnlockCode = (state: LessonState, { acceptedUnlockCodes }: 
   const { unlockCode } = currentPageOf(state)
   return unlockCode === undefined || acceptedUnlockCodes.includes(unlockCode) ? null : unlockCode
 }
+
+export const unlocksCurrentPage = (state: LessonState, digits: string): boolean => {
+  const { unlockCode, otherUnlockCodes = [] } = currentPageOf(state)
+  return digits === unlockCode || otherUnlockCodes.includes(digits)
+}

@@ -4,6 +4,8 @@ import { allLessons } from '../../../course/catalogue/course.ts'
 import { type LessonProgress, lessonProgress, type Progress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { mainPath, questionsOnPage } from '../../../course/lesson/main-path.ts'
+import { idsOfPage } from '../../../course/lesson/page-aliases.ts'
+import { goalIdsInUse } from '../../../course/lesson/tasks-in-use.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
@@ -91,8 +93,9 @@ const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[
 const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress => {
   const recorded = lessonProgress(progress, lesson.id)
   const page = recorded.page ?? recorded.excerptPage
-  const last = pagesCountedForNumbering(lesson).at(-1)?.id ?? ''
-  const reachedEnd = lesson.isExcerpt && (recorded.excerptPage === last || recorded.pagesRead.includes(last))
+  const lastIds = pagesCountedForNumbering(lesson).slice(-1).flatMap(idsOfPage)
+  const reachedEnd =
+    lesson.isExcerpt && lastIds.some(id => recorded.excerptPage === id || recorded.pagesRead.includes(id))
   return {
     ...recorded,
     page,
@@ -100,23 +103,31 @@ const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress 
   }
 }
 
-const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], countPeople: PeopleCounter) => {
-  const people = group.map(({ name, progress, events }) => ({
+const peopleIn = (lesson: Lesson, group: readonly PersonWithAnswers[]) =>
+  group.map(({ name, progress, events }) => ({
     name,
     ...reportedProgressIn(lesson, progress),
     isLatestLesson: (progress.routes.get(progress.currentRoute ?? '') ?? progress.position)?.lesson === lesson.id,
-    furthest: mainPath(lesson.pages).findLastIndex(({ id }) =>
-      events.some(event => event.kind === 'position' && event.lesson === lesson.id && event.page === id),
+    furthest: mainPath(lesson.pages).findLastIndex(page =>
+      events.some(
+        event => event.kind === 'position' && event.lesson === lesson.id && idsOfPage(page).includes(event.page),
+      ),
     ),
-    spent: minutesOnPages(events, lesson.id),
+    spent: minutesOnPages(events, lesson),
   }))
-  const finished = people.filter(({ status }) => status === 'finished')
-  const underWay = people.filter(({ status, page }) => status === 'started' && page !== null)
-  const totals = finished.flatMap(({ spent }) => (spent.size === 0 ? [] : sum(spent.values())))
-  const pages = lesson.pages.map((page, index) => {
+
+const isUnderWay = ({ status, page }: LessonProgress): boolean => status === 'started' && page !== null
+
+const pageReports = (lesson: Lesson, group: readonly PersonWithAnswers[], countPeople: PeopleCounter) => {
+  const people = peopleIn(lesson, group)
+  // Somebody who reached a retired goal took an earlier version of the lesson, which may have had other goals.
+  const goalsInUse = goalIdsInUse(lesson)
+  const missedAny = (person: LessonProgress, goals: readonly string[]): boolean =>
+    goals.some(goal => !person.goals.has(goal)) && [...person.goals.keys()].every(goal => goalsInUse.includes(goal))
+  return lesson.pages.map((page, index) => {
     const { id, task } = page
     const goals = task.kind === 'goal' ? task.goals : []
-    const cameThisFar = underWay.filter(({ furthest }) => furthest === index)
+    const cameThisFar = people.filter(person => isUnderWay(person) && person.furthest === index)
     // `stopped` estimates who gave up at this page's goal. It counts a person only if most of the class got further and
     // this is the last lesson that the person opened. Otherwise they may have run out of time, or followed the
     // instructor to another lesson.
@@ -129,13 +140,9 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
       medianMinutes: roundToTenth(median(people.flatMap(({ spent }) => spent.get(id) ?? []))),
       cameThisFar: countPeople(cameThisFar),
       stopped: countPeople(
-        cameThisFar.filter(
-          person => majorityWentOn && person.isLatestLesson && goals.some(goal => !person.goals.has(goal)),
-        ),
+        cameThisFar.filter(person => majorityWentOn && person.isLatestLesson && missedAny(person, goals)),
       ),
-      skippedGoal: countPeople(
-        people.filter(person => person.pagesRead.includes(id) && goals.some(goal => !person.goals.has(goal))),
-      ),
+      skippedGoal: countPeople(people.filter(person => person.pagesRead.includes(id) && missedAny(person, goals))),
       neededTips: countPeople(
         people.filter(({ tipsOpened }) =>
           task.kind === 'puzzle' ? tipsOpened.has('puzzle') : goals.some(goal => tipsOpened.has(goal)),
@@ -145,16 +152,26 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
       questions: questionsOnPage(page, lesson.quiz).flatMap(question => resultOf(lesson.id, question.id, group) ?? []),
     }
   })
+}
+
+const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], countPeople: PeopleCounter) => {
+  const people = peopleIn(lesson, group)
+  const finished = people.filter(({ status }) => status === 'finished')
+  const totals = finished.flatMap(({ spent }) => (spent.size === 0 ? [] : sum(spent.values())))
+  // An alias counts nobody, so that a script's sums stay right. Its figures are in those of the page that took over.
+  const aliases = pageReports(lesson, [], countPeople).flatMap((row, index) =>
+    (lesson.pages[index]?.aliases ?? []).map(alias => ({ ...row, ...alias, mergedInto: row.id })),
+  )
   return {
     id: lesson.id,
     title: lesson.title,
     finished: countPeople(finished),
-    underWay: countPeople(underWay),
+    underWay: countPeople(people.filter(isUnderWay)),
     notStarted: countPeople(people.filter(({ status, page }) => status !== 'finished' && page === null)),
     estimatedMinutes: selfStudyMinutes(lesson),
     medianMinutes: roundToTenth(median(totals)),
     longestMinutes: roundToTenth(totals.length === 0 ? null : Math.max(...totals)),
-    pages: pages.filter(({ position }) => position > 0),
+    pages: [...pageReports(lesson, group, countPeople), ...aliases].filter(({ position }) => position > 0),
   }
 }
 

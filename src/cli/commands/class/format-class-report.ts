@@ -114,7 +114,13 @@ const problemSections = ({ lessons, puzzles, exercises, incidents }: ClassReport
   },
 ]
 
-const sectionsOf = (report: ClassReport): readonly Section[] => {
+const withoutAliases = (report: ClassReport): ClassReport => ({
+  ...report,
+  lessons: report.lessons.map(lesson => ({ ...lesson, pages: lesson.pages.filter(page => !('mergedInto' in page)) })),
+})
+
+const sectionsOf = (fullReport: ClassReport): readonly Section[] => {
+  const report = withoutAliases(fullReport)
   const { lessons, misconceptions } = report
   const pages = lessons.flatMap(({ title, pages }) =>
     pages.map(page => ({ ...page, place: `${title}, page ${page.position}: ${page.title}` })),

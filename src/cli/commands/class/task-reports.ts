@@ -3,6 +3,7 @@ import { incidentOf, isIncidentDate, isIncidentNumber } from '../../../course/in
 import { type IncidentResult, parseIncidentShareText } from '../../../course/incidents/share-text.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
+import { idsOfPage } from '../../../course/lesson/page-aliases.ts'
 import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
@@ -35,7 +36,9 @@ export const classResultsForPuzzles = (
     if (!page || !puzzle) return []
     const tried = people.flatMap(({ name, events, progress }) => {
       const { puzzleMoves: moves, tipsOpened } = lessonProgress(progress, id)
-      const hasOpened = events.some(event => event.kind === 'position' && event.lesson === id && event.page === page.id)
+      const hasOpened = events.some(
+        event => event.kind === 'position' && event.lesson === id && idsOfPage(page).includes(event.page),
+      )
       const hasSolved = moves !== null
       return hasOpened || hasSolved ? { name, hasSolved, moves, tips: tipsOpened } : []
     })

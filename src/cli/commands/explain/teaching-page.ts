@@ -2,6 +2,7 @@ import { allLessons } from '../../../course/catalogue/course.ts'
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
+import { idsOfPage } from '../../../course/lesson/page-aliases.ts'
 import { proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { isLooseTextMatch } from './find-entries.ts'
@@ -24,7 +25,8 @@ export const allPagesOf = (course: Course): readonly PageWithLesson[] =>
 export const findPageNamedByGlossaryEntry = (
   { page: name }: GlossaryEntry,
   pages: readonly PageWithLesson[],
-): PageWithLesson | undefined => pages.find(({ lesson, page }) => `${lesson.id}#${page.id}` === name)
+): PageWithLesson | undefined =>
+  pages.find(({ lesson, page }) => idsOfPage(page).some(id => `${lesson.id}#${id}` === name))
 
 /**
  * The page that teaches a term. In order of preference, it is:
