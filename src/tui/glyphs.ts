@@ -84,6 +84,7 @@ const PROSE_FALLBACKS: Readonly<Record<string, string>> = {
   '‘': "'",
   '’': "'",
   '—': '-',
+  '―': '~',
   '−': '-',
   '\u00a0': ' ',
   '≤': '<',

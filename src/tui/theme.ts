@@ -33,6 +33,7 @@ export type Tone =
   | 'message'
   | 'highlight'
   | 'filled'
+  | 'struck'
   | CategoricalColour
 
 /** The appearance of a piece of text: one tone, or several combined, such as `['message', 'dim']`. */
@@ -62,6 +63,7 @@ const COLOUR_CODES: Readonly<Record<Tone, readonly number[]>> = {
   message: [94],
   highlight: [1, YELLOW],
   filled: [7],
+  struck: [9, 31],
   cyan: [36],
   magenta: [35],
   blue: [94],
@@ -82,6 +84,7 @@ const MONOCHROME_CODES: Readonly<Record<Tone, readonly number[]>> = {
   message: [],
   highlight: [1, 4],
   filled: [],
+  struck: [9],
   cyan: [],
   magenta: [],
   blue: [],

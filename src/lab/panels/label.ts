@@ -6,13 +6,22 @@ export type CategoricalColour = (typeof CATEGORICAL_COLOURS)[number]
  * The colour of a label. `ok` and `bad` mark something as right or wrong, and `strong` emphasises it. `highlight` marks
  * the decisive spot, or something that the lesson's text mentions.
  */
-export type Tint = CategoricalColour | 'plain' | 'strong' | 'dim' | 'ok' | 'bad' | 'highlight'
+export type Tint = CategoricalColour | 'plain' | 'strong' | 'dim' | 'ok' | 'bad' | 'highlight' | 'struck'
 
 /** A short text in a panel, such as a cell or a caption, with its colour (default `plain`). */
 export interface TintedLabel {
   readonly text: string
   readonly tint?: Tint | undefined
 }
+
+/**
+ * A label for something that has just vanished, such as an overwritten value. The bars on both sides show that in
+ * terminals that cannot strike text through, and become `~` in ASCII.
+ */
+export const struckLabel = (text: string): TintedLabel => ({ text: `―${text}―`, tint: 'struck' })
+
+/** Replaces the bars of each `struckLabel` in a sentence with words, for a screen reader. */
+export const spellOutStruck = (sentence: string): string => sentence.replace(/―([^―]*)―/g, '$1 (struck out)')
 
 /**
  * Converts a lab file's name for a colour into a `Tint`. Lab files say `old` for `dim` and `lit` for `highlight`, and

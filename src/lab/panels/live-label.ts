@@ -12,7 +12,7 @@ import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { PanelPageContext } from './data-source.ts'
 import { formatQuantity, QUANTITY_UNITS } from './format-quantity.ts'
-import { type TintedLabel, tintFromLabFile } from './label.ts'
+import { struckLabel, type TintedLabel, tintFromLabFile } from './label.ts'
 import { formatStoredValue, formatValueOrSiblings } from './value-text.ts'
 import { replaceWildcardWithNode } from './wildcard.ts'
 
@@ -92,6 +92,7 @@ const compileAlternative = (
     const texts = parts.flatMap(part => part(run) ?? [])
     if (texts.length < parts.length) return undefined
     const fullText = texts.join('')
+    if (tint === 'struck') return struckLabel(fullText)
     return {
       text: fullText,
       tint: tintFromLabFile(tint) ?? [fullText, ...texts].map(name => colourOf(name)).find(Boolean),

@@ -1,3 +1,4 @@
+import { spellOutStruck } from '../../lab/panels/label.ts'
 import type { PanelPicture, Shape } from '../../lab/panels/picture.ts'
 import { line, truncateLine } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -42,7 +43,9 @@ export const panelFromPicture = (picture: PanelPicture): Panel => {
     ],
     describe: theme => [
       line(aside === '' ? title : `${title}, ${aside}`),
-      ...shapes.flatMap(shape => shape.describe(theme)),
+      ...shapes
+        .flatMap(shape => shape.describe(theme))
+        .map(sentence => sentence.map(span => ({ ...span, text: spellOutStruck(span.text) }))),
     ],
   }
 }

@@ -148,3 +148,26 @@ describe('tables of live labels', () => {
     )
   })
 })
+
+describe('a struck label', () => {
+  const rows = [{ label: 'price', cells: [{ text: '$20', tint: 'struck' }] }] as const
+  const session = run(cartWith({ kind: 'table', title: 'shop', columns: [''], rows }), '', 0)
+  const draw = (colour: boolean, unicode: boolean): string => {
+    const theme = createTheme({ colour, unicode })
+    const lines = panelFromPicture(session.picture('panel', pageContext)!).draw(46, 5, theme)
+    return lines.flatMap(spans => spans.map(({ style = 'plain', text }) => theme.paint(style, text))).join('')
+  }
+
+  it('is struck through with and without colour', () => {
+    expect(draw(true, true)).toContain('\x1b[9m')
+    expect(draw(false, true)).toContain('\x1b[9m―$20―')
+  })
+
+  it('has marks that need neither Unicode nor text attributes', () => {
+    expect(draw(false, false)).toContain('~$20~')
+  })
+
+  it('is spelled out for a screen reader', () => {
+    expect(read(session, 'panel')).toContain('$20 (struck out)')
+  })
+})

@@ -8,7 +8,7 @@ const choice = z.union([
     text: z.string().describe('The text, with `{n1.x}`, `{knob reads}` or a measure such as `{latency of bob|ms}`.'),
     when: z.string().min(1).describe('The condition under which it is shown (default: always).').optional(),
     tint: z
-      .enum([...CATEGORICAL_COLOURS, 'plain', 'strong', 'old', 'ok', 'bad', 'lit'])
+      .enum([...CATEGORICAL_COLOURS, 'plain', 'strong', 'old', 'ok', 'bad', 'lit', 'struck'])
       .describe('Its colour (default: the one that `colours` gives to the text, or to a value in it).')
       .optional(),
   }),

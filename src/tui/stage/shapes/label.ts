@@ -20,12 +20,12 @@ export const wrapLabel = ({ text, tint }: TintedLabel, width: number): readonly 
 
 /**
  * Draws a label as a chip: text on a filled background, with a space at each end, and at least `width` wide in all. If
- * the label is dimmed or the terminal has no colour, it gets brackets instead: `[text]`.
+ * the label is dimmed or struck out, or the terminal has no colour, it gets brackets instead: `[text]`.
  */
 export const chipOfLabel = ({ text, tint = 'plain' }: TintedLabel, theme: Theme, width = 0): TextSpan => {
   const clean = sanitizeLine(text)
   const padded = clean + ' '.repeat(Math.max(0, width - 2 - stringWidth(clean)))
-  return theme.colour && tint !== 'dim'
+  return theme.colour && tint !== 'dim' && tint !== 'struck'
     ? { text: ` ${padded} `, style: [tint, 'filled'] }
     : { text: `[${padded}]`, style: tint }
 }
