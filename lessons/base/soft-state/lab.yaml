@@ -163,7 +163,7 @@ story:
   asks put: "{client} books a taxi for {value}"
   answered put: "{client}'s booking is confirmed"
   acked-write-lost: "{by}'s confirmed booking is gone"
-  answered: "{client} gets a taxi // {client} gets a taxi {times} times"
+  answered: "{client} gets a taxi // {client} gets {times} taxis, one after another"
   refused: "{client} gets no taxi"
   unanswered: "{client} gets no taxi"
   hears: ""

@@ -63,7 +63,7 @@ words:
   }
 called: { office: the office, phone: the phone }
 story:
-  answered: "{client} gets a taxi // {client} gets a taxi {times} times"
+  answered: "{client} gets a taxi // {client} gets {times} taxis, one after another"
   refused: "{client} gets no taxi"
   unanswered: "{client} gets no taxi"
   hears: "{node} now lists {addresses}"

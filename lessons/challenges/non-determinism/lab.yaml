@@ -220,6 +220,7 @@ cards:
   store: ["{points}"]
 called: { c1: colleagues }
 words: { no points: "-" }
+crowds: { c1..c20: [a colleague, colleagues] }
 story:
   after pause: "{node}'s app freezes"
   after resume: "{node}'s app goes on"
@@ -227,7 +228,7 @@ story:
   asks add: ""
   asks cas: "{client} wants a cake"
   asks write: The card starts at 100
-  answered: "{client} is done"
+  answered: "{client} {is|are} done"
   answered write: ""
   answered txn: ""
   answered cas: "{client} gets a cake"

@@ -231,7 +231,7 @@ story:
   connection broken: "The phone opens a new connection"
   duplicate recognised: "The speaker has {value} already"
   held back: "The speaker holds {value} back"
-  duplicate-applied: A song is queued again
+  duplicate-applied: A song is queued again // {times} duplicates are queued
   out-of-order: The songs are in the wrong order
   late answer: ""
   asks again: "Timeout: the phone retries {value}"

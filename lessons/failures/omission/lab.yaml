@@ -125,18 +125,19 @@ cardSets:
     sender: ["{unconfirmed} queued"]
     archive: ["log: {ends}"]
 words: { nothing: "?", silent: "??", no missing: "", copy: sale, got it: ack, alive: heartbeat }
-called: { till: the till, tills: the tills, office: the office }
+called: { till: the till, tills: a till, office: the office }
 story:
-  asks: "A sale leaves {client}"
+  asks: "{client} sends a sale // {times} sales are sent"
   answered: ""
-  applied: The office books a sale
-  resends: "No ack, so {node} {retries|retry}"
+  unanswered: "A sale is never confirmed // {times} sales are never confirmed"
+  applied: The office books a sale // The office books {times} sales
+  resends: "No ack, so {node} {retries|retry} // No ack, so there are {times} retries"
   lost request: "The message to {to} is lost"
   misses: The office notices that a sale is missing
   checksum does not fit: The office drops a damaged sale
   suspect: The monitor reports the office as down
-  acked-write-lost: One sale is missing
-  duplicate-applied: One sale is there twice
+  acked-write-lost: One sale is missing // {times} sales are missing
+  duplicate-applied: One sale is there twice // {times} sales are duplicates
   out-of-order: ""
 knobs:
   stage:

@@ -179,11 +179,12 @@ cards:
   trains: ["platform {platform}", "queue {queue}"]
 called: { trains: the server }
 words: { nothing: "1", no queue: "", unanswered: gave up }
+crowds: { crowd: [a traveller, travellers], crowds: [a traveller, travellers] }
 story:
-  asks read: "{client} asks for the platform"
-  answered read: "{client} reads: platform {value}"
-  unanswered: "{client} gives up without an answer"
-  late answer: "The answer comes, but {client} has gone"
+  asks read: "{client} {asks|ask} for the platform"
+  answered read: "{client} {reads|read} the platform"
+  alice answered read: "Alice reads: platform {value}"
+  late answer: "{client} {has|have} gone when the answer comes"
   asks write: "{client} changes the platform"
   answered write: "The platform is now {value}"
   unanswered write: "{client} does not know whether it has changed"

@@ -39,7 +39,11 @@ cards:
   app: ["sent {calls made}"]
   server: ["queue {queue}"]
 words: { no queue: "0", nothing: a ticket, reads: got, unanswered: gives up }
-story: { refused-at-live-node: "" }
+crowds: { group: [a group member, group members], crowd: [a traveller, travellers] }
+story:
+  asks read: "{client} {asks|ask} for a ticket"
+  answered read: "{client} {gets|get} a ticket"
+  refused-at-live-node: ""
 keys:
   d: { do: drop(request to server)@when(sent request to server), label: lose a request, tells: A request will be lost }
 knobs:

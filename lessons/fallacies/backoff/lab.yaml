@@ -20,6 +20,7 @@ cards:
   api: ["busy {busy}", "queue {queue}"]
 called: { api: the API, api2: the other API, herd: the other phones }
 words: { nothing: news, reads: got, waits: waiting }
+crowds: { phones: [a phone, phones], herd: [another phone, other phones] }
 story:
   asks read: "{client} {opens|open} the news"
   answered read: "{client} {gets|get} the news"

@@ -34,7 +34,7 @@ cards:
 words: { nothing: "", no on the way: 0 kB }
 story:
   asks read: ""
-  answered read: Alice gets an answer
+  answered read: Alice gets an answer // Alice gets {times} answers
   asks put: The upload starts
   answered put: The upload is done
   refused-at-live-node: ""

@@ -202,7 +202,7 @@ story:
   answered read: "{key} hands it over"
   answered write: refunds pays you $500
   answered get: "{key} bought {value}"
-  refused: "{node} refuses"
+  refused: "{node} {refuses|refuse}"
   refused read: ""
   refused write: ""
   refused get: ""

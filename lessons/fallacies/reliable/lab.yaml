@@ -36,18 +36,18 @@ words:
     answered: paid ✓,
     unanswered: no answer,
   }
+crowds: { crowd: [a customer, customers] }
 story:
-  asks: "{client} clicks Pay"
-  answered: "{client} sees: paid"
-  unanswered: "{client} gives up without an answer"
+  asks: "{client} {clicks|click} Pay"
+  answered: "{client} {sees|see}: paid"
   alice asks again: No answer, so her browser retries
   asks again: "No answer, so {node} {retries|retry}"
   asks read: "{client} opens her bill"
   answered read: "{client} sees ${value}"
   answered from memory: "{node} falls back on its last answer"
-  applied: "{node} takes ${value}"
+  applied: "{node} takes ${value} // {node} makes {times} charges of ${value}"
   duplicate recognised: The bank recognises the key
-  duplicate-applied: "{by} is charged again"
+  duplicate-applied: "{by} {is|are} charged again"
   after resume: "{node} wakes up"
   refused-at-live-node: ""
   stale-read: ""

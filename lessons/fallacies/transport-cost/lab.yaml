@@ -40,9 +40,9 @@ called: { app: the app, editor: the editor }
 story:
   asks read: ""
   asks write: ""
-  answered read: "{client} gets a profile"
+  answered read: "{client} gets a profile // {client} gets {times} profiles"
   answered write: "{client} changes a profile"
-  stale-read: The app shows a stale profile
+  stale-read: The app shows a stale profile // The app shows {times} stale profiles
 panels:
   # Fixed amounts are the results of earlier runs, and each has a claim below.
   waste:

@@ -251,6 +251,12 @@ export const labSchema = z.strictObject({
     .describe(
       'What the story calls a machine, `{bank: the bank}`, and what the map calls a crowd, keyed by its first node: `{c1: customers}` (default: its name).',
     ),
+  crowds: z
+    .record(z.string(), z.tuple([text, text]))
+    .exactOptional()
+    .describe(
+      'What the story calls one and several members of a crowd: `{phones: [a phone, phones]}`. See [the story](#the-story).',
+    ),
   story: z
     .record(z.string(), z.string())
     .exactOptional()

@@ -244,6 +244,8 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly placeNames: readonly string[]
   /** What the screen calls a node, where that is not its id. Called `called` in a lab file. */
   readonly displayNames: { readonly [node: string]: string }
+  /** The crowd of each client that is in one. If a crowd is one node, each of its requests is another member's. */
+  readonly crowds: ReadonlyMap<NodeId, { readonly one: string; readonly many: string; readonly isOneNode: boolean }>
   /**
    * The lab's own words for values, roles and states, keyed by the text that they replace on the screen, as in
    * `{ringing: 'ALARM'}`. Called `words` in a lab file.

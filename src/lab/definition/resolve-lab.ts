@@ -2,7 +2,7 @@ import { type ObjectModelName, objectModels } from '../../check/model.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import type { LabNames } from '../language/lab-names.ts'
+import type { LabNames, NodeNames } from '../language/lab-names.ts'
 import { parseScript } from '../language/script-text.ts'
 import { panelDataSourcesOf, panelDefinitionsOf } from '../panels/resolve-panels.ts'
 import { labDefaults } from './defaults.ts'
@@ -16,7 +16,7 @@ import { resolveCharts, resolveTradeoffChart } from './resolve-charts.ts'
 import { resolveKnobs } from './resolve-knobs.ts'
 import { resolveMapPositions, resolveZones } from './resolve-map.ts'
 import { resolveNetwork } from './resolve-network.ts'
-import { requireNode, resolveNodeNames, resolveNodes } from './resolve-nodes.ts'
+import { parseStaticNodeSet, requireNode, resolveNodeNames, resolveNodes } from './resolve-nodes.ts'
 import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
 import { resolvePredictionsGoalsAndClaims } from './resolve-tasks.ts'
@@ -61,6 +61,14 @@ const validateDisplaySettings = (
       throw new LabError(['cards', role], `there is no role "${role}"; ${formatSuggestion(role, roles)}`)
   for (const name of Object.keys(displayNames ?? {})) requireNode(name, nodes, ['called', name])
 }
+
+const resolveCrowds = ({ crowds = {} }: LabDefinition, names: NodeNames): Lab['crowds'] =>
+  new Map(
+    Object.entries(crowds).flatMap(([nodes, [one, many]]) => {
+      const ids = parseStaticNodeSet(nodes, names, ['crowds', nodes])
+      return ids.map(id => [id, { one, many, isOneNode: ids.length === 1 }] as const)
+    }),
+  )
 
 /**
  * The object model that the checkers assume if the lab names none: the first of `register`, `kv`, `counter` and `set`
@@ -143,8 +151,8 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     groups: names.groups,
     placeNames: definition.titles ?? [],
     displayNames: definition.called ?? {},
-    // Create the object without a prototype, because its keys are looked up with arbitrary data from a run. Otherwise,
-    // a client that writes the value "constructor" would find the inherited function as its label.
+    crowds: resolveCrowds(definition, names),
+    // Without a prototype, or a client that writes the value "constructor" would find a function as its label.
     valueLabels: Object.assign(Object.create(null), definition.words),
     addresses: resolveAddresses(definition, nodes),
     settlingUs: msToUs(withDefaults.settlingMs),

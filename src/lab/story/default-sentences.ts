@@ -10,14 +10,14 @@ import type { Operation, Outcome } from '../../kernel/operation.ts'
  * singular or the plural to agree with the preceding placeholder: "Alice gets", but "Alice and Bob get".
  */
 export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
-  'asks read': '{client} asks {at} for {key}',
-  'asks get': '{client} asks {at} for {key}',
-  'asks write': '{client} asks {at} to write {value}',
-  'asks put': '{client} asks {at} to write {value}',
-  'asks txn': '{client} asks {at} for a transaction',
-  asks: '{client} asks {at} to {kind} {value}',
-  'answered read': '{client} reads {value}',
-  'answered get': '{client} reads {value}',
+  'asks read': '{client} {asks|ask} {at} for {key}',
+  'asks get': '{client} {asks|ask} {at} for {key}',
+  'asks write': '{client} {asks|ask} {at} to write {value}',
+  'asks put': '{client} {asks|ask} {at} to write {value}',
+  'asks txn': '{client} {asks|ask} {at} for a transaction',
+  asks: '{client} {asks|ask} {at} to {kind} {value}',
+  'answered read': '{client} {reads|read} {value}',
+  'answered get': '{client} {reads|read} {value}',
   answered: '{client} {gets|get} an OK',
   refused: '{client} {gets|get} a no',
   unanswered: '{client} {gives|give} up without an answer',

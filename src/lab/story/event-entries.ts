@@ -4,10 +4,20 @@ import type { TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { arrowsOfEvent, createStoryArrow } from './arrows.ts'
 import { outcomeNameOf } from './default-sentences.ts'
 import { placeholdersIn, type TemplateValues, toPlaceholderValues } from './sentence.ts'
-import type { StoryContext, StoryEntry } from './story.ts'
+import { crowdNamedIn, type StoryContext, type StoryEntry } from './story.ts'
 
 /** A sentence about an event, before `narrateEvent` adds it to a story. */
-export type NewStoryEntry = Pick<StoryEntry, 'kind' | 'template' | 'values' | 'arrows'>
+export type NewStoryEntry = Pick<StoryEntry, 'kind' | 'template' | 'values' | 'arrows' | 'crowd'>
+
+const withCrowd = (
+  entry: NewStoryEntry,
+  client: NodeId,
+  request: string | undefined,
+  context: StoryContext,
+): NewStoryEntry => ({
+  ...entry,
+  crowd: crowdNamedIn(entry, context.crowdMemberOf(client, request)),
+})
 
 const operationOf = (context: StoryContext, id: string | undefined): Operation | undefined =>
   id === undefined ? undefined : context.history.findLast(op => op.id === id)
@@ -49,7 +59,8 @@ const invocationEntries = (event: TraceEvent, context: StoryContext): readonly N
     value: toPlaceholderValues(op.input),
     at: server === null ? [] : [context.nameOf(server)],
   }
-  return [{ kind: 'invocation', template, values, arrows: sent.slice(0, 1).map(message => createStoryArrow(message)) }]
+  const arrows = sent.slice(0, 1).map(message => createStoryArrow(message))
+  return [withCrowd({ kind: 'invocation', template, values, arrows }, op.client, op.id, context)]
 }
 
 const completionEntries = (
@@ -63,7 +74,8 @@ const completionEntries = (
   const template = requestTemplate(verb, op, context)
   if (!template) return []
   const reason = effect.reason === undefined ? [] : [effect.reason]
-  return [{ kind: 'completion', template, values: { ...valuesOf(op, context), reason }, arrows: arrowsOfEvent(event) }]
+  const values = { ...valuesOf(op, context), reason }
+  return [withCrowd({ kind: 'completion', template, values, arrows: arrowsOfEvent(event) }, op.client, op.id, context)]
 }
 
 /** The story entry for a lost message. Returns an empty list if the story does not mention this loss. */
@@ -102,7 +114,9 @@ const noteEntries = (
   // The placeholder `{node}` always means the node that wrote the note. If the note's data has its own field `node`,
   // such as a suspected peer, templates refer to that field as `{whom}`.
   const values = { ...noteValues, whom: noteValues.node ?? [], node: [context.nameOf(node)] }
-  return [{ kind: 'machine', template, values, arrows: arrowsOfEvent(event) }]
+  return [
+    withCrowd({ kind: 'machine', template, values, arrows: arrowsOfEvent(event) }, op?.client ?? node, op?.id, context),
+  ]
 }
 
 /** Narrates that a server passes a request on to another server. */

@@ -1,7 +1,14 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isAmongArrows, type StoryArrow, withNewRelayedReplies, withPreviousHops } from './arrows.ts'
 import { type NewStoryEntry, storyEntriesOfEvent } from './event-entries.ts'
-import { appendToStoryList, differingPlaceholders, type Story, type StoryContext, type StoryEntry } from './story.ts'
+import {
+  appendToStoryList,
+  differingPlaceholders,
+  mergeCrowds,
+  type Story,
+  type StoryContext,
+  type StoryEntry,
+} from './story.ts'
 
 /**
  * How many recent story entries are searched to see whether a lost message has already been narrated, or whether a
@@ -33,9 +40,11 @@ const mayResultFrom = ({ cause }: TraceEvent, entry: StoryEntry): boolean =>
  */
 const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent): StoryEntry | null => {
   if (last.template !== entry.template || last.kind === 'action' || last.kind === 'finding') return null
+  const crowd = mergeCrowds(last.crowd, entry.crowd)
+  if (crowd === null) return null
   const different = differingPlaceholders(last, entry)
   const [name] = different
-  const next = { ...last, arrows: [...last.arrows, ...entry.arrows].slice(0, MAX_ARROWS_PER_LINE) }
+  const next = { ...last, crowd, arrows: [...last.arrows, ...entry.arrows].slice(0, MAX_ARROWS_PER_LINE) }
   if (name === undefined) return { ...next, times: last.times + 1 }
   const mergeable = (last.kind === 'lost' || last.kind === 'machine') && different.length === 1 && last.times === 1
   if (!mergeable || event.atUs - last.atUs > MAX_LIST_SPAN_US || mayResultFrom(event, last)) return null

@@ -26,12 +26,26 @@ export const displayNameOf = (lab: Lab, id: NodeId): string => {
   return lab.displayNames[id] ?? (node.kind === 'client' ? formatNodeId(id) : /\d/.test(id) ? id : `the ${id}`)
 }
 
+/** What the story calls a node. A member of a crowd is anonymous, as in `a phone`. */
+const storyNameOf = (lab: Lab, id: NodeId): string => {
+  const crowd = lab.crowds.get(id)
+  if (crowd !== undefined) return crowd.one
+  // The name that `called` gives to the first of c1 to c9 is their label on the map, and does not suit c1 alone.
+  const sharesSpot = lab.nodes.some(other => other.id !== id && lab.map[id] && lab.map[other.id] === lab.map[id])
+  return sharesSpot ? id : displayNameOf(lab, id)
+}
+
 const storyContextOf = (
   { lab, spec }: Pick<RunConstants, 'lab' | 'spec'>,
   history: StoryContext['history'],
 ): StoryContext => ({
   history,
-  nameOf: node => displayNameOf(lab, node),
+  nameOf: node => storyNameOf(lab, node),
+  crowdMemberOf: (client, request) => {
+    const crowd = lab.crowds.get(client)
+    const member = crowd?.isOneNode ? request : client
+    return crowd && { one: crowd.one, many: crowd.many, members: member === undefined ? [] : [member] }
+  },
   homeServerOf: client => lab.nodes.find(({ id }) => id === client)?.homeServer ?? null,
   templateFor: (key, node) =>
     lab.story[`${node} ${key}`] ??
@@ -95,7 +109,7 @@ const narrateDelayedFault = (
   const isAlreadyNarrated = (entry: CommandLogEntry): boolean =>
     !entry.isScheduledByKeyPress && entry.atUs === atUs && entry.events.includes(index)
   if (!template || commandLog.some(isAlreadyNarrated)) return story
-  const text = formatSentence(template, { node: cause.nodes.map(node => displayNameOf(lab, node)) })
+  const text = formatSentence(template, { node: cause.nodes.map(node => storyNameOf(lab, node)) })
   return withActionEntry(story, text, { atUs, index })
 }
 
@@ -145,11 +159,9 @@ export const storyLinesOfRun = (
   return lines
 }
 
-const isDefined = <T>(value: T | undefined): value is T => value !== undefined
-
 /**
  * Describes a run's upcoming commands as story lines, without simulating the run, so that the learner can predict what
- * will happen. Only commands with a fixed time get a line. The lines are not sorted by time.
+ * will happen. Only commands with a fixed time and a sentence get a line. The lines are not sorted by time.
  */
 export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly ScheduledCommand[]): readonly StoryLine[] =>
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]
@@ -176,7 +188,7 @@ export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly Sched
       const server = lab.nodes.find(({ id }) => id === client)?.homeServer
       const value = first.value === null ? [] : toPlaceholderValues(first.value)
       const values = {
-        client: [displayNameOf(lab, client)],
+        client: [storyNameOf(lab, client)],
         at: server ? [displayNameOf(lab, server)] : [],
         key: [first.key],
         kind: [first.kind],
@@ -184,4 +196,4 @@ export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly Sched
       }
       return { ...line, kind: 'invocation', text: formatSentence(template, values) }
     })
-    .filter(isDefined)
+    .filter((line): line is StoryLine => line !== undefined && line.text !== '')

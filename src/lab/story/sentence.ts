@@ -35,36 +35,64 @@ const capitalise = (text: string): string =>
  * - `{agrees|agree}` becomes `agree` if the preceding placeholder lists several values, and otherwise `agrees`. It
  *   suits a list of names, but not a count, because even `three` is a single value.
  * - The text after ` // ` is the wording for a repeated event. Only `formatRepeatedSentence` uses it.
+ *
+ * `pluralValue` is a value that takes the plural by itself, such as `4 phones`.
  */
-export const formatSentence = (template: string, values: TemplateValues): string => {
+export const formatSentence = (template: string, values: TemplateValues, pluralValue?: string): string => {
   let isPlural = false
   const [once = ''] = template.split(REPEATED_FORM_SEPARATOR)
   const text = once.replace(/\{([^{}]*)\}/g, (_, inside: string) => {
     const [singular = '', plural] = inside.split('|')
     if (plural !== undefined) return isPlural ? plural : singular
     const found = lookup(values, inside.replace(/^#/, '')) ?? []
-    isPlural = found.length > 1
+    isPlural = found.length > 1 || (pluralValue !== undefined && found[0] === pluralValue)
     return inside.startsWith('#') ? (NUMBER_WORDS[Number(found[0])] ?? joinWithAnd(found)) : joinWithAnd(found)
   })
   return capitalise(text)
 }
 
+/** The members of a crowd that a sentence is about. Its values name them by `one`, such as `a phone`. */
+export interface CrowdMembers {
+  readonly one: string
+  readonly many: string
+  readonly members: readonly string[]
+}
+
+const withCount = (text: string, times: number): string => {
+  if (times === 1) return text
+  const count = times === 2 ? 'twice' : `${times} times`
+  // A bare count would mislead or stumble here: "The office books a sale twice", "Bob reads 5 3 times".
+  if (/\b(an?|another|one|somebody) |([\d.?!]|twice)$|: \w+$/i.test(text)) return `${text} (${count})`
+  return text.endsWith(' again')
+    ? text.replace(/again$/, times === 2 ? 'twice more' : `${times} more times`)
+    : `${text} ${count}`
+}
+
 /**
  * The sentence for something that happened `times` times in a row. It uses the template's wording for repeats, if there
- * is one (`An order fails // {times} orders fail`), and otherwise appends a count.
+ * is one (`An order fails // {times} orders fail`). Otherwise it counts the members of the crowd, if the template's
+ * verb has a plural (`4 phones get the news`), or else the repeats (`Alice retries 3 times`).
  */
-export const formatRepeatedSentence = (template: string, values: TemplateValues, times: number): string => {
-  const text = formatSentence(template, values)
-  if (times === 1) return text
+export const formatRepeatedSentence = (
+  template: string,
+  values: TemplateValues,
+  times: number,
+  crowd?: CrowdMembers,
+): string => {
   const [, repeatedForm] = template.split(REPEATED_FORM_SEPARATOR)
-  if (repeatedForm !== undefined) return formatSentence(repeatedForm, { ...values, times: [`${times}`] })
-  const countText = times === 2 ? 'twice' : `${times} times`
-  // The count normally follows a comma: "Alice retries, 3 times". Brackets are used where a comma would read badly:
-  // "An order fails, 3 times" suggests that the same order failed each time, and "Who leads?, twice" has two
-  // punctuation marks in a row.
-  const hasIndefiniteSubject = /^(An?|One|Somebody) /.test(text)
-  const endsInPunctuation = /[.?!]$/.test(text)
-  return hasIndefiniteSubject || endsInPunctuation ? `${text} (${countText})` : `${text}, ${countText}`
+  if (times > 1 && repeatedForm !== undefined) return formatSentence(repeatedForm, { ...values, times: [`${times}`] })
+  if (crowd === undefined || crowd.members.length < 2 || !/\|[^{}]*\}/.test(template))
+    return withCount(formatSentence(template, values), times)
+  const several = `${crowd.members.length} ${crowd.many}`
+  const counted = Object.entries(values).map(([name, words]) => [
+    name,
+    words.map(word => (word === crowd.one ? several : word)),
+  ])
+  const text = formatSentence(template, Object.fromEntries(counted), several).replace(
+    `${several}'s`,
+    several.endsWith('s') ? `${several}'` : `${several}'s`,
+  )
+  return times > crowd.members.length ? `${text}, ${times} times in all` : text
 }
 
 /**

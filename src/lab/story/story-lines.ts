@@ -2,7 +2,9 @@ import type { Finding } from '../../check/finding.ts'
 import { FINDING_SENTENCE_TEMPLATES } from './default-sentences.ts'
 import { formatRepeatedSentence, toPlaceholderValues } from './sentence.ts'
 import {
+  crowdNamedIn,
   differingPlaceholders,
+  mergeCrowds,
   NO_CUT_LINKS,
   type Story,
   type StoryContext,
@@ -20,8 +22,8 @@ const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
   const { cuts = NO_CUT_LINKS, statuses } = network.findLast(({ atUs }) => atUs <= entry.atUs) ?? {}
   const cached = lineCache.get(entry)
   if (cached?.cuts === cuts) return cached
-  const { template, values, times, ...rest } = entry
-  const line = { cuts, statuses, text: formatRepeatedSentence(template, values, times), ...rest }
+  const { template, values, times, crowd, ...rest } = entry
+  const line = { cuts, statuses, text: formatRepeatedSentence(template, values, times, crowd), ...rest }
   lineCache.set(entry, line)
   return line
 }
@@ -29,7 +31,7 @@ const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
 const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
   const nodes = [...new Set(finding.nodes)].map(node => context.nameOf(node))
   const by = finding.by === undefined ? [] : [context.nameOf(finding.by)]
-  return {
+  const entry: StoryEntry = {
     atUs: finding.atUs,
     index: finding.atIndex,
     kind: 'finding',
@@ -39,6 +41,7 @@ const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
     times: 1,
     arrows: [],
   }
+  return { ...entry, crowd: finding.by && crowdNamedIn(entry, context.crowdMemberOf(finding.by, finding.ops[0])) }
 }
 
 /**
@@ -47,14 +50,16 @@ const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
  */
 const mergeFindings = (last: StoryEntry | undefined, entry: StoryEntry): StoryEntry | null => {
   if (entry.kind !== 'finding' || last?.kind !== 'finding' || last.template !== entry.template) return null
+  const crowd = mergeCrowds(last.crowd, entry.crowd)
+  if (crowd === null) return null
   const [name, ...more] = differingPlaceholders(last, entry)
-  if (name === undefined) return { ...last, times: last.times + 1 }
+  if (name === undefined) return { ...last, crowd, times: last.times + 1 }
   // A placeholder that already lists several nodes cannot be merged. If n1 and n2 both think they lead, and later n2
   // and n3 do, then `n1, n2 and n3 both think they lead` would be false.
   const isGroup = (entry.values[name]?.length ?? 0) > 1
   if (more.length > 0 || last.times > 1 || isGroup) return null
   const both = [...new Set([...(last.values[name] ?? []), ...(entry.values[name] ?? [])])]
-  return { ...last, values: { ...last.values, [name]: both } }
+  return { ...last, crowd, values: { ...last.values, [name]: both } }
 }
 
 /** The lines of a story, with a line for each finding inserted in event order. */

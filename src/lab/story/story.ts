@@ -3,7 +3,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { History } from '../../kernel/operation.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { RelayedReply, StoryArrow } from './arrows.ts'
-import { placeholdersIn, type TemplateValues } from './sentence.ts'
+import { type CrowdMembers, placeholdersIn, type TemplateValues } from './sentence.ts'
 
 /** One sentence of the story of a run. */
 export interface StoryLine {
@@ -44,6 +44,7 @@ export interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'
   readonly values: TemplateValues
   /** How many times in a row this sentence occurred. Identical consecutive entries are merged into one. */
   readonly times: number
+  readonly crowd?: CrowdMembers | undefined
 }
 
 /** A run told in sentences, plus the data that the sequence diagram needs to illustrate the sentences. Immutable. */
@@ -76,6 +77,8 @@ export interface StoryContext {
   templateFor(templateName: string, node: NodeId | null): string | undefined
   /** A node's display name: `Alice`, `n1`, `the bank`. */
   nameOf(node: NodeId): string
+  /** The member of a crowd who made a request, or undefined if the client is in no crowd. */
+  crowdMemberOf(client: NodeId, request: string | undefined): CrowdMembers | undefined
   /** The server next to which the lab places a client, if any. */
   homeServerOf(client: NodeId): NodeId | null
 }
@@ -112,3 +115,16 @@ const sameValues = (a: readonly string[] = [], b: readonly string[] = []): boole
 /** The placeholders whose values differ between two entries with the same template. */
 export const differingPlaceholders = (a: StoryEntry, b: Pick<StoryEntry, 'template' | 'values'>): readonly string[] =>
   placeholdersIn(b.template).filter(name => !sameValues(lookup(a.values, name), lookup(b.values, name)))
+
+/** `member`, if the entry's sentence names that crowd. */
+export const crowdNamedIn = (
+  { template, values }: Pick<StoryEntry, 'template' | 'values'>,
+  member: CrowdMembers | undefined,
+): CrowdMembers | undefined =>
+  member && placeholdersIn(template).some(name => lookup(values, name)?.includes(member.one)) ? member : undefined
+
+/** The crowd of two sentences that are merged. Null if they name different crowds, as a sentence counts only one. */
+export const mergeCrowds = (a?: CrowdMembers, b?: CrowdMembers): CrowdMembers | undefined | null => {
+  if (a === undefined || b === undefined) return a ?? b
+  return a.one === b.one ? { ...a, members: [...a.members, ...b.members.filter(id => !a.members.includes(id))] } : null
+}

@@ -77,8 +77,14 @@ test('a node that makes both decisions of a disagreement is named once', () => {
 const sentencesOf = (name: FindingName, findings: readonly { by?: string; nodes?: readonly string[] }[]) =>
   storyLinesWithFindings(
     EMPTY_STORY,
-    findings.map((finding, atIndex) => ({ name, atUs: atIndex, atIndex, nodes: [], ...finding })),
-    { history: [], templateFor: () => undefined, nameOf: node => node, homeServerOf: () => null },
+    findings.map((finding, atIndex) => ({ name, atUs: atIndex, atIndex, nodes: [], ops: [], ...finding })),
+    {
+      history: [],
+      templateFor: () => undefined,
+      nameOf: node => node,
+      crowdMemberOf: () => undefined,
+      homeServerOf: () => null,
+    },
   ).map(({ text }) => text)
 
 test('findings about different pairs of nodes keep a sentence each', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatSentence } from '../../../src/lab/story/sentence.ts'
+import { formatRepeatedSentence, formatSentence } from '../../../src/lab/story/sentence.ts'
 
 test.each([
   ['{node} leads', { node: ['n4'] }, 'n4 leads'],
@@ -14,4 +14,25 @@ test.each([
   ],
 ])('%s', (template, values, text) => {
   expect(formatSentence(template, values)).toBe(text)
+})
+
+test.each([
+  ['n2 asks for votes', 11, 'n2 asks for votes 11 times'],
+  ['Alice asks again', 2, 'Alice asks twice more'],
+  ['Alice is charged again', 26, 'Alice is charged 26 more times'],
+  ['Bob reads 5', 3, 'Bob reads 5 (3 times)'],
+  ['The office books a sale', 2, 'The office books a sale (twice)'],
+])('"%s", %i times in a row, reads "%s"', (template, times, text) => {
+  expect(formatRepeatedSentence(template, {}, times)).toBe(text)
+})
+
+test.each([
+  ['{who} {gets|get} the news', 1, 1, 'A phone gets the news'],
+  ['{who} {gets|get} the news', 4, 4, '4 phones get the news'],
+  ['Timeout: {who} {retries|retry}', 2, 5, 'Timeout: 2 phones retry, 5 times in all'],
+  ["{who}'s {write counts|writes count}", 6, 6, "6 phones' writes count"],
+  ['{who} gets the news', 4, 4, 'A phone gets the news (4 times)'],
+])('"%s" about %i members of a crowd, %i times, reads "%s"', (template, count, times, text) => {
+  const crowd = { one: 'a phone', many: 'phones', members: Array.from({ length: count }, (_, index) => `${index}`) }
+  expect(formatRepeatedSentence(template, { who: ['a phone'] }, times, crowd)).toBe(text)
 })

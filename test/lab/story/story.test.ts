@@ -60,8 +60,8 @@ test('a majority is told vote by vote', () => {
 
 test('neighbours of one kind are one sentence', () => {
   const story = told('fallacies/reliable', 'x@100 w@200')
-  expect(story.filter(line => line.includes('takes $30'))).toEqual([
-    expect.stringMatching(/The bank takes \$30, 27 times$/),
+  expect(story.filter(line => line.includes('$30'))).toEqual([
+    expect.stringMatching(/The bank makes 27 charges of \$30$/),
   ])
 })
 

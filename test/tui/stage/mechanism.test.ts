@@ -211,7 +211,7 @@ describe('the story', () => {
     ['An order fails // {times} orders fail', 1, 'An order fails'],
     ['An order fails // {times} orders fail', 58, '58 orders fail'],
     ['An order fails', 58, 'An order fails (58 times)'],
-    ['n1 asks // again', 2, 'n1 asks // again, twice'],
+    ['n1 asks // aloud', 2, 'n1 asks // aloud twice'],
   ])('folds "%s", told %i times', (template, times, text) => {
     expect(formatRepeatedSentence(template, {}, times)).toBe(text)
   })

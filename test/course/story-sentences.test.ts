@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest'
+import { LabSession } from '../../src/lab/session/session.ts'
+import { displayNameOf, storyLinesOfScheduledCommands } from '../../src/lab/story/narrate-run.ts'
+import { courseLabs } from '../support/course-labs.ts'
+
+const MAX_EVENTS = 2000
+const SERVICES_WITH_PLURAL_NAMES = ['orders']
+
+it.each(courseLabs)('the story of $id says what a person would say', ({ lab, runs }) => {
+  const sentences = new Set(
+    runs
+      .flatMap(run => [
+        ...storyLinesOfScheduledCommands(lab, run.commands ?? []),
+        ...LabSession.create(lab, run).advanceTo(run.untilUs ?? lab.untilUs, { events: MAX_EVENTS }).story,
+      ])
+      .map(({ text }) => text),
+  )
+  const matching = (pattern: RegExp) => [...sentences].filter(text => pattern.test(text))
+  const groupNames = lab.nodes
+    .filter(({ id, kind }) => kind === 'client' && !SERVICES_WITH_PLURAL_NAMES.includes(id))
+    .map(({ id }) => displayNameOf(lab, id))
+    .filter(name => /(s|crowd|group)$/i.test(name))
+
+  expect(matching(/^\s*$/), 'a line needs words').toEqual([])
+  expect(matching(/\((twice|\d+ times)\)$/), 'give the sentence a plural after " // "').toEqual([])
+  expect(matching(/^\w+(, \w+)* and \w+ \w+s\b|^\d+ \w+s \w+s\b/), 'give the verb a plural: {gets|get}').toEqual([])
+  for (const name of groupNames)
+    expect(matching(new RegExp(`\\b${name} \\w+s\\b`)), `list ${name} under "crowds"`).toEqual([])
+})
