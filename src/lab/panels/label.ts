@@ -21,7 +21,7 @@ export interface TintedLabel {
 export const struckLabel = (text: string): TintedLabel => ({ text: `―${text}―`, tint: 'struck' })
 
 /** Replaces the bars of each `struckLabel` in a sentence with words, for a screen reader. */
-export const spellOutStruck = (sentence: string): string => sentence.replace(/―([^―]*)―/g, '$1 (struck out)')
+export const spellOutStruck = (sentence: string): string => sentence.replace(/\u2015(.*?)\u2015/g, '$1 (struck out)')
 
 /**
  * Converts a lab file's name for a colour into a `Tint`. Lab files say `old` for `dim` and `lit` for `highlight`, and
