@@ -4,13 +4,46 @@ import { bundledSources } from './test/support/bundled-sources.ts'
 // To find the tests of what has changed, vitest has to see which file imports which.
 const plugins = process.argv.includes('related') ? [] : [bundledSources()]
 
+// `npm test` runs every test file that is in none of the next three lists, and `npm run test:slow` those that are.
+
 /** These do one thing a million times. V8 makes that much faster in a process that has done nothing else. */
-const ALONE = ['test/**/{safety,faults,store-modes,figure-8,reads-from-search,ink-plugins,width}.test.ts']
+const ALONE = [
+  'test/build/ink-plugins.test.ts',
+  'test/check/linearization/reads-from-search.test.ts',
+  'test/course/atlas/faults.test.ts',
+  'test/lab/explore/figure-8.test.ts',
+  'test/protocols/{pbft/safety,primary-backup/safety,quorum/faults,raft/safety,store-modes}.test.ts',
+  'test/tui/width.test.ts',
+]
 
 /** These go through the whole course or start the program. If one of them began last, all other cores would wait for it. */
 const LONG = [
-  'test/**/{agreement,exercises,lessons,sandbox-labs,pages,tips,screens,generated}.test.ts',
-  'test/e2e/*.test.ts',
+  'test/compatibility/{commands,run-histories}.test.ts',
+  'test/course/{generated,lessons,sandbox-labs}.test.ts',
+  'test/e2e/{install-from-git,offline,package,release}.test.ts',
+  'test/e2e/{app,clipboard,command-line,completion,disk,earlier-file,editor,exercise,handout,life-cycle}.test.ts',
+  'test/e2e/{own-lessons,raft-project,random-keys,settings}.test.ts',
+  'test/exercise/{agreement,exercises,raft/raft}.test.ts',
+  'test/tui/{app/screens,lesson/pages,lesson/tips}.test.ts',
+]
+
+/** These search, try many seeds, judge solutions, or go through every question, route or stored file. */
+const MEDIUM = [
+  'test/bin/code-cache.test.ts',
+  'test/build/{load-error,manual-examples,patches}.test.ts',
+  'test/check/{incremental,interruptible-computation,linearization/one-pass,weaker}.test.ts',
+  'test/cli/{class-grade,exercise,explore-command,full-notes,lesson-command,printed-plan,sweep}.test.ts',
+  'test/compatibility/{progress,saved-files,teachers-lessons}.test.ts',
+  'test/course/{atlas/experiment,incidents,migrations/first-format,story-sentences,workshop-plan}.test.ts',
+  'test/exercise/{long-days,our-solutions,replay,slips,stages,supplied,typings}.test.ts',
+  'test/lab/explore/{findings,like-the-simulator,state-space}.test.ts',
+  'test/lab/staleness/{simulator,tradeoff,wars}.test.ts',
+  'test/progress/{file-lock,kill}.test.ts',
+  'test/protocols/{ignores-clock,leases/lease-faults,services/server-faults}.test.ts',
+  'test/protocols/{naming/naming,security/secure}-properties.test.ts',
+  'test/tui/exercise/{debugger,exercise-screen}.test.ts',
+  'test/tui/{quiz/fit,quiz/no-giveaway,route/bundled-routes,share/share-run,stage/map}.test.ts',
+  'test/tutor/{find-run-with-finding,parallel-sweep}.test.ts',
 ]
 
 /** A process for each file would compile the program two hundred times. So a test has to put back what it changes in its process. */
@@ -38,7 +71,13 @@ export default defineConfig({
     projects: [
       project({ name: 'alone', include: ALONE }),
       project({ name: 'long', include: LONG, ...SHARING }),
-      project({ name: 'short', include: ['test/**/*.test.{ts,tsx}'], exclude: [...ALONE, ...LONG], ...SHARING }),
+      project({ name: 'medium', include: MEDIUM, ...SHARING }),
+      project({
+        name: 'quick',
+        include: ['test/**/*.test.{ts,tsx}'],
+        exclude: [...ALONE, ...LONG, ...MEDIUM],
+        ...SHARING,
+      }),
     ],
   },
 })

@@ -1,5 +1,8 @@
-// `npm test`, the one gate: everything must pass, and the last line counts the tests.
-// `npm run check` (`--changed`) is the quick look of the working day: types, lint, and the tests of what has changed.
+// Runs the checks and the tests, and ends with the line `N passed, N failed`.
+//   npm test           quick    all checks, and the quick tests
+//   npm run test:slow  slow     the tests that vitest.config.ts lists as slow
+//   npm run test:all   all      both
+//   npm run check      changed  types, lint, and the tests of what has changed
 import { spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,7 +12,6 @@ import { changedFiles } from './changed.mjs'
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 const scratch = mkdtempSync(join(tmpdir(), 'netsplit-gate-'))
-const report = join(scratch, 'vitest.json')
 
 /**
  * The script behind a tool. Node runs it directly, because npm's .cmd shims need a shell, which splits paths at spaces.
@@ -18,49 +20,34 @@ const bin = (name, packageName = name) => {
   const folder = join('node_modules', packageName)
   return join(folder, JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).bin[name])
 }
-const onlyChanged = process.argv.includes('--changed')
 
-const CHECKS = [
-  { name: 'build', command: ['build/build.mjs'] },
-  { name: 'types', command: [bin('tsc', 'typescript'), '-b'] },
-  { name: 'lint', command: [bin('biome', '@biomejs/biome'), 'check', '--error-on-warnings', '.'] },
-]
-const MORE_CHECKS = [
-  { name: 'spelling', command: [bin('cspell'), 'lint', '--no-progress', '--no-summary'] },
-  { name: 'dead code', command: [bin('knip')] },
-]
-/** The quick look leaves out the end-to-end tests, which are slow. */
-const selection = () => (onlyChanged ? ['related', ...changedFiles(), '--exclude=test/e2e/**'] : [])
-const tests = {
-  name: 'tests',
-  command: [
-    ...[bin('vitest'), ...selection(), '--run'],
-    // A golden file that is missing is a failure here and never written.
-    '--update=none',
-    ...['--reporter=default', '--reporter=json', `--outputFile.json=${report}`],
-  ],
+const build = { name: 'build', command: ['build/build.mjs'] }
+const types = { name: 'types', command: [bin('tsc', 'typescript'), '-b'] }
+const lint = { name: 'lint', command: [bin('biome', '@biomejs/biome'), 'check', '--error-on-warnings', '.'] }
+const spelling = { name: 'spelling', command: [bin('cspell'), 'lint', '--no-progress', '--no-summary'] }
+const deadCode = { name: 'dead code', command: [bin('knip')] }
+const allChecks = [build, types, lint, spelling, deadCode]
+
+/** A step that runs vitest. If it is `live`, it prints each file as it ends; otherwise only failures, at the end. */
+const tests = (name, selection, { live }) => {
+  const report = join(scratch, `${name}.json`)
+  const reporters = [`--reporter=${live ? 'default' : 'minimal'}`, '--reporter=json', `--outputFile.json=${report}`]
+  // With --update=none, a missing golden file is a failure and is not written.
+  return { name, live, report, command: [bin('vitest'), ...selection, '--run', '--update=none', ...reporters] }
+}
+const quick = tests('quick tests', ['--project=quick'], { live: false })
+const slow = tests('slow tests', ['--project=!quick'], { live: true })
+const changed = () => tests('tests', ['related', ...changedFiles(), '--exclude=test/e2e/**'], { live: true })
+
+/** Groups of steps. The steps of a group run side by side. */
+const PLANS = {
+  quick: () => [allChecks, [quick]],
+  slow: () => [[build], [slow]],
+  all: () => [allChecks, [quick], [slow]],
+  changed: () => [[build, types, lint], [changed()]],
 }
 
-/** Runs one step. What it prints is shown as it comes, or, of steps side by side, when it has ended. */
-const run = ({ name, command }, aside = false) =>
-  new Promise(resolve => {
-    const began = performance.now()
-    const stdio = aside ? ['ignore', 'pipe', 'pipe'] : 'inherit'
-    const child = spawn(process.execPath, command, { stdio })
-    const printed = []
-    for (const stream of [child.stdout, child.stderr]) stream?.on('data', chunk => printed.push(chunk))
-    const end = (passed, trouble = '') => {
-      const seconds = ((performance.now() - began) / 1000).toFixed(1)
-      process.stdout.write(Buffer.concat(printed))
-      process.stdout.write(`${passed ? 'ok  ' : 'FAIL'} ${name} (${seconds} s)${trouble}\n`)
-      resolve({ name, passed })
-    }
-    child.on('error', error => end(false, `: ${error.message}`))
-    child.on('close', status => end(status === 0))
-  })
-
-/** Vitest's own counts. Without a report, no test passed. */
-const counts = () => {
+const countTests = report => {
   try {
     const { numPassedTests, numFailedTests, testResults } = JSON.parse(readFileSync(report, 'utf8'))
     // A file that cannot be loaded has no tests to fail, but it failed.
@@ -73,17 +60,35 @@ const counts = () => {
   }
 }
 
-const checks = onlyChanged ? CHECKS : [...CHECKS, ...MORE_CHECKS]
-const results = await Promise.all(checks.map(step => run(step, true)))
-results.push(await run(tests))
-const { passed, failed: failedTests } = counts()
+const execute = ({ command, live }) =>
+  new Promise(resolve => {
+    const child = spawn(process.execPath, command, { stdio: live ? 'inherit' : ['ignore', 'pipe', 'pipe'] })
+    const chunks = []
+    for (const stream of [child.stdout, child.stderr]) stream?.on('data', chunk => chunks.push(chunk))
+    child.on('error', error => resolve({ status: 1, output: `${error.message}\n` }))
+    child.on('close', status => resolve({ status, output: Buffer.concat(chunks) }))
+  })
+
+const run = async step => {
+  const began = performance.now()
+  if (step.report) process.stdout.write(`     running the ${step.name}\n`)
+  const { status, output } = await execute(step)
+  const counts = step.report ? countTests(step.report) : { passed: 0, failed: 0 }
+  // A failed step counts as at least one failure, so that the last line never looks green when the gate is not. That
+  // goes for vitest too, which also fails for an error outside of any test.
+  const failed = Math.max(counts.failed, status === 0 ? 0 : 1)
+  const seconds = ((performance.now() - began) / 1000).toFixed(1)
+  if (failed > 0) process.stdout.write(output)
+  process.stdout.write(`${failed > 0 ? 'FAIL' : 'ok  '} ${step.name} (${seconds} s)\n`)
+  return { name: step.name, passed: counts.passed, failed }
+}
+
+const results = []
+for (const group of PLANS[process.argv[2]]()) results.push(...(await Promise.all(group.map(run))))
 rmSync(scratch, { recursive: true, force: true })
 
-const broken = results.filter(result => !result.passed).map(result => result.name)
+const broken = results.filter(result => result.failed > 0).map(result => result.name)
 if (broken.length > 0) process.stdout.write(`the gate is closed by: ${broken.join(', ')}\n`)
-// A step that failed counts as one failure, so that the last line never looks green when the gate is not. The tests
-// count themselves, but vitest also fails for an error outside of any test.
-const others = broken.filter(name => name !== 'tests' || failedTests === 0).length
-const failed = failedTests + others
-process.stdout.write(`${passed} passed, ${failed} failed\n`)
-process.exitCode = failed > 0 || passed === 0 ? 1 : 0
+const total = count => results.reduce((sum, result) => sum + result[count], 0)
+process.stdout.write(`${total('passed')} passed, ${total('failed')} failed\n`)
+process.exitCode = broken.length > 0 || total('passed') === 0 ? 1 : 0
