@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import type { Lesson } from '../../course/lesson/lesson.ts'
+import { goalIdsInUse, predictionIdsInUse } from '../../course/lesson/tasks-in-use.ts'
 import type { CoursePart } from '../../course/loading/check-course.ts'
 import { compiledCourseFolder } from '../../course/loading/compiled-course-folder.ts'
 import { ContentError } from '../../course/loading/content-error.ts'
@@ -126,10 +127,10 @@ const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] |
   }
 }
 
-const describeContents = ({ lab, quiz }: Lesson): string =>
+const describeContents = (lesson: Lesson): string =>
   [
-    formatCount(lab.goals?.length ?? 0, 'goal'),
-    formatCount(lab.predictions?.length ?? 0, 'prediction'),
-    formatCount(lab.claims?.length ?? 0, 'claim'),
-    formatCount(quiz.length, 'question'),
+    formatCount(goalIdsInUse(lesson).length, 'goal'),
+    formatCount(predictionIdsInUse(lesson).length, 'prediction'),
+    formatCount(lesson.lab.claims?.length ?? 0, 'claim'),
+    formatCount(lesson.quiz.length, 'question'),
   ].join(', ')
