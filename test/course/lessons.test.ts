@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest'
+import { shortFormProblems } from '../../build/lesson-size/measure.ts'
 import { loadCoursePartsForLessonCheck } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
+import { hasAliases } from '../../src/course/lesson/page-aliases.ts'
 import { inlinesOfBlock } from '../../src/course/lesson/prose.ts'
 import { namesInShowList } from '../../src/course/lesson/show-list.ts'
+import { goalIdsInUse } from '../../src/course/lesson/tasks-in-use.ts'
 import { isFullWidthPage } from '../../src/course/lesson/to-remember-page.ts'
 import { misconceptionReferences } from '../../src/course/quiz/misconceptions.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -12,14 +15,20 @@ import { bundledCourse } from '../support/bundled-course.ts'
 // Every lesson that course.yaml names is held to the same rules.
 
 /** What a lesson of this course must have besides being true: enough to do, and help for whoever is stuck. */
-const missing = ({ track, lab, quiz, pages, puzzle }: Lesson): readonly string[] => {
-  const { predictions = [], goals = [], claims = [] } = lab
+const missing = (lesson: Lesson): readonly string[] => {
+  const { track, lab, quiz, pages, puzzle } = lesson
+  const { claims = [] } = lab
+  const goals = (lab.goals ?? []).filter(({ id }) => goalIdsInUse(lesson).includes(id))
   const isFallacy = track === 'fallacies'
   const atLeast = (least: number, what: string, list: readonly unknown[]): readonly string[] =>
     list.length >= least ? [] : [`${list.length} ${what}, at least ${least} are needed`]
   const mainGoals = mainPath(pages).flatMap(({ task }) => (task.kind === 'goal' ? task.goals : []))
   return [
-    ...atLeast(2, 'predictions', predictions),
+    ...atLeast(
+      1,
+      'predictions on the main path',
+      mainPath(pages).filter(({ task }) => task.kind === 'predict'),
+    ),
     ...atLeast(2, 'goals', goals),
     ...atLeast(3, 'claims', claims),
     ...atLeast(isFallacy ? 6 : 4, 'questions', quiz),
@@ -37,6 +46,8 @@ const missing = ({ track, lab, quiz, pages, puzzle }: Lesson): readonly string[]
       goals.filter(({ id, tradeoff }) => tradeoff && mainGoals.includes(id)),
     ),
     ...(puzzle === undefined || puzzle.puzzle?.why ? [] : ['the puzzle does not explain itself']),
+    // Rebuilding a lesson merges pages, so its aliases show that it has been done.
+    ...(hasAliases(lesson) ? shortFormProblems(lesson) : []),
   ]
 }
 
@@ -74,6 +85,10 @@ describe('the course', () => {
     const totalMinutes = lessons.reduce((sum, { minutes }) => sum + minutes, 0)
     expect(pageCount, policy('pages')).toBeLessThanOrEqual(567)
     expect(totalMinutes, policy('minutes')).toBeLessThanOrEqual(627)
+  })
+
+  it('has at most 170 pages under "going deeper"', () => {
+    expect(lessons.flatMap(({ pages }) => pages.filter(({ optional }) => optional)).length).toBeLessThanOrEqual(170)
   })
 
   it('draws the idea of at least 35 lessons in a panel that follows the run', () => {

@@ -26,19 +26,20 @@ export interface PageWithDuration {
  */
 export type PastWorkshopEvents = readonly (readonly ProgressEvent[])[]
 
-/**
- * Estimates the time for `pages` as a share of the lesson's `minutes`, which is the time for its main path. Pages are
- * weighted by a heuristic: a plain page or a question counts 1, a goal or puzzle 3, and an incident 6.
- */
-export const selfStudyMinutesOfPages = (lesson: Lesson, pages: readonly Page[]): number => {
+/** A heuristic for how long pages take: a plain page or a question counts 1, a goal or puzzle 3, and an incident 6. */
+export const weightOfPages = (lesson: Lesson, pages: readonly Page[]): number => {
   const weight = (page: Page): number =>
     page.task.kind === 'incidents'
       ? 6 * page.task.incidents.length
       : { read: 1, answer: 1, predict: 1, goal: 3, puzzle: 3, questions: questionsOnPage(page, lesson.quiz).length }[
           page.task.kind
         ]
-  return sum(pages.map(weight)) * (lesson.minutes / sum(mainPath(lesson.pages).map(weight)))
+  return sum(pages.map(weight))
 }
+
+/** Estimates the time for `pages` as a share of the lesson's `minutes`, which is the time for its main path. */
+export const selfStudyMinutesOfPages = (lesson: Lesson, pages: readonly Page[]): number =>
+  weightOfPages(lesson, pages) * (lesson.minutes / weightOfPages(lesson, mainPath(lesson.pages)))
 
 /** The minutes that a learner working alone needs for a lesson. For an excerpt, only the pages that it shows count. */
 export const selfStudyMinutes = (lesson: Lesson): number => {

@@ -1,0 +1,71 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { formatTable } from '../../src/cli/format-table.ts'
+import type { Lesson } from '../../src/course/lesson/lesson.ts'
+import type { LessonFiles } from '../../src/course/lesson/lesson-files.ts'
+import { ContentError } from '../../src/course/loading/content-error.ts'
+import { createLabEvaluator } from '../../src/course/loading/lab-evaluator.ts'
+import { readLessonFiles } from '../../src/course/loading/load-course-folder.ts'
+import { loadLesson } from '../../src/course/loading/load-lesson.ts'
+import type { TextFile } from '../../src/course/loading/read-content-file.ts'
+import { minutesAtRateOf, picturesOnPage, shortFormProblems, sizeOfMainPath, wordsOnPage } from './measure.ts'
+
+/** The last release with no lesson in the short form. */
+const DEFAULT_COMMIT = '167e87bd'
+
+/** A quoted figure is one word whatever its value, so nothing is simulated. */
+const load = (files: LessonFiles): Lesson => loadLesson(files, { ...createLabEvaluator(), measureFigure: () => 7 })
+
+const filesAtCommit = (id: string, commit: string): LessonFiles | undefined => {
+  const [lesson, lab, quiz, puzzle] = ['lesson.md', 'lab.yaml', 'quiz.yaml', 'puzzle.yaml'].map(
+    (name): TextFile | undefined => {
+      const file = `${commit}:lessons/${id}/${name}`
+      const { status, stdout } = spawnSync('git', ['show', file], { encoding: 'utf8' })
+      return status === 0 ? { file, text: stdout } : undefined
+    },
+  )
+  return lesson && lab && quiz && { id, lesson, lab, quiz, ...(puzzle && { puzzle }) }
+}
+
+const pageTable = (lesson: Lesson): readonly string[] =>
+  formatTable(
+    [
+      ['page', 'task', 'words', 'pictures'],
+      ...lesson.pages.map(page => [
+        `${page.id}=${page.number}`,
+        page.optional ? `${page.task.kind}, going deeper` : page.task.kind,
+        `${wordsOnPage(page)}`,
+        picturesOnPage(page, lesson).join(' '),
+      ]),
+    ],
+    ['left', 'left', 'right', 'left'],
+  )
+
+const sizeRow = (label: string, lesson: Lesson, minutes: number): readonly string[] => {
+  const { pages, pictures, words } = sizeOfMainPath(lesson)
+  const deeper = lesson.pages.filter(({ optional }) => optional).length
+  return [label, ...[pages, pictures.length, words, minutes, deeper].map(String)]
+}
+
+export const main = ([id, commit = DEFAULT_COMMIT]: readonly string[]): void => {
+  if (id === undefined || !existsSync(`lessons/${id}/lesson.md`))
+    throw new ContentError({ file: 'lessons' }, 'name a lesson below this folder, as in: npm run size start/one-click')
+  const lesson = load(readLessonFiles(id, `lessons/${id}`))
+  const formerFiles = filesAtCommit(id, commit)
+  const former = formerFiles && load(formerFiles)
+  const minutes = minutesAtRateOf(former ?? lesson, lesson)
+  const sizes = formatTable(
+    [
+      ['', 'pages on the screen', 'pictures', 'words', 'minutes', 'pages going deeper'],
+      ...(former ? [sizeRow(commit, former, former.minutes)] : []),
+      sizeRow('now', lesson, minutes),
+    ],
+    ['left', 'right', 'right', 'right', 'right', 'right'],
+  )
+  const comparison = former
+    ? `The main path has ${Math.round((100 * sizeOfMainPath(lesson).words) / sizeOfMainPath(former).words)} % of the words that it had at ${commit}.`
+    : `There is nothing to compare with, because git does not find this lesson at ${commit}.`
+  const problems = shortFormProblems(lesson).map(problem => `Not in the short form: ${problem}.`)
+  if (minutes !== lesson.minutes) problems.push(`Write "minutes: ${minutes}" in lesson.md.`)
+  process.stdout.write(`${[...pageTable(lesson), '', ...sizes, '', comparison, ...problems].join('\n')}\n`)
+}
