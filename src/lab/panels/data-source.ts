@@ -17,6 +17,8 @@ export interface PanelPageContext {
    * first. Otherwise, the colour is `highlight` if the page's prose highlights `text`.
    */
   colourOf(text: string): Tint | undefined
+  /** The finished run of the learner's previous setting, which a chart keeps faint for comparison. */
+  readonly lastTry?: RunView | undefined
 }
 
 /**
@@ -30,8 +32,11 @@ export interface PanelDataSource<State = unknown> {
    * earlier states in order to rewind the run.
    */
   observe?(state: State | undefined, event: TraceEvent, run: RunView): State | undefined
-  /** The panel's current content. `state` is undefined until `observe` has returned one. */
-  picture(run: RunView, pageContext: PanelPageContext, state: State | undefined): PanelPicture
+  /**
+   * The panel's current content. `state` is undefined until `observe` has returned one. `lastTryState` is the panel's
+   * state in `pageContext.lastTry`.
+   */
+  picture(run: RunView, pageContext: PanelPageContext, state: State | undefined, lastTryState?: State): PanelPicture
 }
 
 /** Creates a data source from a panel's entry in a lab file. Throws LabError if the entry does not fit the lab. */

@@ -114,6 +114,9 @@ export class RunView implements ConditionContext {
   get rateChartCounts(): RunState['rateChartCounts'] {
     return this.run.rateChartCounts
   }
+  get panelStates(): RunState['panelStates'] {
+    return this.run.panelStates
+  }
   // How long the detectors give the replicas to repair themselves once no fault is active.
   get settlingUs(): number {
     return this.lab.settlingUs

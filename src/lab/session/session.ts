@@ -82,7 +82,10 @@ export class LabSession extends RunView {
    * lab has no such panel.
    */
   picture(panel: string, pageContext: PanelPageContext): PanelPicture | undefined {
-    return panelDataSourcesOf(this.lab).get(panel)?.picture(this, pageContext, this.run.panelStates.get(panel))
+    const lastTryState = pageContext.lastTry?.panelStates.get(panel)
+    return panelDataSourcesOf(this.lab)
+      .get(panel)
+      ?.picture(this, pageContext, this.panelStates.get(panel), lastTryState)
   }
 
   stepForward(): LabSession {

@@ -2,6 +2,7 @@ import { sum } from '../../kernel/sum.ts'
 import type { LabBarChart, LabChart, LabTableChart } from '../../lab/definition/lab.ts'
 import type { MeasureExpression } from '../../lab/language/measure-expression.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { PARTIAL_BLOCKS } from '../glyphs.ts'
 import { alignLeftAndRight, blankLine, type Line, line } from '../line.ts'
@@ -59,14 +60,18 @@ export const describeChartsForScreenReader = (charts: readonly ChartView[]): rea
  * The current data of the lab's charts with these `ids`. An empty list selects the lab's default charts, which are
  * those without an id.
  */
-export const chartsOfRun = (session: LabSession, ids: readonly string[] = []): readonly ChartView[] =>
+export const chartsOfRun = (
+  session: LabSession,
+  ids: readonly string[] = [],
+  lastTry?: RunView,
+): readonly ChartView[] =>
   session.lab.charts
     .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
-    .map(chart => chartViewOf(session, chart))
+    .map(chart => chartViewOf(session, chart, lastTry))
 
-const chartViewOf = (session: LabSession, chart: LabChart): ChartView => {
+const chartViewOf = (session: LabSession, chart: LabChart, lastTry: RunView | undefined): ChartView => {
   if (chart.kind === 'table') return { title: chart.title, bars: [], table: tableOfRun(session, chart) }
-  if (chart.kind === 'rates') return { title: chart.title, bars: [], rates: rateChartViewOf(session, chart) }
+  if (chart.kind === 'rates') return { title: chart.title, bars: [], rates: rateChartViewOf(session, chart, lastTry) }
   return barsOf(session, chart)
 }
 

@@ -1,9 +1,10 @@
-import type { LabRateChart } from '../../lab/definition/lab.ts'
+import type { LabRateChart, RateSeries } from '../../lab/definition/lab.ts'
 import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
 import { MAX_CHART_INTERVALS } from '../../lab/run/rate-chart-counts.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
-import { alignLeftAndRight, type Line, line } from '../line.ts'
+import { alignLeftAndRight, type Line, line, type TextSpan } from '../line.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 
@@ -14,6 +15,8 @@ interface Series {
   readonly total: number
   /** The number of events in each of the latest intervals. The last interval is still in progress. */
   readonly counts: readonly number[]
+  /** The counts of the learner's last try, by the index of their interval. */
+  readonly lastTry?: ReadonlyMap<number, number> | undefined
 }
 
 /** The data of a chart that shows how many events happened in each interval of time. All series share one scale. */
@@ -32,11 +35,24 @@ export interface RateChartView {
 /** The measures that count failures. Their series are drawn in the theme's `bad` style. */
 const FAILURE_MEASURES: readonly string[] = ['fail', 'unserved', 'lost']
 
+const countsByInterval = (run: RunView, rate: RateSeries): ReadonlyMap<number, number> => {
+  const nodes = rate.measure.of ? resolveNodeSetLeniently(rate.measure.of, run) : [...run.servers, ...run.clients]
+  return new Map(
+    run.rateChartCounts
+      .get(rate)
+      ?.map(({ interval, counts }) => [interval, nodes.reduce((sum, node) => sum + (counts.get(node) ?? 0), 0)]),
+  )
+}
+
 /**
  * Builds the data of a rate chart. Each entry of `rates` becomes a series of event counts, one count per interval, for
  * at most `MAX_CHART_INTERVALS` intervals.
  */
-export const rateChartViewOf = (session: LabSession, { rates, intervalUs }: LabRateChart): RateChartView => {
+export const rateChartViewOf = (
+  session: LabSession,
+  { rates, intervalUs }: LabRateChart,
+  lastTry?: RunView,
+): RateChartView => {
   const currentInterval = Math.floor(session.nowUs / intervalUs)
   const lastEventInterval = Math.max(0, ...rates.map(rate => session.rateChartCounts.get(rate)?.at(-1)?.interval ?? 0))
   // In a long idle period, stop scrolling once the last event has reached the middle of the chart, so that the event
@@ -45,16 +61,11 @@ export const rateChartViewOf = (session: LabSession, { rates, intervalUs }: LabR
   const endInterval = lastShownInterval + 1
   const first = Math.max(0, endInterval - MAX_CHART_INTERVALS)
   const series = rates.map((rate): Series => {
-    // Count only the nodes that the measure names, such as `alice` in `messages of alice`. The default is all nodes.
-    const nodes = rate.measure.of
-      ? resolveNodeSetLeniently(rate.measure.of, session)
-      : [...session.servers, ...session.clients]
-    const counts = new Array<number>(endInterval - first).fill(0)
-    for (const { interval, counts: countByNode } of session.rateChartCounts.get(rate) ?? [])
-      if (interval >= first)
-        counts[interval - first] = nodes.reduce((sum, node) => sum + (countByNode.get(node) ?? 0), 0)
+    const byInterval = countsByInterval(session, rate)
+    const counts = Array.from({ length: endInterval - first }, (_, index) => byInterval.get(first + index) ?? 0)
     const isBad = FAILURE_MEASURES.includes(rate.measure.name)
-    return { label: rate.label, isBad, total: session.measure(rate.measure) ?? 0, counts }
+    const total = session.measure(rate.measure) ?? 0
+    return { label: rate.label, isBad, total, counts, lastTry: lastTry && countsByInterval(lastTry, rate) }
   })
   return { intervalUs, endInterval, intervalsInFullRun: Math.ceil(session.lab.untilUs / intervalUs), series }
 }
@@ -104,16 +115,20 @@ export const drawRateChart = (view: RateChartView, width: number, height: number
   const rows = Math.max(1, Math.min(MAX_PLOT_ROWS, Math.floor((height - 1) / series.length) - 1))
   const blocks = verticalBarGlyphs(theme.unicode)
   const edge = (index: number): number => Math.round((index * width) / intervalsOnAxis)
-  const rowOf = ({ counts, isBad }: Series, level: number): Line => {
-    const cells = counts.slice(-intervalsOnAxis).map((count, index) => {
-      const eighths = Math.ceil((count * rows * 8) / Math.max(1, peak)) - level * 8
-      return (blocks[Math.max(0, Math.min(8, eighths))] ?? ' ').repeat(edge(index + 1) - edge(index))
+  const lastTryOf = ({ lastTry }: Series): readonly number[] =>
+    Array.from({ length: lastTry ? intervalsOnAxis : 0 }, (_, index) => lastTry?.get(first + index) ?? 0)
+  const top = Math.max(1, peak, ...series.flatMap(lastTryOf))
+  const rowOf = (oneSeries: Series, level: number): Line => {
+    const [counts, earlier] = [oneSeries.counts.slice(-intervalsOnAxis), lastTryOf(oneSeries)]
+    const eighthsOf = (count = 0): number => Math.max(0, Math.min(8, Math.ceil((count * rows * 8) / top) - level * 8))
+    return Array.from({ length: Math.max(counts.length, earlier.length) }, (_, index): TextSpan => {
+      const [eighths, columns] = [eighthsOf(counts[index]), edge(index + 1) - edge(index)]
+      if (eighths === 0 && eighthsOf(earlier[index]) > 0)
+        return { text: theme.glyph.shade.repeat(columns), style: 'dim' }
+      // The unfinished interval is dimmed, so that it is not taken for a fall in the rate.
+      const style = index === counts.length - 1 ? 'dim' : oneSeries.isBad ? 'bad' : 'accent'
+      return { text: (blocks[eighths] ?? ' ').repeat(columns), style }
     })
-    // The unfinished interval is dimmed, so that it is not taken for a fall in the rate.
-    return [
-      { text: cells.slice(0, -1).join(''), style: isBad ? 'bad' : 'accent' },
-      { text: cells.at(-1) ?? '', style: 'dim' },
-    ]
   }
   const [from, to] = [`${(first * intervalUs) / 1e6} s `, ` ${((first + intervalsOnAxis) * intervalUs) / 1e6} s`]
   const scale = `peak ${Number(((peak * 1e6) / intervalUs).toPrecision(3))} a second`
@@ -125,7 +140,8 @@ export const drawRateChart = (view: RateChartView, width: number, height: number
       oneSeries.counts.slice(-intervalsOnAxis).includes(peak) &&
       stringWidth(`${oneSeries.label} ${scale}, ${totalOf(oneSeries)}`) <= width,
   )
-  const middle = peak === 0 || highest ? '' : ` ${scale} `
+  const legend = series.some(({ lastTry }) => lastTry) ? ` ${theme.glyph.shade} last try ` : ''
+  const middle = peak === 0 || highest ? legend : ` ${scale} `
   const rule = theme.glyph.horizontal.repeat(Math.max(0, width - from.length - to.length - middle.length))
   const half = Math.floor(rule.length / 2)
   const labelOf = (oneSeries: Series): Line =>

@@ -40,6 +40,7 @@ export interface StageContext {
   readonly fillsSpareRows?: boolean
   /** The minimum height of the story panel, in rows. Other panels shrink to make room for it. */
   readonly minStoryRows?: number
+  readonly lastTry?: PanelPageContext['lastTry']
 }
 
 export interface PanelWithSection extends Panel {
@@ -81,8 +82,13 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
 const singlePaneMinMapRows = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || asksForExtraSection(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
 
-const pageContextOf = ({ run: { setupEndUs, session }, highlightedNames }: StageContext): PanelPageContext => ({
+const pageContextOf = ({
+  run: { setupEndUs, session },
+  highlightedNames,
+  lastTry,
+}: StageContext): PanelPageContext => ({
   setupEndUs,
+  lastTry,
   colourOf: name =>
     lookup(session.lab.definition.colours ?? {}, name) ?? (highlightedNames.includes(name) ? 'highlight' : undefined),
 })
@@ -112,7 +118,7 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
   tradeoff: ({ run }) => [tradeoffChartPanel(tradeoffPointsToShow(run.session))],
   bars: context => {
     const { session } = context.run
-    const charts = chartsOfRun(session, namesInShowList(context.showList, 'chart'))
+    const charts = chartsOfRun(session, namesInShowList(context.showList, 'chart'), context.lastTry)
     return [silentWhilePlaying(context, chartsPanel(charts, `now ${formatUsAsSeconds(session.nowUs)} s`))]
   },
   story: context => {

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { describeChartsForScreenReader, drawCharts } from '../../../src/tui/stage/charts.ts'
+import { chartsOfRun, describeChartsForScreenReader, drawCharts } from '../../../src/tui/stage/charts.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
 describe('a chart that is a table', () => {
@@ -32,4 +34,23 @@ describe('a chart that is a table', () => {
       'pay: slowest 1 ms, old 12',
     ])
   })
+})
+
+it('a rate chart keeps the last try behind the present one, on one scale', () => {
+  const lab = resolveLabWithBuiltIns({
+    nodes: { alice: { role: 'client' }, api: { role: 'api' } },
+    roles: { client: { protocol: 'client' }, api: { protocol: 'server' } },
+    untilMs: 4000,
+    keys: { r: { do: 'read(alice x)', label: 'read' } },
+    charts: [{ title: 'load', rates: [{ say: 'served', measure: 'ok' }] }],
+  })
+  const start = LabSession.create(lab).advanceTo(1000)
+  const lastTry = start.press('r').press('r').advanceTo(2e6).press('r').advanceTo(4e6)
+  const charts = chartsOfRun(start.press('r').advanceTo(1e6), [], lastTry)
+  const rows = drawCharts(charts, '', 40, 5, createTheme({ colour: false, unicode: true })).map(plainText)
+  expect(rows.slice(2).map(row => row.trimEnd())).toEqual([
+    '░░░░░░░░░░',
+    '██████████          ░░░░░░░░░░',
+    '0 s ────────── ░ last try ────────── 4 s',
+  ])
 })
