@@ -16,6 +16,7 @@ for (const [release, commands] of Object.entries({
   f186573: earlier,
   eeb9ce3: [...later],
   fb10aa24: readSample(released('fb10aa24'), 'commands'),
+  '167e87bd': readSample(released('167e87bd'), 'commands'),
 }))
   describe(`a script for ${release}`, () => {
     it.each(commands)('netsplit %s', (line, sample) => {

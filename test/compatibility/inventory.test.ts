@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { loadLabByName } from '../../src/course/labs/labs.ts'
 import { findPage } from '../../src/course/lesson/lesson.ts'
+import { formatScript } from '../../src/lab/language/script-text.ts'
 import { builtCourse } from './built-course.ts'
-import { samplesOf } from './samples.ts'
+import { readSample, released, samplesOf } from './samples.ts'
 
 const idsOf = items => items?.map(({ id }) => id)
 const atLeast = items => expect.arrayContaining(items)
@@ -11,7 +12,7 @@ describe.each(samplesOf('lessons'))('the lesson %s of %s', (id, _release, before
   it('keeps the id and the number of each page', () => {
     const lesson = builtCourse.lesson(id)
     expect(before.pages.map(page => findPage(lesson, page)?.id)).toEqual(before.pages)
-    expect(before.pages.map((_, at) => findPage(lesson, at + 1)?.id)).toEqual(before.pages)
+    expect(before.pages.map((_, at) => findPage(lesson, before.numbers?.[at] ?? at + 1)?.id)).toEqual(before.pages)
   })
 
   it('keeps the ids of its goals, predictions and options', () => {
@@ -42,6 +43,18 @@ it.each(samplesOf('labs'))('the lab %s of %s keeps its keys and switches', (id, 
     expect(knob.values.map(value => value.name)).toEqual(atLeast(values))
   }
 })
+
+// A switch's key selects the next value, so a new value has to go at the end.
+it.each(readSample(released('167e87bd'), 'labs'))(
+  'the lab %s keeps its defaults, its script and the order of its values',
+  (id, before) => {
+    const lab = loadLabByName(builtCourse, id)
+    expect(lab).toMatchObject(before.defaults)
+    expect(formatScript(lab.script)).toBe(before.script)
+    for (const [name, { values }] of Object.entries(before.switches))
+      expect(lab.names.knobs[name].slice(0, values.length), name).toEqual(values)
+  },
+)
 
 it.each(samplesOf('exercises'))('the exercise %s of %s keeps its number', (id, _release, { number }) => {
   expect(builtCourse.index.exercises[number - 1]?.id).toBe(id)

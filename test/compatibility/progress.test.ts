@@ -3,6 +3,8 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { foldProgress, lessonProgress } from '../../src/course/learner/progress.ts'
 import { reviewScheduleOf } from '../../src/course/review/schedule.ts'
+import { findRoute } from '../../src/course/route/route.ts'
+import { routePageToContinue, statusOfRoute } from '../../src/course/route/route-progress.ts'
 import { builtCourse, titleOf } from './built-course.ts'
 import { released, samplesOf } from './samples.ts'
 import { userOf } from './user.ts'
@@ -82,6 +84,13 @@ describe.each(samplesOf('achievements'))('%s of %s', (file, release, before) => 
     const events = linesOf(text).map(({ epoch, ...event }) => expect.objectContaining(event))
     expect(linesOf(run('progress export -').stdout)).toEqual(expect.arrayContaining(events))
   })
+})
+
+it('the journal of 167e87bd keeps its finished route', () => {
+  const progress = foldProgress(linesOf(readFileSync(released('167e87bd', 'progress.jsonl'), 'utf8')))
+  const route = findRoute(builtCourse.index, 'essentials')
+  expect(statusOfRoute(route, progress)).toBe('finished')
+  expect(routePageToContinue(route, progress)).toBeNull()
 })
 
 it('the journal of eeb9ce3 reopens in the middle of a lesson', async () => {

@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
+import { isUntouchedStarter } from '../../src/exercise/task-comment.ts'
+import { readRecentExerciseFolders } from '../../src/progress/exercise-folders.ts'
 import { readUserSettings } from '../../src/progress/settings.ts'
 import { builtCourse } from './built-course.ts'
 import { readSample, released, samplesOf } from './samples.ts'
@@ -38,4 +40,40 @@ describe.each(['workshop', 'workshop-ranges'])('%s.yaml', name => {
 it('a workshop of fb10aa24 keeps its exercise', () => {
   const { listedExercises } = resolveChosenCourse(released('fb10aa24', 'workshop.yaml'), builtCourse)
   expect(listedExercises).toMatchObject([{ id: 'pay-once', minutes: 20, after: 'cap/misconceptions' }])
+})
+
+describe('of the files of 167e87bd', () => {
+  const read = (...path) => readFileSync(released('167e87bd', ...path), 'utf8')
+  const course = resolveChosenCourse(released('167e87bd', 'course'), builtCourse)
+
+  it('the list of exercise folders is read whole', () => {
+    expect(readRecentExerciseFolders(released('167e87bd'))).toEqual(JSON.parse(read('exercise-folders.json')))
+  })
+
+  it.each([
+    ['pay-once.ts', 'pay-once'],
+    ['raft.ts', 'raft-election'],
+    ['tickets.ts', 'tickets-count'],
+  ])('the starter %s counts as untouched until it is edited', (file, id) => {
+    const exercise = [...builtCourse.exercises(), ...course.exercises()].find(one => one.id === id)
+    expect(isUntouchedStarter(exercise, read('starters', file))).toBe(true)
+    expect(isUntouchedStarter(exercise, `${read('starters', file)}\nlet mine = 1\n`)).toBe(false)
+  })
+
+  it("a teacher's route keeps its pages, its text and its quiz", () => {
+    const shownPages = [
+      { pageId: 'both-at-once', introduction: 'The office has one clerk.' },
+      { pageId: 'a-full-queue' },
+      { pageId: 'sent-away' },
+      { pageId: 'to-remember', closing: 'A second clerk ends the wait.' },
+    ]
+    expect(course.index.routes).toMatchObject([
+      {
+        id: 'quick-visit',
+        stops: [{ lesson: 'post/one-counter', title: 'The queue', advice: 'Add a clerk.', shownPages }],
+        questions: [{ questionId: 'who-waits' }],
+        next: [{ id: 'post' }, { id: 'tickets-count' }],
+      },
+    ])
+  })
 })

@@ -1,0 +1,89 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { type ChosenCourse, resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
+import { Trial } from '../tui/app/trial.ts'
+import { builtCourse } from './built-course.ts'
+import { released } from './samples.ts'
+
+// These tests know only what a learner does and what gets saved, so that they hold for any player.
+
+/** Presses each key, and then waits until nothing plays. */
+const play = (trial, keys) => {
+  for (const key of keys.split(' ')) trial.press(key).play()
+}
+
+const saved = (trial, kind) => trial.events.filter(event => event.kind === kind)
+const goalsReached = trial => [...new Set(saved(trial, 'goal-reached').map(({ goal }) => goal))]
+
+const pressEnterUntil = (trial, isThere) => {
+  for (let presses = 0; presses < 10 && !isThere(); presses++) play(trial, 'enter')
+  expect(isThere(), trial.rows.join('\n')).toBe(true)
+}
+const turnTo = (trial, page) => pressEnterUntil(trial, () => saved(trial, 'position').at(-1)?.page === page)
+
+describe("a teacher's lesson of 167e87bd", () => {
+  const course = resolveChosenCourse(released('167e87bd', 'course'), builtCourse)
+
+  it('can be played from its first page to its end, with its panels', () => {
+    const trial = new Trial(course).openLesson('post/one-counter')
+    const screen = () => trial.rows.join('\n')
+    expect(screen()).toContain('Alice --> office <-- Bob')
+    turnTo(trial, 'both-at-once')
+    play(trial, 'a b space')
+    expect(goalsReached(trial)).toEqual(['bob-waits'])
+    turnTo(trial, 'a-full-queue')
+    play(trial, '2')
+    turnTo(trial, 'a-second-clerk')
+    expect(saved(trial, 'predicted')).toMatchObject([{ prediction: 'third' }])
+    expect(screen()).toContain('the longest visit')
+    expect(screen()).toContain('does Bob have to wait?')
+    play(trial, 'c a b space')
+    expect(goalsReached(trial)).toEqual(['bob-waits', 'nobody-waits'])
+    turnTo(trial, 'questions')
+    play(trial, /(\d)\W+When every worker/.exec(screen())[1])
+    expect(saved(trial, 'answered')).toMatchObject([{ item: 'who-waits', right: true }])
+    pressEnterUntil(trial, () => saved(trial, 'lesson-finished').length > 0)
+  })
+
+  it('has a goal that the same two moves miss if time passes between them', () => {
+    const trial = new Trial(course).openPage('post/one-counter', 'both-at-once')
+    play(trial, 'a space b space')
+    expect(goalsReached(trial)).toEqual([])
+  })
+})
+
+/** The keys that reach each goal from the top of its page. Goals that need the arrows or a menu are left out. */
+const SOLUTIONS = {
+  'f186573/lessons/own/two-sites': { slow: 'm b space' },
+  'f186573/lessons/start/how-to-use-the-lab': { 'first-ok': 'w space', refused: 'w w w space' },
+  'eeb9ce3/course/my-track/first-steps': { 'old-price': 'p w space r space' },
+  'fb10aa24/course/my-track/first-steps': { 'old-price': 'p w space r space' },
+  'eeb9ce3/lessons/challenges/debugging': { shrink: 'd s r space', fix: 'g g r space' },
+  'eeb9ce3/lessons/challenges/non-determinism': {
+    again: 'w space w space w space',
+    threads: 'a z b space b space o space',
+    guard: 'g g e space',
+    overdraw: 'p s space h space',
+  },
+  'eeb9ce3/lessons/fallacies/topology': { half: 'k w w space', dial: 'f f space', stranger: 'i o space' },
+  'eeb9ce3/lessons/pacelc/latency-or-consistency': { 'in-between': 'c w space', 'quick-bets': 'a c c w space' },
+  'eeb9ce3/lessons/pacelc/why-it-matters': {
+    likes: 'l l space',
+    carts: 'c c c space',
+    'all-four': 'l l o c c c space',
+  },
+}
+
+describe.each(Object.entries(SOLUTIONS))("the teacher's lesson %s", (folder, solutions) => {
+  const id = folder.split('/').slice(2).join('/')
+  let course: ChosenCourse
+  beforeAll(() => {
+    course = resolveChosenCourse(released(folder), builtCourse)
+  })
+
+  it.each(Object.entries(solutions))('has its goal %s reached by "%s"', (goal, keys) => {
+    const page = course.lesson(id).pages.find(({ task }) => task.goals?.includes(goal))
+    const trial = new Trial(course).openPage(id, page.id)
+    play(trial, keys)
+    expect(goalsReached(trial), trial.rows.join('\n')).toContain(goal)
+  })
+})

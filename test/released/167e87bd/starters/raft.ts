@@ -1,0 +1,45 @@
+// Raft 1: elect a leader (version 880f38.5c141b)
+//
+// The task is in raft-election.md. Each stage that you open puts its task
+// beside this file.
+// The other machines are in raft.machines.ts.
+
+import type { Messages } from './raft.messages.js'
+import type { Machine } from './netsplit.js'
+
+type Role = 'follower' | 'candidate' | 'leader'
+
+/** From the second stage on, an entry also holds a client's command, in fields of your choice. */
+interface Entry {
+  term: number
+}
+
+export default function raft(machine: Machine<Messages>) {
+  let role: Role = 'follower'
+  let term = 0
+  let commitIndex = 0
+  let log: Entry[] = []
+
+  // The judge reads your state through this line. Keep it.
+  machine.inspect(() => ({ role, term, commitIndex, log }))
+
+  // Between servers. The names and the fields of these messages are yours to choose.
+
+  machine.on('requestVote', (request, candidate) => {})
+
+  machine.on('appendEntries', (request, leader) => {})
+
+  // From clients: put from the second stage on, append and get in the last.
+
+  machine.on('put', ({ key, value, client, seq }) => {
+    throw machine.refuse('not-leader')
+  })
+
+  machine.on('append', ({ key, value, client, seq }) => {
+    throw machine.refuse('not-leader')
+  })
+
+  machine.on('get', ({ key, client, seq }) => {
+    throw machine.refuse('not-leader')
+  })
+}
