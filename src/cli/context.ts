@@ -62,7 +62,11 @@ export const createCommandContext = (
     warn: notice => io.stderr.write(`netsplit: ${sanitizeLine(notice)}\n`),
     showTutor: async (start, custom) => {
       const detected = capabilitiesOfOwnTerminal(ascii)
-      const capabilities = { ...detected, colour: detected.colour && !options['no-color'] }
+      const capabilities = {
+        ...detected,
+        colour: detected.colour && !options['no-color'],
+        chosenBackground: options.background,
+      }
       const activeCourse = custom?.course ?? (await course())
       await dependencies.openTutor(
         activeCourse,

@@ -1,4 +1,5 @@
 import { formatWithCommas } from '../kernel/format-number.ts'
+import { BACKGROUNDS } from '../tui/palette.ts'
 import { quoted, UsageError } from './usage-error.ts'
 
 /**
@@ -60,6 +61,7 @@ export const globalOptions = {
   lessons: stringOption('Use the course in this folder'),
   ascii: flagOption('Draw with ASCII characters only'),
   'no-color': flagOption('Turn off colour'),
+  background: choiceOption("The terminal's background", BACKGROUNDS),
   verbose: flagOption('Show stack traces for errors'),
 }
 

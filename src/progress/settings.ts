@@ -8,8 +8,13 @@ import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError }
 export interface UserSettings {
   /** The playback speed, as a multiple of the speed at which a lab plays by default. */
   readonly speed: number
-  /** Set a flag to false to turn that feature off even if the terminal supports it. */
-  readonly theme: { readonly colour: boolean; readonly unicode: boolean }
+  readonly theme: {
+    /** Set a flag to false to turn that feature off even if the terminal supports it. */
+    readonly colour: boolean
+    readonly unicode: boolean
+    /** If absent, the terminal is asked. */
+    readonly background?: 'light' | 'dark'
+  }
 }
 
 export const DEFAULT_USER_SETTINGS: UserSettings = { speed: 1, theme: { colour: true, unicode: true } }
@@ -123,15 +128,20 @@ const parseSettings = (
   }
   const speed = get('speed', DEFAULT_USER_SETTINGS.speed, isSpeed, '"speed" must be a number above 0')
   get('theme', {}, isRecord, '"theme" must be an object')
-  const flag = (name: keyof UserSettings['theme']): boolean =>
+  const flag = (name: 'colour' | 'unicode'): boolean =>
     get(
       `theme.${name}`,
       DEFAULT_USER_SETTINGS.theme[name],
       value => typeof value === 'boolean',
       `"${name}" must be true or false`,
     )
-  return { settings: { speed, theme: { colour: flag('colour'), unicode: flag('unicode') } }, mistakes }
+  const flags = { colour: flag('colour'), unicode: flag('unicode') }
+  const background = get('theme.background', 'auto', isBackground, '"background" must be "light", "dark" or "auto"')
+  return { settings: { speed, theme: background === 'auto' ? flags : { ...flags, background } }, mistakes }
 }
+
+const isBackground = (value: unknown): value is 'light' | 'dark' | 'auto' =>
+  value === 'light' || value === 'dark' || value === 'auto'
 
 const isSpeed = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value) && value > 0
 

@@ -1,5 +1,6 @@
 import type { CategoricalColour } from '../lab/panels/label.ts'
 import { ASCII_GLYPHS, type Glyphs, toAscii, UNICODE_GLYPHS } from './glyphs.ts'
+import { type Background, type Hue, type Palette, paletteOf } from './palette.ts'
 import { stringWidth } from './width.ts'
 
 /**
@@ -8,14 +9,14 @@ import { stringWidth } from './width.ts'
  *
  * - `ok`, `unknown`, `bad`: outcomes and verdicts
  * - `fresh`: a value that has just changed (bold)
- * - `dim`: past or secondary, such as a caption
+ * - `dim`: past or secondary, such as a caption (grey, whatever hue it is combined with)
  * - `accent`: draws the eye, as for code or the marker of the story's current line (cyan)
  * - `title`, `key`: headings, and names of keys
  * - `selected`: the item under the cursor (reverse video)
  * - `strong`: emphasis in prose (bold)
  * - `message`: a message between nodes
- * - `highlight`: a name on the stage that the page's text mentions (bold yellow)
- * - `filled`: uses another tone's colour as the background, so `['ok', 'filled']` is black text on green
+ * - `highlight`: a name on the stage that the page's text mentions (bold amber)
+ * - `filled`: uses another tone's colour as the background, so `['ok', 'filled']` is a green chip
  * - a `CategoricalColour`: a colour that tells one value, term or version from another
  */
 export type Tone =
@@ -39,34 +40,30 @@ export type Tone =
 /** The appearance of a piece of text: one tone, or several combined, such as `['message', 'dim']`. */
 export type Style = Tone | readonly Tone[]
 
-const BLACK = 30
-const YELLOW = 33
-/** The terminal's own yellow is hard to read on white, so yellow text is drawn in a dark amber. */
-const AMBER = '38;5;136'
+const HUES: Readonly<Partial<Record<Tone, Hue>>> = {
+  ok: 'green',
+  unknown: 'magenta',
+  bad: 'red',
+  struck: 'red',
+  accent: 'cyan',
+  key: 'cyan',
+  message: 'blue',
+  highlight: 'amber',
+  cyan: 'cyan',
+  magenta: 'magenta',
+  blue: 'blue',
+}
 
-/**
- * The SGR (ANSI style) codes of each tone. Apart from yellow (see `AMBER`), the colours come from the terminal's own
- * palette of sixteen, so that they work on both light and dark backgrounds.
- */
-const COLOUR_CODES: Readonly<Record<Tone, readonly number[]>> = {
-  plain: [],
-  ok: [32],
-  unknown: [35],
-  bad: [31],
+/** The SGR (ANSI style) codes that a tone has besides its hue. */
+const ATTRIBUTE_CODES: Readonly<Partial<Record<Tone, readonly number[]>>> = {
   fresh: [1],
   dim: [2],
-  accent: [36],
   title: [1],
-  key: [36],
   selected: [7],
   strong: [1],
-  message: [94],
-  highlight: [1, YELLOW],
+  highlight: [1],
   filled: [7],
-  struck: [9, 31],
-  cyan: [36],
-  magenta: [35],
-  blue: [94],
+  struck: [9],
 }
 
 const MONOCHROME_CODES: Readonly<Record<Tone, readonly number[]>> = {
@@ -93,6 +90,10 @@ const MONOCHROME_CODES: Readonly<Record<Tone, readonly number[]>> = {
 /** How text is drawn on this terminal: with or without colour, in Unicode or ASCII, or for a screen reader. */
 export interface Theme {
   readonly colour: boolean
+  /** If false, only the sixteen basic colours are used. */
+  readonly has256Colours: boolean
+  /** Undefined while it is unknown. */
+  readonly background: Background | undefined
   /** If false, `text` and `paint` convert everything to ASCII. */
   readonly unicode: boolean
   /** Whether the output is for a screen reader, which gets descriptions instead of pictures. */
@@ -120,43 +121,53 @@ export const prominenceOf = (style: Style): number => {
 }
 
 const isIntensity = (code: number): boolean => code === 1 || code === 2
-const isColour = (code: number): boolean => code >= 30
-/** Converts the SGR code of a text colour (30 to 37, or 90 to 97) to that of its bright background (100 to 107). */
-const brightBackgroundOf = (colour: number): number => 100 + (colour % 10)
 
-/**
- * The SGR sequences that turn a style on. Each code gets its own sequence, because Ink handles those faster than
- * combined ones such as `1;36`. Only the last intensity (bold or dim) and the last colour are kept.
- */
-const sgrPrefixOf = (style: Style, codes: Readonly<Record<Tone, readonly number[]>>): string => {
-  const all = [...new Set(tonesOfStyle(style).flatMap(tone => codes[tone]))]
-  const intensity = all.findLast(isIntensity)
-  const colour = all.findLast(isColour)
-  // Black on a bright background is legible whatever the terminal's own background.
-  if (colour !== undefined && tonesOfStyle(style).includes('filled'))
-    return `\x1b[${BLACK}m\x1b[${brightBackgroundOf(colour)}m`
-  const kept = all.filter(code => code === intensity || code === colour || !(isIntensity(code) || isColour(code)))
-  return kept.map(code => `\x1b[${code === YELLOW ? AMBER : code}m`).join('')
+/** Of bold and dim, only the later one is kept. */
+const withOneIntensity = (codes: readonly number[]): string[] =>
+  [...new Set(codes)].filter(code => !isIntensity(code) || code === codes.findLast(isIntensity)).map(String)
+
+/** The SGR parameters of a style. The last hue counts. If the palette lacks it, the style looks as without colour. */
+const codesOf = (tones: readonly Tone[], palette: Palette | null): readonly string[] => {
+  const monochrome = withOneIntensity(tones.flatMap(tone => MONOCHROME_CODES[tone]))
+  if (palette === null) return monochrome
+  const hue = tones.flatMap(tone => HUES[tone] ?? []).at(-1)
+  if (hue !== undefined && tones.includes('filled')) return palette.chips[hue]
+  const attributes = withOneIntensity(tones.flatMap(tone => ATTRIBUTE_CODES[tone] ?? []))
+  if (attributes.includes('2')) return attributes.map(code => (code === '2' ? palette.dim : code))
+  if (hue === undefined) return attributes
+  const colour = palette.text[hue]
+  return colour === undefined ? monochrome : [...attributes, colour]
 }
+
+/** Each code gets its own sequence, because Ink handles those faster than combined ones such as `1;36`. */
+const sgrPrefixOf = (style: Style, palette: Palette | null): string =>
+  codesOf(tonesOfStyle(style), palette)
+    .map(code => `\x1b[${code}m`)
+    .join('')
 
 export const createTheme = ({
   colour,
   unicode,
   screenReader = false,
-}: Pick<Theme, 'colour' | 'unicode'> & Partial<Pick<Theme, 'screenReader'>>): Theme => {
-  const codes = colour ? COLOUR_CODES : MONOCHROME_CODES
+  has256Colours = true,
+  background,
+}: Pick<Theme, 'colour' | 'unicode'> &
+  Partial<Pick<Theme, 'screenReader' | 'has256Colours' | 'background'>>): Theme => {
+  const palette = colour ? paletteOf(background, has256Colours) : null
   const prefixes = new Map<string, string>()
   return {
     colour,
     unicode,
     screenReader,
+    has256Colours,
+    background,
     glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS,
     text: text => (unicode ? text : toAscii(text, stringWidth)),
     paint: (style, text) => {
       const key = typeof style === 'string' ? style : style.join(' ')
       let prefix = prefixes.get(key)
       if (prefix === undefined) {
-        prefix = sgrPrefixOf(style, codes)
+        prefix = sgrPrefixOf(style, palette)
         prefixes.set(key, prefix)
       }
       const converted = unicode ? text : toAscii(text, stringWidth)

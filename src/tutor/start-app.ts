@@ -73,7 +73,8 @@ export const startApp = async (
   const stored = loadJournal(directory)
   if (isFresh) notices.push('With --fresh, nothing you do is saved.')
   else if (stored.notice !== null) notices.push(stored.notice)
-  const { colour, unicode, screenReader } = terminal.capabilities
+  const { colour, unicode, screenReader, has256Colours, likelyBackground } = terminal.capabilities
+  const chosenBackground = terminal.capabilities.chosenBackground ?? settings.theme.background
   const exerciseOptions: ExerciseLaunchOptions = start.kind === 'exercise' ? start : {}
   const home = createAppModel({
     nowMs: Date.now(),
@@ -82,6 +83,8 @@ export const startApp = async (
       colour: colour && settings.theme.colour,
       unicode: unicode && settings.theme.unicode,
       screenReader,
+      has256Colours,
+      background: chosenBackground ?? likelyBackground,
     }),
     course: course.index,
     labs: sandboxLabSummariesOf(course),
@@ -110,6 +113,8 @@ export const startApp = async (
     configDir: isFresh ? null : directory,
     send,
   })
+  if (model.theme.colour && chosenBackground === undefined)
+    terminal.queryBackground(background => send({ type: 'background', background }))
   const app = runApp(terminal, model, [...effects, ...effectsToScheduleReview(model)], {
     ...persistence,
     copy,

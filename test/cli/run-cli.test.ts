@@ -25,9 +25,9 @@ describe('without a command', () => {
 
   test('with options only, the tutor opens with them', async () => {
     const openTutor = vi.fn()
-    await netsplit(['--ascii', '--no-color'], { terminal: true, openTutor })
+    await netsplit(['--ascii', '--no-color', '--background', 'light'], { terminal: true, openTutor })
     expect(openTutor.mock.lastCall?.slice(1)).toMatchObject([
-      { unicode: false, colour: false },
+      { unicode: false, colour: false, chosenBackground: 'light' },
       { kind: 'home' },
       undefined,
     ])

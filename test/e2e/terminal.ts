@@ -32,6 +32,8 @@ export interface TerminalSettings {
   /** Everything that the program writes lies here; by default a fresh temporary directory. */
   readonly home?: string
   readonly cwd?: string
+  /** Whether the terminal leaves it to the test to answer queries. */
+  readonly isMute?: boolean
 }
 
 export interface Exit {
@@ -135,7 +137,7 @@ export const startTerminal = (settings: TerminalSettings = {}): RunningTerminal 
     if (drawing && !exit) return
     for (const watcher of [...watchers]) watcher()
   }
-  term.onData(answer => child.write(answer))
+  if (!settings.isMute) term.onData(answer => child.write(answer))
   child.onData(data => {
     raw += data
     const open = isOpenAfter(data)

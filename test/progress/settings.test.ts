@@ -157,3 +157,13 @@ test('nesting that would overflow the stack is reported', async () => {
 test('"__proto__" is an unknown member like any other', async () => {
   expect((await homeWith('{"__proto__": {"speed": 4}}')).settings).toEqual(DEFAULT_USER_SETTINGS)
 })
+
+test('a chosen background survives a change of speed, and a misspelt one is reported', async () => {
+  const { directory, settings } = await homeWith('{"theme":{"background":"light"}}')
+  await saveUserSettings(directory, { ...settings, speed: 2 })
+  expect(await readUserSettings(directory)).toMatchObject({ speed: 2, theme: { background: 'light' } })
+  expect(await homeWith('{"theme":{"background":"auto"}}')).toMatchObject({ notices: [] })
+  const misspelt = await homeWith('{"theme":{"background":"white"}}')
+  expect(misspelt.settings).toEqual(DEFAULT_USER_SETTINGS)
+  expect(misspelt.notices.join()).toContain('"background" must be "light", "dark" or "auto"')
+})

@@ -16,7 +16,7 @@ describe('in colour', () => {
   })
 
   it('joins meanings, and the later brightness counts', () => {
-    expect(colour.paint(['message', 'dim'], 'm')).toBe('\x1b[94m\x1b[2mm\x1b[0m')
+    expect(colour.paint(['message', 'dim'], 'm')).toBe('\x1b[2mm\x1b[0m')
     expect(colour.paint(['dim', 'fresh'], 'm')).toBe('\x1b[1mm\x1b[0m')
     expect(colour.paint(['message', 'bad'], 'm')).toBe('\x1b[31mm\x1b[0m')
   })
@@ -70,7 +70,7 @@ describe('the tones of pictures', () => {
   })
 
   it('fills with black on a bright colour, and inverts what has none', () => {
-    expect(colour.paint(['cyan', 'filled'], 'x')).toBe('\x1b[30m\x1b[106mx\x1b[0m')
+    expect(colour.paint(['cyan', 'filled'], 'x')).toBe('\x1b[38;5;16m\x1b[48;5;44mx\x1b[0m')
     expect(colour.paint(['plain', 'filled'], 'x')).toBe('\x1b[7mx\x1b[0m')
     expect(plain.paint(['cyan', 'filled'], 'x')).toBe('x')
   })

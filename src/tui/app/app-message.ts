@@ -12,6 +12,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import type { LabSweepResults } from '../../lab/sweep/lab-runs.ts'
 import type { ExistingSolutionPromptState } from '../existing-solution/existing-solution.ts'
+import type { Background } from '../palette.ts'
 import type { LoadedQuestion } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
 import type { FindingSearchProgress } from '../sandbox/finding-search.ts'
@@ -31,6 +32,7 @@ export type AppMessage =
   | { readonly type: 'paste'; readonly text: string }
   | { readonly type: 'click'; readonly column: number; readonly row: number }
   | { readonly type: 'resize'; readonly size: Size }
+  | { readonly type: 'background'; readonly background: Background }
   /** Real time has passed while something is playing. */
   | { readonly type: 'tick'; readonly elapsedMs: number }
   | MenuMessage

@@ -145,7 +145,8 @@ export const runApp = (
     const changed = next !== model
     const isNewPage = currentPageId(next) !== currentPageId(model)
     model = next
-    if (typeAheadGuard.phase === 'no-frame-yet' ? message.type !== 'resize' : changed) draw(isNewPage)
+    const isAboutTerminal = message.type === 'resize' || message.type === 'background'
+    if (typeAheadGuard.phase === 'no-frame-yet' ? !isAboutTerminal : changed) draw(isNewPage)
     syncTickTimer()
     syncBackgroundWork().catch(crash)
     // Only the sandbox uses the mouse. Mouse reporting is off while a run code is shown, so that the user can select

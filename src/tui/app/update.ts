@@ -10,6 +10,7 @@ import { isBelowMinTerminalSize, layoutOf } from '../screen/layout.ts'
 import { onShareKey } from '../share/share-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
 import type { TerminalKey } from '../terminal/key.ts'
+import { createTheme } from '../theme.ts'
 import { isPrefixOfPageOrExerciseNumber } from '../workshop/go-to.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { onWorkshopKey, pasteUnlockCode } from '../workshop/workshop-keys.ts'
@@ -68,6 +69,8 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       return [onClick(model, message), []]
     case 'resize':
       return [{ ...model, size: { ...model.size, ...message.size } }, []]
+    case 'background':
+      return [{ ...model, theme: createTheme({ ...model.theme, background: message.background }) }, []]
     case 'tick':
       return currentScreenHandlers(model).onTick?.(message.elapsedMs * model.settings.speed) ?? [model, []]
     case 'highlighted':
@@ -96,14 +99,10 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       const state = isSame ? saved : initialSandboxState(message.lab, message.run, message.atUs)
       return [{ ...pushScreen(model, { kind: 'sandbox', state }), notice: message.notice ?? model.notice }, []]
     }
-    case 'gallery-run-opened':
-      return [
-        pushScreen(model, {
-          kind: 'sandbox',
-          state: initialSandboxStateForGallery(message.demo, message.lab, message.run),
-        }),
-        [],
-      ]
+    case 'gallery-run-opened': {
+      const state = initialSandboxStateForGallery(message.demo, message.lab, message.run)
+      return [pushScreen(model, { kind: 'sandbox', state }), []]
+    }
     case 'atlas-loaded':
       return [{ ...model, atlas: message.atlas }, []]
     case 'glossary-loaded':

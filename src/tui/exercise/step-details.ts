@@ -33,7 +33,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
   const machines = machinesRunningLearnerCode(exercise)
   const rows = machineStateRows(machines, ...currentAndPreviousMachineStates(cursor))
   const hint = 'To see your variables at each step, add machine.inspect(() => ({ a, b })).'
-  if (rows.length === 0) return cursor.replay.usesInspect ? [] : wrapText(line(hint, 'dim'), columns, columns)
+  if (rows.length === 0) return cursor.replay.usesInspect ? [] : wrapText(hint, columns, columns)
   return rows.flatMap(({ name, cells }) => [
     ...wrapText(line(name, 'title'), columns),
     ...cells.flatMap((cell, index) => {

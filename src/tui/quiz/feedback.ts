@@ -76,7 +76,7 @@ const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizStat
  */
 const drawReviewNotice = (quiz: QuizState, columns: number): LineBlock =>
   quiz.feedback?.certainty === CERTAINTY_SURE && !quiz.feedback.grade.right && !currentQuizQuestion(quiz).isGenerated
-    ? wrapAfterPrefix([], line('You were sure, so this comes back early in your review.', 'unknown'), columns)
+    ? wrapAfterPrefix([], line('You were sure, so this comes back early in your review.'), columns)
     : []
 
 /**

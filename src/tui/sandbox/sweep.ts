@@ -112,7 +112,7 @@ export const drawSweep = (
   const done = results?.count ?? 0
   const charts = chartsOf(results)
   const warningText = warningOf(results)
-  const warning = warningText === null ? [] : wrapText(line(warningText, 'unknown'), stageColumns)
+  const warning = warningText === null ? [] : wrapText(line(warningText, 'strong'), stageColumns)
   if (theme.screenReader) {
     const spoken = charts.flatMap(({ title, bars }) =>
       bars.map(({ label, valueText }) => line(`${title}: ${label} ${valueText}`)),

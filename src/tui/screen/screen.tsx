@@ -155,9 +155,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
       </Box>
       <Box height={noticeRows} paddingLeft={1} overflow="hidden" flexDirection="column">
         {asideLines.length === 0 ? null : <StyledText>{asideLines.map(plainText).join('\n')}</StyledText>}
-        {noticeLines.length === 0 ? null : (
-          <StyledText style="unknown">{noticeLines.map(plainText).join('\n')}</StyledText>
-        )}
+        {noticeLines.length === 0 ? null : <StyledText>{noticeLines.map(plainText).join('\n')}</StyledText>}
       </Box>
       {keyLines.map(hints => (
         <KeyHintRow key={hints[0]?.key ?? ''} hints={hints} columns={size.columns} />

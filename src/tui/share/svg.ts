@@ -33,15 +33,19 @@ interface TextStyle {
   readonly attributes: string
 }
 
-/** The SGR code and RGB value of the only colour that the theme takes from the 256-colour palette. */
-const AMBER = ['38;5;136', '#af8700'] as const
+/** Pairs the 6x6x6 cube of the 256-colour palette with its SGR codes, which begin with 38 for text and 48 for a fill. */
+const cubeByCode = (firstParameter: number): readonly (readonly [string, string])[] =>
+  Array.from({ length: 216 }, (_, index) => {
+    const channels = [36, 6, 1].map(step => ['00', '5f', '87', 'af', 'd7', 'ff'][Math.floor(index / step) % 6])
+    return [`${firstParameter};5;${16 + index}`, `#${channels.join('')}`]
+  })
 
 /** Pairs the eight normal and the eight bright `COLOURS` with their SGR codes, the numbers in ANSI escape sequences. */
 const coloursByCode = (firstNormalCode: number, firstBrightCode: number): readonly (readonly [string, string])[] =>
   COLOURS.map((colour, index) => [`${(index < 8 ? firstNormalCode : firstBrightCode) + (index % 8)}`, colour])
 
-const FOREGROUNDS = new Map([...coloursByCode(30, 90), AMBER])
-const BACKGROUNDS = new Map(coloursByCode(40, 100))
+const FOREGROUNDS = new Map([...coloursByCode(30, 90), ...cubeByCode(38)])
+const BACKGROUNDS = new Map([...coloursByCode(40, 100), ...cubeByCode(48)])
 
 /** The style that these SGR codes produce: foreground, background, bold, dim, underline and inverse. */
 const styleOf = (codes: readonly string[]): TextStyle => {

@@ -1,10 +1,17 @@
 import isUnicodeSupported from 'is-unicode-supported'
+import type { Background } from '../palette.ts'
+import { backgroundOfColorFgBg } from './background.ts'
 
 /** What the terminal supports, combined with the user's preferences. */
 export interface TerminalCapabilities {
   /** Whether standard input and output are both a terminal that can be drawn on. */
   readonly interactive: boolean
   readonly colour: boolean
+  readonly has256Colours: boolean
+  /** What COLORFGBG says. It can be out of date, so the terminal's own reply replaces it. */
+  readonly likelyBackground: Background | undefined
+  /** The `--background` option. */
+  readonly chosenBackground?: Background | undefined
   /** If false, only ASCII is shown. */
   readonly unicode: boolean
   /** Plain lines for a screen reader: no alternate screen, no pictures. */
@@ -50,6 +57,10 @@ const wantsColour = ({ env, stdoutIsTerminal }: TerminalEnvironment): boolean =>
   return stdoutIsTerminal && env.TERM !== 'dumb'
 }
 
+/** Many terminals that have 256 colours call themselves plain `xterm` or `screen`, so we list those that do not. */
+const has256Colours = ({ env }: TerminalEnvironment): boolean =>
+  isSet(env.COLORTERM) || !/^(?:linux|ansi|cons25|vt\d+|.*-(?:8|16|88)?color)$/.test(env.TERM ?? '')
+
 /**
  * Works out what the terminal can show from the given environment, without querying the terminal.
  * `INK_SCREEN_READER=true` selects the screen reader mode, which also turns off colour.
@@ -60,6 +71,8 @@ export const detectCapabilities = (environment: TerminalEnvironment): TerminalCa
   return {
     interactive: stdinIsTerminal && stdoutIsTerminal && (env.TERM !== 'dumb' || screenReader),
     colour: wantsColour(environment) && !screenReader,
+    has256Colours: has256Colours(environment),
+    likelyBackground: backgroundOfColorFgBg(env.COLORFGBG),
     unicode:
       !hasAsciiFlag &&
       !isSet(env.NETSPLIT_ASCII) &&

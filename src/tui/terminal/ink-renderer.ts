@@ -1,4 +1,3 @@
-import chalk from 'chalk'
 import { type Instance, render } from 'ink'
 import type { ReactElement } from 'react'
 import { InkInput } from './ink-input.ts'
@@ -20,7 +19,6 @@ export interface TerminalRenderer {
  * down and enter.
  */
 export const createInkRenderer = (terminal: Terminal): TerminalRenderer => {
-  chalk.level = terminal.capabilities.colour ? 1 : 0
   let ink: Instance | undefined
   let pending: ReactElement | undefined
   let closed = false

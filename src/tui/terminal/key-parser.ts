@@ -1,5 +1,6 @@
 import { StringDecoder } from 'node:string_decoder'
-import { keyOfCodePoint, type TerminalInput } from './key.ts'
+import { backgroundOfReply, beginsBackgroundReply } from './background.ts'
+import { keyOfCodePoint, type TerminalInput, type TerminalReply } from './key.ts'
 import { keyOfControlSequence, keyOfSs3Sequence } from './key-sequences.ts'
 
 const ESC = '\x1b'
@@ -34,30 +35,38 @@ type State = 'ground' | 'escape' | 'control' | 'ss3' | 'mouse' | 'string' | 'str
  */
 const CONTROL_STRING_OPENERS = ']P_^X'
 
+export type ParsedInput = TerminalInput | TerminalReply
+
 /** What `KeyParser` waits for: more of an escape sequence (even after a lone ESC), more of a paste, or nothing. */
 export type AwaitedInput = 'nothing' | 'sequence' | 'paste'
 
 /**
- * Parses a terminal's bytes into keys, clicks and pastes. It works one character at a time, so chunk boundaries make no
- * difference. A lone escape or an unfinished sequence stays pending until `flush`, which the caller invokes after a
- * timeout. Unrecognised sequences are discarded.
+ * Parses a terminal's bytes into keys, clicks, pastes and replies. It works one character at a time, so chunk
+ * boundaries make no difference. A lone escape or an unfinished sequence stays pending until `flush`, which the caller
+ * invokes after a timeout. Unrecognised sequences are discarded.
  */
 export class KeyParser {
   #decoder = new StringDecoder('utf8')
   #state: State = 'ground'
   #body = ''
+  #isReplyStalled = false
   #mouseCharactersLeft = 0
   #pasted = ''
   #pasteTail = ''
   #isPasteTruncated = false
-  #inputs: TerminalInput[] = []
+  #inputs: ParsedInput[] = []
 
   get waitingFor(): AwaitedInput {
     if (this.#state === 'ground') return 'nothing'
     return this.#state === 'paste' ? 'paste' : 'sequence'
   }
 
-  feed(bytes: Uint8Array): TerminalInput[] {
+  /** Whether the pending input is a lone ESC. */
+  get isAfterEscape(): boolean {
+    return this.#state === 'escape'
+  }
+
+  feed(bytes: Uint8Array): ParsedInput[] {
     const text = this.#decoder.write(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength))
     let index = 0
     while (index < text.length) {
@@ -74,10 +83,15 @@ export class KeyParser {
 
   /**
    * Ends any unfinished input, and returns the result. A lone ESC becomes the escape key, `ESC [` becomes alt+[, and a
-   * partial paste is delivered.
+   * partial paste is delivered. A partial reply stays pending, or its rest would be taken for keys.
    */
-  flush(): TerminalInput[] {
+  flush(): ParsedInput[] {
     const state = this.#state
+    const isInString = state === 'string' || state === 'string-escape'
+    if (isInString ? beginsBackgroundReply(this.#body) : state === 'control' && this.#body.startsWith('?')) {
+      this.#isReplyStalled = true
+      return []
+    }
     this.#state = 'ground'
     if (state === 'escape') this.#emitCharacter('\x1b', false)
     else if (state === 'control' && this.#body === '') this.#emitCharacter('[', true)
@@ -87,7 +101,7 @@ export class KeyParser {
     return this.#take()
   }
 
-  #take(): TerminalInput[] {
+  #take(): ParsedInput[] {
     const inputs = this.#inputs
     this.#inputs = []
     return inputs
@@ -117,21 +131,38 @@ export class KeyParser {
         if (--this.#mouseCharactersLeft === 0) this.#state = 'ground'
         return
       case 'string':
-        if (character === '\x07') this.#state = 'ground'
-        else if (character === ESC) this.#state = 'string-escape'
-        else if (this.#body.length < 2) this.#body += character
+        this.#inString(character)
         return
       case 'string-escape':
-        this.#state = character === '\\' ? 'ground' : 'escape'
-        if (character !== '\\') this.#afterEscape(character)
+        if (character === '\\') this.#endString()
+        else {
+          this.#state = 'escape'
+          this.#afterEscape(character)
+        }
         return
       case 'paste':
         return
     }
   }
 
+  #inString(character: string): void {
+    if (character === '\x07') this.#endString()
+    else if (character === ESC) this.#state = 'string-escape'
+    else if (this.#isReplyStalled && !beginsBackgroundReply(this.#body + character)) {
+      this.#state = 'ground'
+      this.#step(character)
+    } else if (this.#body.length <= MAX_SEQUENCE_LENGTH) this.#body += character
+  }
+
+  #endString(): void {
+    this.#state = 'ground'
+    const background = backgroundOfReply(this.#body)
+    if (background !== undefined) this.#inputs.push({ kind: 'background', background })
+  }
+
   #afterEscape(character: string): void {
     this.#body = ''
+    this.#isReplyStalled = false
     if (character === '[') this.#state = 'control'
     else if (character === 'O') this.#state = 'ss3'
     else if (character === ESC) this.#emitCharacter(ESC, false)
@@ -181,6 +212,10 @@ export class KeyParser {
       this.#pasted = ''
       this.#pasteTail = ''
       this.#isPasteTruncated = false
+      return
+    }
+    if (final === 'c' && this.#body.startsWith('?')) {
+      this.#inputs.push({ kind: 'device-attributes' })
       return
     }
     const [, column, row] = final === 'M' ? (/^<0;(\d+);(\d+)$/.exec(this.#body) ?? []) : []

@@ -1,5 +1,7 @@
+import type { Background } from '../palette.ts'
+import { blockingInput } from './blocking-input.ts'
 import type { TerminalInput } from './key.ts'
-import { KeyParser } from './key-parser.ts'
+import { KeyParser, type ParsedInput } from './key-parser.ts'
 
 /**
  * How long to wait for the rest of an escape sequence before a lone ESC counts as the escape key. A slow connection can
@@ -8,6 +10,8 @@ import { KeyParser } from './key-parser.ts'
 export const ESCAPE_SEQUENCE_TIMEOUT_MS = 80
 /** How long to wait for more of a paste, so that a missing end marker does not swallow all further keys. */
 export const PASTE_TIMEOUT_MS = 1000
+/** How long after a query its reply is expected. A later one still counts, but nothing waits for it. */
+const REPLY_TIMEOUT_MS = 1000
 
 /** Calls `onExpiry` after `delayMs`, and returns a function that cancels the call. */
 export type TimerStarter = (onExpiry: () => void, delayMs: number) => () => void
@@ -21,6 +25,12 @@ const startWallClockTimer: TimerStarter = (onExpiry, delayMs) => {
 export class KeyReader {
   #parser = new KeyParser()
   #cancelTimer: (() => void) | undefined
+  #onBackground: ((background: Background) => void) | undefined
+  /** Set from the query until its reply is complete. */
+  #replyDeadlineMs: number | undefined
+  #cancelReplyTimer: (() => void) | undefined
+  /** Whether a sequence has timed out, but is kept because it may begin the expected reply. */
+  #isHolding = false
   readonly #deliver: (input: TerminalInput) => void
   readonly #timer: TimerStarter
 
@@ -29,9 +39,35 @@ export class KeyReader {
     this.#timer = timer
   }
 
+  /** Call this after sending `BACKGROUND_QUERY`. Until the reply is complete, a pause in it does not make it keys. */
+  expectReply(onBackground: (background: Background) => void): void {
+    this.#onBackground = onBackground
+    this.#replyDeadlineMs = performance.now() + REPLY_TIMEOUT_MS
+    this.#cancelReplyTimer = this.#timer(() => {
+      this.#cancelReplyTimer = undefined
+      if (this.#isHolding) this.#expire()
+    }, REPLY_TIMEOUT_MS)
+  }
+
+  /** Blocks until an outstanding reply has come, or it would be typed into the shell or an editor. Keys are dropped. */
+  drainReply(): void {
+    if (this.#replyDeadlineMs === undefined) return
+    this.cancelTimeout()
+    this.#isHolding = false
+    for (const byte of blockingInput(this.#replyDeadlineMs)) {
+      this.#takeReplies(this.#parser.feed(byte))
+      if (this.#replyDeadlineMs === undefined) break
+    }
+    this.#parser.flush()
+    this.#endQuery()
+  }
+
   read(bytes: Uint8Array): void {
     this.cancelTimeout()
-    const inputs = this.#parser.feed(bytes)
+    const wasEscapeKey =
+      this.#isHolding && this.#parser.isAfterEscape && !'[]'.includes(String.fromCharCode(bytes[0] ?? 0))
+    this.#isHolding = false
+    const inputs = this.#takeReplies([...(wasEscapeKey ? this.#parser.flush() : []), ...this.#parser.feed(bytes)])
     const waitingFor = this.#parser.waitingFor
     if (waitingFor !== 'nothing') {
       const delayMs = waitingFor === 'paste' ? PASTE_TIMEOUT_MS : ESCAPE_SEQUENCE_TIMEOUT_MS
@@ -51,6 +87,24 @@ export class KeyReader {
 
   #expire(): void {
     this.#cancelTimer = undefined
-    for (const input of this.#parser.flush()) this.#deliver(input)
+    this.#isHolding = this.#cancelReplyTimer !== undefined
+    if (!this.#isHolding) for (const input of this.#takeReplies(this.#parser.flush())) this.#deliver(input)
+  }
+
+  /** Handles the replies, and returns the rest. */
+  #takeReplies(inputs: readonly ParsedInput[]): TerminalInput[] {
+    const rest: TerminalInput[] = []
+    for (const input of inputs) {
+      if (input.kind === 'background') this.#onBackground?.(input.background)
+      else if (input.kind === 'device-attributes') this.#endQuery()
+      else rest.push(input)
+    }
+    return rest
+  }
+
+  #endQuery(): void {
+    this.#cancelReplyTimer?.()
+    this.#cancelReplyTimer = undefined
+    this.#replyDeadlineMs = undefined
   }
 }

@@ -1,3 +1,5 @@
+import type { Background } from '../palette.ts'
+
 /** A key press as decoded from the terminal's input, before the keymap turns it into a `PressedKey`. */
 export interface TerminalKey {
   /**
@@ -17,6 +19,11 @@ export type TerminalInput =
   | { readonly kind: 'click'; readonly column: number; readonly row: number }
   /** Pasted text, with `\n` line endings. The text must never be treated as keys. */
   | { readonly kind: 'paste'; readonly text: string; readonly isTruncated: boolean }
+
+/** The two replies to `BACKGROUND_QUERY`. */
+export type TerminalReply =
+  | { readonly kind: 'background'; readonly background: Background }
+  | { readonly kind: 'device-attributes' }
 
 const SHIFT = 1
 const ALT = 2

@@ -1,5 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { Background } from '../palette.ts'
 import type { Size } from '../screen/layout.ts'
+import { BACKGROUND_QUERY } from './background.ts'
 import type { TerminalCapabilities } from './capabilities.ts'
 import { FrameStream } from './frame-stream.ts'
 import type { TerminalKey } from './key.ts'
@@ -45,6 +47,8 @@ export interface Terminal {
   /** The stream to which a renderer writes whole frames. Only the changes reach standard output. */
   readonly frames: FrameStream
   size(): Size
+  /** Asks for the terminal's background without waiting. `onReply` is called later, or never. */
+  queryBackground(onReply: (background: Background) => void): void
   /** Puts a text on the clipboard, where the terminal allows it (OSC 52). */
   copy(text: string): void
   /** Turns the reporting of clicks on or off. While it is on, the mouse cannot select text in the terminal. */
@@ -115,6 +119,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
       stdout.off('resize', handleResize)
       for (const stop of closeCallbacks) stop()
     },
+    beforeRelease: () => reader.drainReply(),
     onResume: () => {
       refreshSize(stdout)
       handleResize()
@@ -152,6 +157,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     capabilities,
     frames,
     size: () => frames.size,
+    queryBackground: onReply => void (guard.query(BACKGROUND_QUERY) && reader.expectReply(onReply)),
     copy: text => void (closed || stdout.write(`\x1b]52;c;${Buffer.from(text).toString('base64')}\x07`)),
     setMouseReporting: on => guard.setMouseReporting(on),
     onClose: stop => closeCallbacks.push(stop),

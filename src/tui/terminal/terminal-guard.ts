@@ -35,6 +35,8 @@ export interface TerminalGuardOptions {
    * terminal to an editor for a while (`lend`).
    */
   readonly beforeLeave: () => void
+  /** Called in raw mode, whenever the terminal is about to go to the shell or an editor. */
+  readonly beforeRelease: () => void
   /** Called when the program has the terminal again, after being suspended or after lending it to an editor. */
   readonly onResume: () => void
   /** Called with any uncaught error, after the screen has been restored. Must end the process. */
@@ -149,6 +151,11 @@ export class TerminalGuard {
     this.#reportsMouse = on
   }
 
+  /** Writes a query, unless another program has the terminal and would get the reply. Returns whether it did. */
+  query(sequence: string): boolean {
+    return this.#state === 'active' && write(sequence)
+  }
+
   #acquire(): void {
     this.#state = 'active'
     write(this.#options.usesAlternateScreen ? ENTER_SEQUENCE : '')
@@ -157,6 +164,7 @@ export class TerminalGuard {
   }
 
   #release(): void {
+    this.#options.beforeRelease()
     setRaw(this.#options.stdin, false)
     if (this.#reportsMouse) write(MOUSE_OFF)
     this.#isDisconnected = !write(this.#options.usesAlternateScreen ? LEAVE_SEQUENCE : '\r')

@@ -1,6 +1,5 @@
 import { EventEmitter } from 'node:events'
 import { stripVTControlCharacters } from 'node:util'
-import chalk from 'chalk'
 import { render } from 'ink'
 import { createElement } from 'react'
 import { App } from '../../../src/tui/app/app.tsx'
@@ -26,8 +25,6 @@ class Frames extends EventEmitter {
 
 /** The screen of a model as a terminal with colours gets it. */
 export const screenFrame = (model: AppModel): string => {
-  const { level } = chalk
-  chalk.level = 1
   const frames = new Frames(model)
   const ink = render(createElement(App, { model, send: () => {} }), {
     stdout: frames as unknown as NodeJS.WriteStream,
@@ -39,7 +36,6 @@ export const screenFrame = (model: AppModel): string => {
   })
   const { frame } = frames
   ink.unmount()
-  chalk.level = level
   return frame
 }
 

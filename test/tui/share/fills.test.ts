@@ -6,6 +6,7 @@ import { paintedRows } from '../../e2e/picture.ts'
 
 it.each([
   ['a fill', '\x1b[30m\x1b[102m', /<rect [^>]*width="18"[^>]*fill="#7fe3b8"\/><text [^>]*fill="#16181d">n1</],
+  ['a chip', '\x1b[38;5;16m\x1b[48;5;44m', /<rect [^>]*fill="#00d7d7"\/><text [^>]*fill="#000000">n1</],
   ['inverse', '\x1b[7m', /<rect [^>]*fill="#d0d3d9"\/><text [^>]*fill="#16181d">n1</],
   ['amber', '\x1b[38;5;136m', /^<text [^>]*fill="#af8700">n1</],
 ])('%s reaches the picture, directly and through a terminal', async (_, opener, expected) => {

@@ -35,6 +35,28 @@ describe('colour', () => {
   })
 })
 
+it.each([
+  [{ TERM: 'xterm-256color' }, true],
+  [{ TERM: 'screen' }, true],
+  [{ TERM: 'linux' }, false],
+  [{ TERM: 'xterm-16color' }, false],
+  [{ TERM: 'xterm-color', COLORTERM: 'truecolor' }, true],
+])('%o has 256 colours: %s', (env, expected) => {
+  expect(detect(env).has256Colours).toBe(expected)
+})
+
+it.each([
+  ['0;15', 'light'],
+  ['0;default;7', 'light'],
+  ['15;0', 'dark'],
+  ['7;8', 'dark'],
+  ['15;default', undefined],
+  ['0;255', undefined],
+  [undefined, undefined],
+])('COLORFGBG=%s suggests the background %s', (COLORFGBG, expected) => {
+  expect(detect({ COLORFGBG }).likelyBackground).toBe(expected)
+})
+
 describe('Unicode', () => {
   it.each([
     ['a UTF-8 locale', { LANG: 'en_US.UTF-8' }, true],

@@ -19,6 +19,7 @@ const readerWithHandTimer = () => {
     armed,
     type: (text: string) => reader.read(new TextEncoder().encode(text)),
     ring: () => armed.shift()?.expired(),
+    pause: () => armed.find(({ delayMs }) => delayMs === ESCAPE_SEQUENCE_TIMEOUT_MS)?.expired(),
     ids: () =>
       inputs.map(input =>
         input.kind === 'key' ? input.key.id : input.kind === 'paste' ? `paste:${input.text}` : 'click',
@@ -67,5 +68,72 @@ describe('a key reader', () => {
     reader.cancelTimeout()
     expect(armed).toHaveLength(0)
     expect(ids()).toEqual([])
+  })
+})
+
+describe('the reply to the query for the background', () => {
+  const readerAfterQuery = () => {
+    const tools = readerWithHandTimer()
+    const backgrounds: string[] = []
+    tools.reader.expectReply(background => backgrounds.push(background))
+    return { ...tools, backgrounds }
+  }
+
+  it.each([
+    ['rgb:ffff/ffff/ffff\x07', ['light']],
+    ['rgb:0000/0000/0000\x1b\\', ['dark']],
+    ['rgb:f/f/d\x07', ['light']],
+    ['rgb:FD/F6/E3\x1b\\', ['light']],
+    ['rgb:0ff/0ff/0ff\x07', ['dark']],
+    ['rgb:0000/0000/ffff\x07', ['dark']],
+    ['rgba:ffff/ffff/ffff/8000\x07', ['light']],
+    ['white\x07', []],
+  ])('%j means %j', (reply, expected) => {
+    const { type, ids, backgrounds } = readerAfterQuery()
+    type(`a\x1b]11;${reply}b`)
+    expect([ids(), backgrounds]).toEqual([['a', 'b'], expected])
+  })
+
+  const REPLIES = '\x1b]11;rgb:ffff/ffff/ffff\x1b\\\x1b[?62;22c'
+
+  it('is no key, even with a pause after every byte', () => {
+    const { type, ids, pause, backgrounds } = readerAfterQuery()
+    for (const byte of REPLIES) {
+      type(byte)
+      pause()
+    }
+    expect([ids(), backgrounds]).toEqual([[], ['light']])
+    type('\x1b')
+    pause()
+    expect(ids()).toEqual(['escape'])
+  })
+
+  it('counts when it is no longer expected, even with a pause in the middle', () => {
+    const { type, ids, ring, backgrounds } = readerAfterQuery()
+    ring()
+    for (const part of [REPLIES.slice(0, 7), REPLIES.slice(7, -3), REPLIES.slice(-3)]) {
+      type(part)
+      ring()
+    }
+    expect([ids(), backgrounds]).toEqual([[], ['light']])
+  })
+
+  it('does not swallow keys if it breaks off', () => {
+    const { type, ids, ring, backgrounds } = readerAfterQuery()
+    ring()
+    type('\x1b]11;rgb:ff')
+    ring()
+    type('q')
+    expect([ids(), backgrounds]).toEqual([['q'], []])
+  })
+
+  it('does not cost an escape key if it never comes', () => {
+    const { type, ids, pause, ring } = readerAfterQuery()
+    for (const key of '\x1bq\x1b') {
+      type(key)
+      pause()
+    }
+    ring()
+    expect(ids()).toEqual(['escape', 'q', 'escape'])
   })
 })
