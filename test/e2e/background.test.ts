@@ -62,5 +62,5 @@ it('leaves the shell no reply that comes after the key to quit', async () => {
   await terminal.runUntil('ended')
   terminal.send('mine\r')
   await terminal.runUntil('got <')
-  expect(terminal.screen()).toContain('got <mine>')
+  expect(terminal.raw).toContain('got <mine>')
 })

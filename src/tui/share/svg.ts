@@ -33,7 +33,7 @@ interface TextStyle {
   readonly attributes: string
 }
 
-/** Pairs the 6x6x6 cube of the 256-colour palette with its SGR codes, which begin with 38 for text and 48 for a fill. */
+/** Pairs the cube of the 256-colour palette with its SGR codes, which begin with 38 for text and 48 for a fill. */
 const cubeByCode = (firstParameter: number): readonly (readonly [string, string])[] =>
   Array.from({ length: 216 }, (_, index) => {
     const channels = [36, 6, 1].map(step => ['00', '5f', '87', 'af', 'd7', 'ff'][Math.floor(index / step) % 6])
