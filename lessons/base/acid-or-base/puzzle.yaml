@@ -37,7 +37,7 @@ panels:
             [{ text: "[2]", when: bob.add ok min 2, tint: lit }, { text: "[1]", when: bob.add ok, tint: lit }, "0"],
           ]
     notes:
-      - - { text: "✗ One ticket, two sales", when: (alice.add ok and bob.add ok) or bob.add ok min 2, tint: bad }
+      - - { text: "One ticket, two sales", when: (alice.add ok and bob.add ok) or bob.add ok min 2, tint: lit }
         - { text: The sites are partitioned., when: faulty }
 story:
   asks add: "{client} tries to sell a ticket"

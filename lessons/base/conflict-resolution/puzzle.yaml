@@ -45,7 +45,7 @@ panels:
               { text: "[{rome.tvs}]", tint: bad },
             ],
           ]
-    notes: [{ text: "✗ Nobody asked for more than one.", when: servers has tvs=2, tint: bad }]
+    notes: [{ text: "Nobody asked for more than one.", when: servers has tvs=2, tint: lit }]
 story:
   asks read: ""
   answered read: "{client} sees {value}"

@@ -30,9 +30,9 @@ panels:
       - { label: "*", for: n1..n3, bar: [{ text: dead, when: "* is down", tint: old }, "{*.price}"] }
     notes:
       - - {
-            text: "✗ Only n1 would have sent $20 again",
+            text: "Only n1 would have sent $20 again",
             when: n1 is down and n2 has price=20 and n3 has price=10,
-            tint: bad,
+            tint: lit,
           }
         - {
             text: n1 keeps retrying the offices that lack $20,

@@ -43,9 +43,9 @@ panels:
     notes:
       - "DB says {db.tickets}. Last night it ended at 12."
       - {
-          text: "✗ The refund overwrote East's sale.",
+          text: "The refund overwrote East's sale.",
           when: see lost-update and db has tickets=12 and measure ok = 3,
-          tint: bad,
+          tint: lit,
         }
 cards:
   database: ["{tickets} left"]

@@ -29,7 +29,7 @@ panels:
       - label: Alice's retry
         marks: [{ when: sent reply to alice and measure attempts of alice max >= 2, text: "{db.mugs} left" }]
     notes:
-      - - { text: "✗ The retry found 5 again, and sold again.", when: see duplicate-applied by alice, tint: bad }
+      - - { text: "The retry found 5 again, and sold again.", when: see duplicate-applied by alice, tint: lit }
         - "The stock began at 5, and is now {db.mugs}."
 words: { "true": OK, "false": "no" }
 cards:

@@ -32,6 +32,8 @@ export interface PanelDataSource<State = unknown> {
    * earlier states in order to rewind the run.
    */
   observe?(state: State | undefined, event: TraceEvent, run: RunView): State | undefined
+  /** Returns the panel's state after a knob was turned that changes no node or link, and so causes no event. */
+  observeKnob?(state: State | undefined, run: RunView): State | undefined
   /**
    * The panel's current content. `state` is undefined until `observe` has returned one. `lastTryState` is the panel's
    * state in `pageContext.lastTry`.

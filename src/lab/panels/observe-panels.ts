@@ -3,12 +3,13 @@ import type { PanelStates } from '../run/run-state.ts'
 import type { RunView } from '../run/run-view.ts'
 import { panelDataSourcesOf } from './resolve-panels.ts'
 
-/** Returns the panels' states after an event, or `before` itself if none changes. */
-export const panelStatesAfterEvent = (before: PanelStates, event: TraceEvent, run: RunView): PanelStates => {
+/** Returns the panels' states after an event (null if only a knob was turned), or `before` itself if none changes. */
+export const panelStatesAfterEvent = (before: PanelStates, event: TraceEvent | null, run: RunView): PanelStates => {
   let states = before
   for (const [name, dataSource] of panelDataSourcesOf(run.lab)) {
-    const state = dataSource.observe?.(before.get(name), event, run)
-    if (state !== before.get(name)) states = new Map(states).set(name, state)
+    const old = before.get(name)
+    const state = event === null ? (dataSource.observeKnob?.(old, run) ?? old) : dataSource.observe?.(old, event, run)
+    if (state !== old) states = new Map(states).set(name, state)
   }
   return states
 }

@@ -3,6 +3,7 @@ import { applyAction } from '../../sim/simulator.ts'
 import { expandKeyPress } from '../definition/key-press.ts'
 import { type Command, type CommandTiming, isHealOfAllLinks, type ScheduledCommand } from '../language/command.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
+import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
 import { storyAfterCommand } from '../story/narrate-run.ts'
 import { conditionHolds } from './condition-holds.ts'
 import { resolveCommand } from './resolve-command.ts'
@@ -181,8 +182,13 @@ const queueActions = (run: RunState, id: string, command: Command): void => {
   run.generatedValueCount = generatedValueCount ?? run.generatedValueCount
   run.commandSteps = [...acts.map((action): CommandStep => ({ id, action, verb })), ...run.commandSteps]
   if (acts.length > 0) return
-  if (settings === undefined) logSkipped(run, id, 'there is nothing for it to act on')
-  else logDone(run, id, null)
+  if (settings === undefined) {
+    logSkipped(run, id, 'there is nothing for it to act on')
+    return
+  }
+  logDone(run, id, null)
+  if (run.constants.collectsDisplayData)
+    run.panelStates = panelStatesAfterEvent(run.panelStates, null, new RunView(run))
 }
 
 /**

@@ -43,6 +43,12 @@ describe('logs', () => {
     expect(read(run(raft, FIGURE_8, 4300, { rule: 'careless' }), 'logs')).toContain('"Alice" was committed, but')
   })
 
+  it('keeps an entry that was never committed off the committed side', () => {
+    const [grid] = run(raft, 'p@3100 w@3200', 4500).picture('logs', { setupEndUs: 0, colourOf: () => undefined }).shapes
+    expect(grid.divider.after).toBe(1)
+    expect(grid.rows.map(({ dividerAfter }) => dividerAfter)).toEqual([0, undefined, undefined])
+  })
+
   it('needs Raft', () => {
     expect(() => cartWith({ kind: 'logs' })).toThrow('a role that runs raft')
   })

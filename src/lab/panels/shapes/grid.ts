@@ -24,6 +24,8 @@ export interface GridRow {
    * moves if it later becomes `drawn`.
    */
   readonly frame?: 'drawn' | 'reserved' | undefined
+  /** Where the grid's `divider` passes this row, if that is not after the same column as elsewhere. */
+  readonly dividerAfter?: number | undefined
   /** A request from this row's node to the next row's, and the response, drawn as two labelled arrows. */
   readonly exchange?: { readonly down: GridCell; readonly up: GridCell } | undefined
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../../kernel/sum.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { TintedLabel } from '../label.ts'
 
@@ -55,6 +56,11 @@ export interface PrecedenceLine {
   readonly text: string
 }
 
+interface TimeRange {
+  readonly fromUs: number
+  readonly toUs: number
+}
+
 /** An axis on which time is drawn to scale. */
 export interface TimeAxis {
   readonly kind: 'time'
@@ -70,6 +76,8 @@ export interface TimeAxis {
    * // 2 s` has a `toUs` of 50 ms and an `endAfterBreakUs` of 2 s.
    */
   readonly endAfterBreakUs?: number | undefined
+  /** Idle stretches that the axis leaves out and marks with `//`, in order. */
+  readonly skips?: readonly TimeRange[] | undefined
 }
 
 /** An axis that is not to scale: it shows the order of the bars' starts and ends, but not their durations. */
@@ -125,3 +133,25 @@ export const roundedUpTimeAxis = (fromUs: number, toUs: number): TimeAxis => {
   const stepUs = niceAxisStep(lengthUs / 8)
   return { kind: 'time', fromUs, toUs: fromUs + Math.ceil(lengthUs / stepUs) * stepUs }
 }
+
+/** The share of `usualLengthUs` that an axis keeps at either end of an idle stretch. */
+const IDLE_MARGIN = 0.15
+
+/**
+ * The stretches to leave out of an axis that is meant to be `usualLengthUs` long: the gaps between `changesUs` that are
+ * longer than that. They stay to scale as long as they take up less than two thirds of the axis.
+ */
+export const idleStretches = (changesUs: readonly number[], usualLengthUs: number): readonly TimeRange[] => {
+  const sorted = changesUs.toSorted((a, b) => a - b)
+  const marginUs = IDLE_MARGIN * usualLengthUs
+  const skips = sorted.slice(1).flatMap((toUs, index) => {
+    const fromUs = sorted[index]!
+    return toUs - fromUs > usualLengthUs && marginUs > 0 ? [{ fromUs: fromUs + marginUs, toUs: toUs - marginUs }] : []
+  })
+  const skippedUs = skippedUsBefore(skips, Infinity)
+  const restUs = (sorted.at(-1) ?? 0) - (sorted[0] ?? 0) - skippedUs
+  return skippedUs > 2 * Math.max(restUs, usualLengthUs) ? skips : []
+}
+
+export const skippedUsBefore = (skips: readonly TimeRange[] | undefined, atUs: number): number =>
+  sum((skips ?? []).map(({ fromUs, toUs }) => Math.max(0, Math.min(atUs, toUs) - fromUs)))

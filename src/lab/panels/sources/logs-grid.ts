@@ -164,6 +164,11 @@ const replicationCaption = ({ logs, commits, entryText }: RaftLogsPanelData): Lo
   return { index: last.index, text: `${describeSpread(last.index, last.entry)}, ${verdict} committed` }
 }
 
+const conflictsWithCommit = (commits: readonly CommittedEntry[], log: ReplicatedLogDetails, index: number): boolean => {
+  const entry = entryAt(log, index)
+  return entry !== undefined && commits.some(commit => commit.index === index && commit.entry.term !== entry.term)
+}
+
 const cellOf = (
   { commits, termColours, entryText }: RaftLogsPanelData,
   log: RaftLogView,
@@ -172,7 +177,7 @@ const cellOf = (
   if (index < log.firstIndex) return { text: 'snapshot', tint: 'dim' }
   const entry = entryAt(log, index)
   if (entry === undefined) return index <= lastCommitted(commits) ? { text: 'missing', tint: 'dim' } : undefined
-  const conflicts = commits.some(commit => commit.index === index && commit.entry.term !== entry.term)
+  const conflicts = conflictsWithCommit(commits, log, index)
   const tint = conflicts ? 'bad' : termColours.find(({ term }) => term === entry.term)?.tint
   return {
     text: entryText(entry),
@@ -218,7 +223,12 @@ export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
     corner: 'entry',
     headWidth: ROW_HEADING_WIDTH,
     columns: indexes.map(index => ({ text: String(index), tint: index === caption?.index ? 'highlight' : undefined })),
-    rows: logs.map(log => ({ head: headOf(data, log), cells: indexes.map(index => cellOf(data, log, index)) })),
+    rows: logs.map(log => {
+      // An entry that lost to a committed one, and all after it, must not lie on the committed side of the divider.
+      const conflict = indexes.findIndex(index => conflictsWithCommit(commits, log, index))
+      const cells = indexes.map(index => cellOf(data, log, index))
+      return { head: headOf(data, log), cells, dividerAfter: conflict < 0 ? undefined : conflict - 1 }
+    }),
     frame: captionBelowGrid(caption),
     divider: {
       after: Math.min(lastCommitted(commits) - firstShownIndex, indexes.length - 1),

@@ -14,7 +14,14 @@ import { placeholdersIn, toPlaceholderValues } from '../../story/sentence.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Tint, TintedLabel } from '../label.ts'
 import type { Shape } from '../picture.ts'
-import { roundedUpTimeAxis, type SpanBar, type SpanRow } from '../shapes/spans.ts'
+import {
+  idleStretches,
+  roundedUpTimeAxis,
+  type SpanBar,
+  type SpanRow,
+  skippedUsBefore,
+  type TimeAxis,
+} from '../shapes/spans.ts'
 import { findingsForRequestsPanel, REQUEST_FINDING_LABELS } from './request-findings.ts'
 
 type Definition = PanelDefinitionOf<'requests'>
@@ -23,6 +30,17 @@ interface RequestsContext extends PanelPageContext {
   readonly definition: Definition
   readonly run: RunView
   readonly clients: RunView['clients']
+}
+
+/** A pause between requests counts as idle time if it is longer than this and than any request. */
+const MIN_IDLE_US = 2_000_000
+
+const timeAxisOf = (bars: readonly SpanBar[], fromUs: number): TimeAxis => {
+  const changesUs = bars.flatMap(bar => [bar.fromUs, bar.toUs])
+  const skips = idleStretches(changesUs, Math.max(MIN_IDLE_US, ...bars.map(bar => bar.toUs - bar.fromUs)))
+  const skippedUs = skippedUsBefore(skips, Infinity)
+  const axis = roundedUpTimeAxis(fromUs, Math.max(fromUs, ...changesUs) - skippedUs)
+  return { ...axis, toUs: axis.toUs + skippedUs, skips }
 }
 
 /** How many of the latest requests are drawn. Earlier ones are only counted. */
@@ -123,10 +141,7 @@ const actualOrderShapes = (all: History, context: RequestsContext): readonly Sha
   const fromUs = ops[0]?.invokedUs ?? context.setupEndUs
   const spans: Shape = {
     kind: 'spans',
-    axis:
-      scale === 'time'
-        ? roundedUpTimeAxis(fromUs, Math.max(fromUs, ...ops.map(op => endUs(op, run))))
-        : { kind: 'order', text: 'time' },
+    axis: scale === 'time' ? timeAxisOf([...bars.values()], fromUs) : { kind: 'order', text: 'time' },
     rows: rowsOf(ops, context, op => bars.get(op)!),
     precedenceLine:
       culprit && witness && (witness.returnedUs ?? Infinity) < culprit.invokedUs

@@ -51,6 +51,7 @@ export const createStateDiagramDataSource: PanelDataSourceFactory<PanelDefinitio
     (boxes.findLast(({ when }) => when && conditionHolds(when, run)) ?? boxes.find(({ when }) => !when))?.name
   return {
     observe: (change, _, run) => updateLatestStateChange(change, currentOf(run)),
+    observeKnob: (change, run) => updateLatestStateChange(change, currentOf(run)),
     picture: (run, pageContext, before) => {
       const change = updateLatestStateChange(before, currentOf(run))
       const states = boxes.map(({ name, row, column, notes }) => ({

@@ -13,7 +13,14 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
-import { type PointMark, roundedUpTimeAxis, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
+import {
+  idleStretches,
+  type PointMark,
+  roundedUpTimeAxis,
+  type SpanRow,
+  skippedUsBefore,
+  type TimeAxis,
+} from '../shapes/spans.ts'
 import { replaceWildcardWithNode } from '../wildcard.ts'
 
 type Definition = PanelDefinitionOf<'timeline'>
@@ -38,9 +45,10 @@ interface Series {
 
 /**
  * Records an event in one series of the timeline, and returns the updated series. A separate function is created for
- * each series, so the function object can serve as the key in `SeriesByRecorder`.
+ * each series, so the function object can serve as the key in `SeriesByRecorder`. `event` is null if only a knob was
+ * turned.
  */
-type Recorder = (series: Series, event: TraceEvent, run: RunView) => Series
+type Recorder = (series: Series, event: TraceEvent | null, run: RunView) => Series
 type SeriesByRecorder = ReadonlyMap<Recorder, Series>
 
 interface Row {
@@ -85,9 +93,11 @@ const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): TintedLabel | u
 
 const createBarRecorder =
   (labelOf: LiveLabel): Recorder =>
-  (series, { atUs }, run) => {
+  (series, event, run) => {
     const [label, last] = [labelAtRecordingTime(labelOf, run), series.entries.at(-1)?.label]
-    return label?.text === last?.text && label?.tint === last?.tint ? series : append(series, atUs, label)
+    return label?.text === last?.text && label?.tint === last?.tint
+      ? series
+      : append(series, event?.atUs ?? run.nowUs, label)
   }
 
 const isAboutMessages = (condition: Condition): boolean =>
@@ -111,7 +121,9 @@ const createMarkRecorder = (
   const matchesEffect = (effect: TraceEffect): boolean =>
     ((effect.type === 'note' && effect.text === note) || (effect.type === 'completed' && effect.outcome === outcome)) &&
     (node === undefined || effect.node === node)
-  return (series, { atUs, effects }, run) => {
+  return (series, event, run) => {
+    if (event === null && !isEdgeTriggered) return series
+    const { atUs, effects } = event ?? { atUs: run.nowUs, effects: [] }
     const holds = condition === null ? effects.some(matchesEffect) : conditionHolds(condition, run)
     const label = holds && !series.wasConditionTrue ? labelAtRecordingTime(labelOf, run) : undefined
     const next = label === undefined ? series : append(series, atUs, label)
@@ -164,19 +176,20 @@ const spanRow = (
     .sort((a, b) => a.atUs - b.atUs),
 })
 
-const lastChangeUs = ({ rules: verticalLines = [] }: Definition, allSeries: SeriesByRecorder): number =>
-  Math.max(
-    0,
-    ...verticalLines.map(({ atMs = 0 }) => atMs * 1000),
-    ...[...allSeries.values()].map(({ entries }) => entries.at(-1)?.atUs ?? 0),
-  )
-
 const axisOf = (definition: Definition, allSeries: SeriesByRecorder, startUs: number, nowUs: number): TimeAxis => {
-  const { axisMs = 1000, windowMs = Infinity } = definition
-  const endUs = Math.min(nowUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs(definition, allSeries) - startUs))
+  const { axisMs = 1000, windowMs = Infinity, rules = [] } = definition
+  const changesUs = [
+    ...rules.map(({ atMs = 0 }) => atMs * 1000),
+    ...[...allSeries.values()].flatMap(({ entries }) => entries.map(({ atUs }) => atUs)),
+  ]
+  const pastUs = changesUs.filter(atUs => atUs > startUs && atUs <= nowUs)
+  const skips = windowMs === Infinity ? idleStretches([startUs, ...pastUs], axisMs * 1000) : []
+  const skippedUs = skippedUsBefore(skips, Infinity)
+  const lastChangeUs = Math.max(0, ...changesUs) - skippedUs
+  const endUs = Math.min(nowUs - skippedUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs - startUs))
   if (endUs - startUs > windowMs * 1000) return { kind: 'time', fromUs: nowUs - windowMs * 1000, toUs: nowUs }
   const axis = roundedUpTimeAxis(startUs, Math.max(endUs, startUs + axisMs * 1000))
-  return { ...axis, toUs: Math.min(axis.toUs, startUs + windowMs * 1000) }
+  return { ...axis, toUs: Math.min(axis.toUs + skippedUs, startUs + windowMs * 1000), skips }
 }
 
 /**
@@ -204,21 +217,27 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
   const presentRows = (run: RunView): readonly Row[] =>
     rows.filter(({ node }) => node === undefined || node in run.world.nodes)
+  const observe = (
+    before: SeriesByRecorder | undefined,
+    event: TraceEvent | null,
+    run: RunView,
+  ): SeriesByRecorder | undefined => {
+    let allSeries = before
+    const record = (recorder: Recorder): void => {
+      const series = before?.get(recorder) ?? EMPTY_SERIES
+      const next = recorder(series, event, run)
+      if (next !== series) allSeries = new Map(allSeries).set(recorder, next)
+    }
+    for (const { bar, marks } of presentRows(run)) {
+      record(bar)
+      for (const { recorder } of marks) record(recorder)
+    }
+    for (const { recorder } of verticalLines) record(recorder)
+    return allSeries
+  }
   return {
-    observe: (before, event, run) => {
-      let allSeries = before
-      const record = (recorder: Recorder): void => {
-        const series = before?.get(recorder) ?? EMPTY_SERIES
-        const next = recorder(series, event, run)
-        if (next !== series) allSeries = new Map(allSeries).set(recorder, next)
-      }
-      for (const { bar, marks } of presentRows(run)) {
-        record(bar)
-        for (const { recorder } of marks) record(recorder)
-      }
-      for (const { recorder } of verticalLines) record(recorder)
-      return allSeries
-    },
+    observe,
+    observeKnob: (before, run) => observe(before, null, run),
     picture: (run, pageContext, allSeries = new Map()) => {
       const startUs =
         definition.fromMs === undefined ? Math.min(pageContext.setupEndUs, run.nowUs) : definition.fromMs * 1000

@@ -27,6 +27,7 @@ export interface PlacedRow {
   readonly height: number
   /** Whether a box is drawn around the row's cells. */
   readonly isFramed?: boolean
+  readonly dividerAfter?: number | undefined
   /** Whether request and reply arrows (`GridRow.exchange`) run between this row and the next. */
   readonly hasArrowsToNextRow?: boolean
 }
@@ -240,7 +241,11 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
     header: hasHeader ? place({ text: corner, tint: 'dim' }, shape.columns) : rowOf([]),
     rows: shape.rows.map(row => {
       const rowWithNote = withNote(place(row.head, row.cells), row.note, noteArea)
-      return { ...withRequestAndReplyArrows(rowWithNote, row.exchange, width), isFramed: row.frame === 'drawn' }
+      return {
+        ...withRequestAndReplyArrows(rowWithNote, row.exchange, width),
+        isFramed: row.frame === 'drawn',
+        dividerAfter: row.dividerAfter,
+      }
     }),
     reservesRowFrames,
     hiddenColumnsAtRight: shape.columns.length - first - columns.length + (shape.sequence?.later ?? 0),

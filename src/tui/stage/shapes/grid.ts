@@ -111,19 +111,39 @@ const drawColumnFrames = (
   }
 }
 
+/** Draws the divider, with a step to the left at each row that has a `dividerAfter`. */
 const drawDivider = (
   canvas: Canvas,
   { divider }: GridShape,
-  layout: GridLayout,
+  { columns, gap, rows }: GridLayout,
+  tops: readonly number[],
   bottom: number,
-  theme: Theme,
+  { glyph }: Theme,
 ): void => {
-  const column = layout.columns.findLast(({ index }) => index <= (divider?.after ?? -1))
+  const column = columns.findLast(({ index }) => index <= (divider?.after ?? -1))
   if (divider === undefined || column === undefined) return
-  const x = column.x + column.width + (layout.gap >> 1)
+  const x = column.x + column.width + (gap >> 1)
   const { text, style } = textSpanOfLabel(divider.label)
-  if (column.index === divider.after)
-    for (let y = 0; y <= bottom; y++) canvas.text(x, y, theme.glyph.heavyVertical, style)
+  const xOfRow = (row: PlacedRow | undefined): number | undefined => {
+    const after = row?.dividerAfter
+    if (after === undefined) return column.index === divider.after ? x : undefined
+    const next = columns.find(({ index }) => index > after)
+    return next && next.x - gap + (gap >> 1)
+  }
+  for (let y = 0; y <= bottom; y++) {
+    const at = Math.max(
+      0,
+      tops.findLastIndex(top => top <= y),
+    )
+    const [own, next] = [xOfRow(y === bottom ? undefined : rows[at]), xOfRow(rows[at + 1])]
+    if (own === undefined) continue
+    const isBetweenRows = y < bottom && y >= tops[at]! + (rows[at]?.height ?? 0)
+    if (!isBetweenRows || next === undefined || next === own) canvas.text(own, y, glyph.heavyVertical, style)
+    else {
+      const step = '━'.repeat(Math.abs(next - own) - 1)
+      canvas.text(Math.min(own, next), y, own < next ? `┗${step}┓` : `┏${step}┛`, style)
+    }
+  }
   canvas.text(Math.max(0, x - stringWidth(text)), bottom, text, style)
 }
 
@@ -162,10 +182,10 @@ const drawGrid = (shape: GridShape, layout: GridLayout, width: number, height: n
   ].join(', ')
   const canvas = new Canvas(width, Math.min(height, bottom + footer + Math.sign(hidden.length)), theme)
   drawColumnFrames(canvas, shape, layout, bottom, theme)
-  drawDivider(canvas, shape, layout, bottom, theme)
-  drawRow(canvas, layout.header, 0, theme)
   const tops = [layout.header.height + (layout.reservesRowFrames ? Math.sign(spacing) : 0)]
   for (const row of rows) tops.push(tops.at(-1)! + row.height + Math.sign(spacing))
+  drawDivider(canvas, shape, { ...layout, rows }, tops, bottom, theme)
+  drawRow(canvas, layout.header, 0, theme)
   drawRowFrames(canvas, { ...layout, rows }, tops, spacing > 0, theme)
   for (const [index, row] of rows.entries()) drawRow(canvas, row, tops[index]!, theme)
   canvas.text(0, bottom + footer, hidden, 'dim')

@@ -1,4 +1,4 @@
-import type { SpanBar, SpansShape, TimeAxis } from '../../../lab/panels/shapes/spans.ts'
+import { type SpanBar, type SpansShape, skippedUsBefore, type TimeAxis } from '../../../lab/panels/shapes/spans.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
 
@@ -36,10 +36,10 @@ const SHARE_BEFORE_BREAK = 0.65
 const MIN_SHARE_AFTER_ROUNDING = 0.7
 
 /** The scale of a time axis that is `columns` wide, in columns per microsecond. */
-const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, columns: number): number => {
+const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs, skips }: TimeAxis, columns: number): number => {
   // Leave room at the right if the axis has a break and a final tick, as in `0 … 50 ms // 2 s`.
   const linearColumns = columns * (endAfterBreakUs === undefined ? 1 : SHARE_BEFORE_BREAK)
-  const exact = linearColumns / Math.max(1, toUs - fromUs)
+  const exact = linearColumns / Math.max(1, toUs - fromUs - skippedUsBefore(skips, toUs))
   // Shrink the scale so that `unitUs`, a duration that several bars share, takes a whole number of columns. Otherwise
   // rounding could draw one of these bars 3 columns wide and the next 4.
   const even = unitUs === undefined ? exact : Math.floor(exact * unitUs) / unitUs
@@ -61,7 +61,7 @@ export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: n
   const column = (atUs: number): number =>
     endAfterBreakUs !== undefined && atUs >= endAfterBreakUs
       ? endColumn
-      : Math.round((Math.min(axis.toUs, Math.max(fromUs, atUs)) - fromUs) * factor)
+      : Math.round((Math.min(axis.toUs, Math.max(fromUs, atUs)) - fromUs - skippedUsBefore(axis.skips, atUs)) * factor)
   const bars = rows.flatMap(row => row.bars)
   const placedBars = new Map<SpanBar, PlacedSpanBar>()
   for (const bar of bars.filter(candidate => candidate.toUs >= fromUs && candidate.fromUs <= endUs)) {

@@ -6,6 +6,7 @@ import {
   type OrderAxis,
   type SpanRow,
   type SpansShape,
+  skippedUsBefore,
   type TimeAxis,
 } from '../../../lab/panels/shapes/spans.ts'
 import { clipLine, joinColumns, type Line, line } from '../../line.ts'
@@ -84,19 +85,22 @@ const arrangeSubrows = (shape: SpansShape, width: number, height: number, allows
 
 const drawTicks = (
   plot: PlotCanvas,
-  { fromUs, toUs, endAfterBreakUs }: TimeAxis,
+  { fromUs, toUs, endAfterBreakUs, skips = [] }: TimeAxis,
   scale: SpansScale,
   y: number,
   theme: Theme,
 ): void => {
   const columns = endAfterBreakUs === undefined ? plot.width : Math.max(1, 1.5 * (scale.columnOf(toUs) ?? 0))
-  const stepUs = niceAxisStep(((toUs - fromUs) * TICK_COLUMNS) / columns)
-  for (let atUs = Math.ceil(fromUs / stepUs) * stepUs; atUs <= toUs; atUs += stepUs) {
-    const x = scale.columnOf(atUs) ?? 0
-    const text = atUs === 0 ? '0' : toUs < 1e6 ? `${atUs / 1e3} ms` : `${atUs / 1e6} s`
-    plot.put(x, y, theme.glyph.teeDown, 'dim')
-    plot.tryPut(plot.clampColumn(x - 1, text), y + 1, { text, tint: 'dim' })
-  }
+  const stepUs = niceAxisStep(((toUs - fromUs - skippedUsBefore(skips, toUs)) * TICK_COLUMNS) / columns)
+  for (const skip of skips) plot.put((scale.columnOf(skip.fromUs) ?? 0) - 1, y, BREAK.trim(), 'strong')
+  for (const [index, startUs] of [fromUs, ...skips.map(skip => skip.toUs)].entries())
+    for (let atUs = Math.ceil(startUs / stepUs) * stepUs; atUs <= (skips[index]?.fromUs ?? toUs); atUs += stepUs) {
+      const x = scale.columnOf(atUs) ?? 0
+      if (!plot.isFree(x, y)) continue
+      const text = atUs === 0 ? '0' : toUs < 1e6 ? `${atUs / 1e3} ms` : `${atUs / 1e6} s`
+      plot.put(x, y, theme.glyph.teeDown, 'dim')
+      plot.tryPut(plot.clampColumn(x - 1, text), y + 1, { text, tint: 'dim' })
+    }
 }
 
 /**

@@ -95,3 +95,12 @@ describe('the grid', () => {
     fc.assert(fits, { seed: 1, numRuns: 80 })
   })
 })
+
+it('a divider steps round the cell of a row that does not belong on its side', () => {
+  const grid = numbered(2, 2)
+  const rows = grid.rows.with(0, { ...grid.rows[0], dividerAfter: 0 })
+  const [, first, step, second] = draw({ ...grid, rows, divider: { after: 1, label: { text: 'done' } } }, 30, 6)
+  expect(first).toMatch(/^n1 +\[ *x *\] *\| *\[ *x *\]$/)
+  expect(step).toMatch(/\+[-=]+\+$/)
+  expect(second).toMatch(/^n2 +\[ *x *\] *\[ *x *\] *\|$/)
+})
