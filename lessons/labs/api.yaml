@@ -27,52 +27,52 @@ keys:
   s: { do: read(bob x), label: Bob loads it }
   k: { do: crash(edge), label: kill the edge }
   K: { do: restart(edge), label: restart it }
-  p: { do: "cut(edge|shop)", label: cut edge and shop }
+  p: { do: "cut(edge|shop)", label: cut edge from shop }
   h: { do: heal, label: heal the network }
 knobs:
   batch:
     key: i
-    label: items a call
+    label: items per call
     values:
       one: { label: one }
       twenty: { label: "20", set: { page.itemsPerCall: 20 } }
       all: { label: all, set: { page.itemsPerCall: 0 } }
   flight:
     key: a
-    label: calls under way
+    label: calls in flight
     values:
       one: { label: one }
       ten: { label: "10", set: { page.callsInFlight: 10 } }
   chain:
     key: o
-    label: the items
+    label: item ids
     values:
-      known: { label: are known }
-      chained: { label: name one another, set: { page.chained: true } }
-      coarse: { label: are walked by the shop, set: { page.chained: true, page.coarse: true } }
+      known: { label: known in advance }
+      chained: { label: each names the next, set: { page.chained: true } }
+      coarse: { label: followed by the shop, set: { page.chained: true, page.coarse: true } }
   fields:
     key: c
     label: fields
     values:
       all: { label: all }
-      name: { label: the name alone, set: { page.fields: [name] } }
+      name: { label: name only, set: { page.fields: [name] } }
   gzip:
     key: m
-    label: answers are
+    label: compression
     values:
-      off: { label: sent as they are }
-      on: { label: compressed, set: { page.gzip: true } }
+      off: { label: none }
+      on: { label: gzip, set: { page.gzip: true } }
   copies:
     key: j
-    label: copies
+    label: cache
     values:
       none: { label: none }
-      blind: { label: believed for 5 s, set: { page.cacheMs: 5000 } }
-      asked: { label: asked about, set: { page.conditional: true } }
-      delta: { label: brought up to date, set: { page.delta: true } }
+      blind: { label: 5 s TTL, set: { page.cacheMs: 5000 } }
+      asked: { label: revalidated, set: { page.conditional: true } }
+      delta: { label: delta updates, set: { page.delta: true } }
   by:
     key: e
-    label: asked is
+    label: requests go to
     values:
       shop: { label: the shop }
       edge: { label: the edge, set: { alice.servers: [edge], bob.servers: [edge] } }
@@ -80,11 +80,11 @@ knobs:
     key: g
     label: a write through the edge
     values:
-      off: { label: leaves its copy, set: { edge.invalidate: false } }
+      off: { label: keeps the cached copy, set: { edge.invalidate: false } }
       on: { label: invalidates it }
   line:
     key: n
     label: connections
     values:
-      kept: { label: are kept open }
-      new: { label: are new for each page, set: { page.connection: new } }
+      kept: { label: reused }
+      new: { label: one per page, set: { page.connection: new } }

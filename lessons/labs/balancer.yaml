@@ -31,16 +31,16 @@ keys:
   K: { do: restart(n1), label: restart it }
   z: { do: pause(n2 1500), label: n2 hangs, tells: "n2 hangs for 1.5 s" }
   x: { do: slow(n3 40), label: slow n3 }
-  X: { do: slow(n3 0), label: n3 is quick again, tells: "n3 is quick again" }
+  X: { do: slow(n3 0), label: speed n3 up again, tells: n3 is fast again }
   p: { do: "cut(front|n2)", label: cut off n2 }
   h: { do: heal, label: heal the network }
 knobs:
   policy:
     key: m
-    label: picks
+    label: balancing
     values:
-      turns: { label: each in turn }
-      fewest: { label: the least busy, set: { balancer.policy: least-outstanding } }
+      turns: { label: round robin }
+      fewest: { label: least busy, set: { balancer.policy: least-outstanding } }
   needs:
     key: j
     label: a request needs
@@ -63,7 +63,7 @@ knobs:
       on: { label: after 5 failures, set: { balancer.ejectAfter: 5 } }
   again:
     key: i
-    label: asks another
+    label: retry elsewhere
     values:
       off: { label: never }
       on: { label: once, set: { balancer.retries: 1 } }

@@ -18,22 +18,22 @@ verdicts: [linearizable, sequential, causal, read-your-writes, monotonic-reads]
 keys:
   w: { do: write(alice post), label: Alice posts }
   b: { do: write(bob reply)@3, label: Bob replies }
-  a: { do: read(alice reply)@3, label: Alice reads reply }
-  r: { do: read(bob post), label: Bob reads post }
-  s: { do: read(carol reply), label: Carol reads reply }
-  c: { do: read(carol post)@3, label: Carol reads post }
+  a: { do: read(alice reply)@3, label: Alice reads the reply }
+  r: { do: read(bob post), label: Bob reads the post }
+  s: { do: read(carol reply), label: Carol reads the reply }
+  c: { do: read(carol post)@3, label: Carol reads the post }
   o: { do: write(carol post), label: Carol posts too }
   i: { do: cut(n1|n3), label: cut n1 from n3 }
   p: { do: "cut(n1|n2|n3)", label: cut all three }
   h: { do: heal, label: heal the network }
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
-  x: { do: "link(n1|n2|n3 loss=0.3)", label: lose every third, tells: "Every third message is lost" }
-  X: { do: "link(n1|n2|n3 default)", label: good wires again, tells: "Every message arrives again" }
+  x: { do: "link(n1|n2|n3 loss=0.3)", label: lose 30 % of messages, tells: The network loses 30 % of messages }
+  X: { do: "link(n1|n2|n3 default)", label: stop losing messages, tells: "Every message arrives again" }
 knobs:
   causes:
     key: m
-    label: an effect
+    label: delivery
     values:
-      wait: { label: waits for its causes }
-      ignore: { label: is shown as it comes, set: { store.waitForCauses: false } }
+      wait: { label: in causal order }
+      ignore: { label: on arrival, set: { store.waitForCauses: false } }

@@ -24,7 +24,7 @@ keys:
   x:
     {
       do: "crash(agency)@when(sent acknowledge from hotel)",
-      label: kill it after the promise,
+      label: kill it after the vote,
       tells: The agency will crash once the hotel has promised,
     }
   p: { do: "cut(agency|hotel)", label: cut off the hotel }

@@ -23,24 +23,24 @@ keys:
   h: { do: heal, label: heal the network }
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
-  x: { do: "link(n1|n2|n3 loss=0.3)", label: lose every third, tells: "Every third message is lost" }
-  X: { do: "link(n1|n2|n3 default)", label: good wires again, tells: "Every message arrives again" }
+  x: { do: "link(n1|n2|n3 loss=0.3)", label: lose 30 % of messages, tells: The network loses 30 % of messages }
+  X: { do: "link(n1|n2|n3 default)", label: stop losing messages, tells: "Every message arrives again" }
 knobs:
   type:
     key: m
-    label: x is a
+    label: data type
     values:
       set: { label: set }
       counter: { label: counter, set: { store.type: counter } }
   spread:
     key: e
-    label: a change
+    label: changes spread
     values:
-      at-once: { label: goes to all at once }
-      compared: { label: waits for the next comparison, set: { store.sendAtOnce: false } }
+      at-once: { label: at once }
+      compared: { label: at the next sync, set: { store.sendAtOnce: false } }
   bound:
     key: o
-    label: no news for 5 s
+    label: after 5 s without a sync
     values:
-      answer: { label: answer all the same }
-      refuse: { label: refuse to read, set: { store.boundMs: 5000 } }
+      answer: { label: answer reads }
+      refuse: { label: refuse reads, set: { store.boundMs: 5000 } }

@@ -18,10 +18,10 @@ keys:
   b: { do: 'txn(bob [{"f":"add","key":"x","value":-60}])', label: Bob takes 60 from x }
   a:
     do: 'txn(alice [{"f":"r","key":"x"},{"f":"add","key":"y","value":-150}])'
-    label: Alice takes 150 from y if x makes up for it
+    label: Alice takes 150 from y if x covers it
   d:
     do: 'txn(bob [{"f":"r","key":"y"},{"f":"add","key":"x","value":-150}])'
-    label: Bob takes 150 from x if y makes up for it
+    label: Bob takes 150 from x if y covers it
   e:
     {
       do: 'txn(alice [{"f":"add","key":"x","value":-20},{"f":"add","key":"y","value":20}])',
@@ -46,13 +46,13 @@ knobs:
     label: who commits
     values:
       main: { label: n1 }
-      each: { label: whoever is asked, set: { client.beside: everything } }
+      each: { label: any node, set: { client.beside: everything } }
   oversold:
     key: c
-    label: below zero
+    label: an overdraft
     values:
       ignored: { label: stays }
-      apologise: { label: the latest is taken back, set: { database.apologise: true } }
+      apologise: { label: is reversed, set: { database.apologise: true } }
 story:
   invariant-broken: Both accounts together are below zero
 map:

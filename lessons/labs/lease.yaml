@@ -25,7 +25,7 @@ keys:
   z: { do: pause(n1 1200), label: n1 stops for 1.2 s, tells: "n1 stops for 1.2 s" }
   i: { do: clock(n1 stepMs=1500), label: n1's clock jumps ahead, tells: "n1's clock jumps 1.5 s ahead" }
   I: { do: clock(n1 stepMs=-1500), label: n1's clock jumps back, tells: "n1's clock jumps 1.5 s back" }
-  p: { do: "cut(n1|locks)", label: cut n1 and the locks }
+  p: { do: "cut(n1|locks)", label: cut n1 from the locks }
   h: { do: heal, label: heal the network }
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
@@ -44,31 +44,31 @@ knobs:
     label: a lock lasts
     values:
       second: { label: 1 s }
-      endless: { label: until it is given back, set: { locks.termMs: 0 } }
+      endless: { label: until released, set: { locks.termMs: 0 } }
   expiry:
     key: d
-    label: the lease says
+    label: the lease ends
     values:
-      duration: { label: for 1 s from when you asked }
-      deadline: { label: until a time of day, set: { holder.expiry: deadline } }
+      duration: { label: 1 s after the request }
+      deadline: { label: at a time of day, set: { holder.expiry: deadline } }
   check:
     key: n
-    label: a look at the clock
+    label: expiry is checked
     values:
-      once: { label: when the lease comes }
-      again: { label: once more before writing, set: { holder.check: before-write } }
+      once: { label: when the lease arrives }
+      again: { label: again before writing, set: { holder.check: before-write } }
   renew:
     key: c
-    label: leases prolonged
+    label: lease renewal
     values:
       never: { label: never }
       often: { label: every 300 ms, set: { holder.renewMs: 300 } }
   again:
     key: m
-    label: turned away
+    label: after a rejected write
     values:
-      off: { label: it tells its client no }
-      on: { label: it begins again, set: { holder.repeat: true } }
+      off: { label: report an error }
+      on: { label: start again, set: { holder.repeat: true } }
 cards:
   locks:
     - holder {holder}

@@ -23,14 +23,14 @@ keys:
   x:
     {
       do: garble(replicate from alice)@when(sent replicate from alice),
-      label: flip a bit of it,
+      label: flip a bit in it,
       tells: "You flip a bit of the next record",
     }
   o: { do: omit(n2 receive 0.3), label: n2 loses 30 % of what it gets, tells: "n2 loses 30 % of what it gets" }
-  O: { do: omit(n2 receive 0), label: n2 gets all again, tells: "n2 gets everything again" }
+  O: { do: omit(n2 receive 0), label: n2 receives normally, tells: "n2 gets everything again" }
   z: { do: omit(n2 send 0.3), label: n2 loses 30 % of what it sends, tells: "n2 loses 30 % of what it sends" }
-  Z: { do: omit(n2 send 0), label: n2 sends all again, tells: "n2 sends everything again" }
-  p: { do: "cut(alice|n2)", label: cut sender and n2 }
+  Z: { do: omit(n2 send 0), label: n2 sends normally, tells: "n2 sends everything again" }
+  p: { do: "cut(alice|n2)", label: cut the sender from n2 }
   h: { do: heal, label: heal the network }
   k: { do: crash(n2), label: kill n2 }
   K: { do: restart(n2), label: restart n2 }
@@ -45,30 +45,30 @@ knobs:
     key: s
     label: sequence numbers
     values:
-      off: { label: nobody looks at them }
+      off: { label: ignored }
       watch: { label: n2 shows gaps, set: { archive.sequence: watch } }
       ask: { label: n2 asks for what is missing, set: { archive.sequence: ask } }
   counts:
     key: i
-    label: count at both ends
+    label: end-to-end count
     values:
-      off: { label: nobody counts }
+      off: { label: none }
       on: { label: the sender says how many it sent, set: { sender.reportTo: n3 } }
   acks:
     key: g
     label: acknowledgements
     values:
-      off: { label: sent is done }
-      on: { label: done when n2 confirms, set: { archive.acknowledge: true, sender.confirm: acknowledged } }
+      off: { label: none }
+      on: { label: n2 confirms each record, set: { archive.acknowledge: true, sender.confirm: acknowledged } }
   again:
     key: m
-    label: asking again
+    label: retries
     values:
-      off: { label: each record is sent once }
-      on: { label: again after 200 ms, set: { sender.retransmitMs: 200 } }
+      off: { label: none }
+      on: { label: after 200 ms, set: { sender.retransmitMs: 200 } }
   memory:
     key: e
-    label: n2 remembers numbers
+    label: deduplication
     values:
-      off: { label: keeps whatever comes }
-      on: { label: keeps each number once, set: { archive.deduplicate: true } }
+      off: { label: "off" }
+      on: { label: by sequence number, set: { archive.deduplicate: true } }

@@ -20,9 +20,9 @@ keys:
   p: { do: "cut(n1|n2,n3,n4)", label: cut n1 off }
   h: { do: heal, label: heal the network }
   k: { do: crash(primary), label: kill the primary }
-  K: { do: "restart(n1..n4)", label: restart who is down }
+  K: { do: "restart(n1..n4)", label: restart dead nodes }
   z: { do: pause(primary 1000), label: pause the primary }
-  x: { do: lie(primary twins), label: the primary leads two lives, tells: "The primary tells each side something else" }
+  x: { do: lie(primary twins), label: the primary equivocates, tells: The primary tells each side a different story }
   c: { do: lie(n2 corrupt-values), label: n2 lies, tells: "n2 lies" }
   d: { do: lie(primary silent), label: the primary falls silent, tells: "The primary falls silent" }
 knobs:
@@ -31,12 +31,12 @@ knobs:
     label: broken rule
     values:
       none: { label: none }
-      quorum-2f: { label: one vote less, set: { store.breakRule: quorum-2f } }
+      quorum-2f: { label: quorum one too small, set: { store.breakRule: quorum-2f } }
       no-commit: { label: no commit phase, set: { store.breakRule: no-commit } }
       forget-prepared: { label: view changes forget, set: { store.breakRule: forget-prepared } }
   believes:
     key: m
-    label: clients believe
+    label: clients accept
     values:
-      two: { label: two equal replies }
+      two: { label: two matching replies }
       one: { label: a single reply, set: { client.replies: 1 } }

@@ -26,10 +26,10 @@ keys:
   i: { do: "cut(n3|n1,n2)", label: cut n3 off }
   h: { do: heal, label: heal the network }
   k: { do: crash(primary), label: kill the primary }
-  K: { do: "restart(n1..n3)", label: restart who is down }
+  K: { do: "restart(n1..n3)", label: restart dead nodes }
   z: { do: pause(primary 1500), label: pause the primary }
-  x: { do: "link(n1>n2,n3 latencyMs=600)", label: n1's copies come late, tells: "n1's copies come late" }
-  X: { do: "link(n1|n2|n3 default)", label: and in time again, tells: "n1's copies come in time again" }
+  x: { do: "link(n1>n2,n3 latencyMs=600)", label: delay n1's replication, tells: Replication from n1 is delayed }
+  X: { do: "link(n1|n2|n3 default)", label: end the delay, tells: Replication from n1 is fast again }
 knobs:
   mode:
     key: m
@@ -41,33 +41,33 @@ knobs:
       synchronous: { label: all backups, set: { store.mode: synchronous } }
   failover:
     key: j
-    label: a silent primary is replaced
+    label: failover
     values:
-      manual: { label: by you (o) }
-      automatic: { label: by the backups, set: { store.failover: automatic } }
+      manual: { label: manual (o) }
+      automatic: { label: automatic, set: { store.failover: automatic } }
   operator:
     key: o
-    label: you name primary
+    label: promote
     values:
       n1: { label: n1 }
       n2: { label: n2, set: { store.primary: n2 } }
       n3: { label: n3, set: { store.primary: n3 } }
   fence:
     key: e
-    label: a primary that hears no backup
+    label: an isolated primary
     values:
-      goes-on: { label: goes on }
+      goes-on: { label: keeps serving }
       stops: { label: stops after 400 ms, set: { store.selfDemoteMs: 400 } }
   reads:
     key: n
     label: reads
     values:
       primary: { label: at the primary }
-      local: { label: any copy, set: { store.reads: local } }
-      dirty: { label: any copy and not yet secured, set: { store.reads: local, store.readSees: applied } }
+      local: { label: at any replica, set: { store.reads: local } }
+      dirty: { label: "at any replica, uncommitted too", set: { store.reads: local, store.readSees: applied } }
   load:
     key: g
     label: background clients
     values:
-      off: { label: nobody, without: [c1, c2] }
-      on: { label: one writes and one reads }
+      off: { label: none, without: [c1, c2] }
+      on: { label: a writer and a reader }

@@ -28,10 +28,10 @@ keys:
   h: { do: heal, label: heal the network }
   k: { do: crash(n2), label: kill n2 }
   K: { do: restart(n2), label: restart n2 }
-  x: { do: "link(n1|n2|n3|n4|n5 loss=0.2)", label: lose every fifth, tells: "Every fifth message is lost" }
-  X: { do: "link(n1|n2|n3|n4|n5 default)", label: good wires again, tells: "The network is as it was" }
+  x: { do: "link(n1|n2|n3|n4|n5 loss=0.2)", label: lose 20 % of messages, tells: The network loses 20 % of messages }
+  X: { do: "link(n1|n2|n3|n4|n5 default)", label: restore the links, tells: The links are back to normal }
   z: { do: clock(n1 stepMs=2000), label: n1's clock 2 s ahead, tells: "n1's clock jumps 2 s ahead" }
-  d: { do: "link(n4|n1,n2,n3,n5 latencyMs=400)", label: n4 far away, tells: "n4 is far away now" }
+  d: { do: "link(n4|n1,n2,n3,n5 latencyMs=400)", label: move n4 far away, tells: "n4 is far away now" }
 knobs:
   quorum:
     key: m
@@ -53,7 +53,7 @@ knobs:
     key: c
     label: conflict
     values:
-      newest: { label: newest stamp wins }
+      newest: { label: last write wins }
       siblings: { label: keep both, set: { store.conflict: siblings } }
   repair:
     key: e
@@ -70,16 +70,16 @@ knobs:
       off: { label: never, set: { store.antiEntropyMs: 0 } }
   minority:
     key: a
-    label: too few in reach
+    label: without a quorum
     values:
-      silent: { label: silence }
-      error: { label: a no, set: { store.minorityAnswer: error } }
+      silent: { label: no answer }
+      error: { label: an error, set: { store.minorityAnswer: error } }
   load:
     key: g
     label: background clients
     values:
-      off: { label: nobody, without: [c1, c2] }
-      on: { label: one writes and one reads }
+      off: { label: none, without: [c1, c2] }
+      on: { label: a writer and a reader }
 map:
   - "alice n1     n3     c2 "
   - "                   n4  "

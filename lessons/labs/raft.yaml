@@ -27,21 +27,21 @@ keys:
   s: { do: read(bob x), label: Bob reads }
   p: { do: "cut(n1,n2|n3,n4,n5)", label: cut n1 and n2 off, tells: You cut n1 and n2 off }
   i: { do: cut(leader), label: cut the leader off }
-  o: { do: "cut(leader>others)", label: the leader only hears, tells: "The leader hears, but cannot send" }
+  o: { do: "cut(leader>others)", label: mute the leader, tells: "The leader hears, but cannot send" }
   h: { do: heal, label: heal the network }
   k: { do: crash(leader), label: kill the leader }
-  K: { do: "restart(n1..n5)", label: restart who is down }
+  K: { do: "restart(n1..n5)", label: restart dead nodes }
   z: { do: pause(leader 1000), label: pause the leader }
-  x: { do: "link(n1|n2|n3|n4|n5 loss=0.3)", label: lose every third, tells: "Every third message is lost" }
-  X: { do: "link(n1|n2|n3|n4|n5 default)", label: good wires again, tells: "Every message arrives again" }
+  x: { do: "link(n1|n2|n3|n4|n5 loss=0.3)", label: lose 30 % of messages, tells: The network loses 30 % of messages }
+  X: { do: "link(n1|n2|n3|n4|n5 default)", label: stop losing messages, tells: "Every message arrives again" }
 knobs:
   reads:
     key: m
     label: reads
     values:
-      read-index: { label: a majority confirms }
-      lease: { label: the leader by its lease, set: { store.reads: lease } }
-      local: { label: any server from its copy, set: { store.reads: local } }
+      read-index: { label: via a majority }
+      lease: { label: leader lease, set: { store.reads: lease } }
+      local: { label: from any server, set: { store.reads: local } }
   preVote:
     key: j
     label: PreVote
@@ -66,7 +66,7 @@ knobs:
     values:
       none: { label: none }
       commit-minority: { label: leader commits alone, set: { store.breakRule: commit-minority } }
-      skip-read-round: { label: reads unconfirmed, set: { store.breakRule: skip-read-round } }
+      skip-read-round: { label: unconfirmed reads, set: { store.breakRule: skip-read-round } }
       vote-twice: { label: two votes a term, set: { store.breakRule: vote-twice } }
       forget-vote: { label: votes forgotten in a crash, set: { store.breakRule: forget-vote } }
       skip-log-check: { label: votes for any log, set: { store.breakRule: skip-log-check } }
@@ -75,8 +75,8 @@ knobs:
     key: g
     label: background clients
     values:
-      off: { label: nobody, without: [c1, c2] }
-      on: { label: one writes and one reads }
+      off: { label: none, without: [c1, c2] }
+      on: { label: a writer and a reader }
 map:
   - "n2              n3              n5"
   - "c1                              c2"

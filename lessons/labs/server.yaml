@@ -25,8 +25,8 @@ keys:
   s: { do: read(bob x), label: Bob reads }
   d: { do: drop(reply to alice)@when(sent reply to alice), label: lose her next reply }
   x: { do: drop(request from alice)@when(sent request from alice), label: lose her next request }
-  c: { do: duplicate(request from alice)@when(sent request from alice), label: copy her next request }
-  p: { do: "cut(alice|n1)", label: cut Alice's wire }
+  c: { do: duplicate(request from alice)@when(sent request from alice), label: duplicate her next request }
+  p: { do: "cut(alice|n1)", label: cut Alice off }
   h: { do: heal, label: heal the network }
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
@@ -34,46 +34,46 @@ keys:
 knobs:
   again:
     key: m
-    label: asking again
+    label: retries
     values:
       never: { label: never }
-      at-once: { label: twice more at once, set: { client.retries: 2 } }
+      at-once: { label: "two, without a pause", set: { client.retries: 2 } }
       backoff: { label: with backoff, set: { client.retries: 2, client.backoff: exponential } }
       jitter:
         label: backoff and jitter
         set: { client.retries: 2, client.backoff: exponential, client.jitter: full }
   names:
     key: i
-    label: requests numbered and remembered
+    label: idempotency keys
     values:
       off: { label: "no" }
       on: { label: "yes", set: { client.idempotencyKeys: true, server.deduplicate: true } }
   order:
     key: o
-    label: in the order of the numbers
+    label: requests are handled
     values:
-      off: { label: as they come }
+      off: { label: on arrival }
       on: { label: in order, set: { client.idempotencyKeys: true, server.inOrder: true, server.gapMs: 1000 } }
   shed:
     key: e
     label: when the queue is full
     values:
-      drop: { label: lost without a word }
-      refuse: { label: refused, set: { server.loadShedding: true } }
+      drop: { label: drop silently }
+      refuse: { label: refuse, set: { server.loadShedding: true } }
   line:
     key: n
-    label: wires
+    label: network
     values:
-      good: { label: good }
-      losing: { label: lose every fifth, network: { loss: 0.2 } }
-      copying: { label: copy every third, network: { duplicate: 0.33 } }
-      mixing: { label: overtake, network: { reorder: 0.5, reorderMs: 200 } }
-      connection: { label: keep the order, network: { fifo: true } }
+      good: { label: reliable }
+      losing: { label: loses 20 %, network: { loss: 0.2 } }
+      copying: { label: duplicates 33 %, network: { duplicate: 0.33 } }
+      mixing: { label: reorders, network: { reorder: 0.5, reorderMs: 200 } }
+      connection: { label: keeps the order, network: { fifo: true } }
   crowd:
     key: j
     label: background clients
     values:
-      none: { label: nobody, without: [c1..c8] }
+      none: { label: none, without: [c1..c8] }
       eight: { label: eight busy clients }
 map:
   - "alice       c1 "

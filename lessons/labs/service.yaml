@@ -30,22 +30,22 @@ keys:
   k: { do: crash(db), label: kill the store }
   K: { do: restart(db), label: restart it }
   x: { do: slow(db 30), label: slow the store }
-  X: { do: slow(db 0), label: store is quick again, tells: "The store is quick again" }
+  X: { do: slow(db 0), label: speed it up again, tells: The store is fast again }
   d: { do: "link(app|db loss=0.4)", label: lose calls to the store, tells: "40 % of the calls to the store are lost" }
-  D: { do: "link(app|db default)", label: lose them no more, tells: "Calls to the store arrive again" }
-  p: { do: "cut(app|db)", label: cut service and store }
+  D: { do: "link(app|db default)", label: stop losing calls, tells: "Calls to the store arrive again" }
+  p: { do: "cut(app|db)", label: cut service from store }
   h: { do: heal, label: heal the network }
 knobs:
   retries:
     key: m
-    label: each layer asks again
+    label: retries
     values:
       none: { label: never }
-      two: { label: twice, set: { client.retries: 2, gateway.retries: 2, service.retries: 2 } }
-      one-layer: { label: only the client does, set: { client.retries: 2 } }
+      two: { label: two in each layer, set: { client.retries: 2, gateway.retries: 2, service.retries: 2 } }
+      one-layer: { label: only in the client, set: { client.retries: 2 } }
   backoff:
     key: o
-    label: pause before it
+    label: pause before a retry
     values:
       none: { label: none }
       jitter:
@@ -79,13 +79,13 @@ knobs:
     key: e
     label: when the store is full
     values:
-      wait: { label: it lets them wait }
+      wait: { label: queue requests }
       shed:
-        label: refuses and drops what is old
+        label: "refuse, and drop old requests"
         set: { store.loadShedding: true, store.queueLimit: 8, store.expireMs: 120 }
   names:
     key: i
-    label: numbered requests
+    label: idempotency keys
     values:
       off: { label: "no" }
       on: { label: "yes", set: { client.idempotencyKeys: true, store.deduplicate: true } }

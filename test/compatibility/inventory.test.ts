@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { loadLabByName } from '../../src/course/labs/labs.ts'
 import { findPage } from '../../src/course/lesson/lesson.ts'
-import { formatScript } from '../../src/lab/language/script-text.ts'
 import { builtCourse } from './built-course.ts'
-import { readSample, released, samplesOf } from './samples.ts'
+import { expectSameControls } from './lab-proof.ts'
+import { samplesOf } from './samples.ts'
 
 const idsOf = items => items?.map(({ id }) => id)
 const atLeast = items => expect.arrayContaining(items)
@@ -44,16 +44,9 @@ it.each(samplesOf('labs'))('the lab %s of %s keeps its keys and switches', (id, 
   }
 })
 
-// A switch's key selects the next value, so a new value has to go at the end.
-it.each(readSample(released('167e87bd'), 'labs'))(
-  'the lab %s keeps its defaults, its script and the order of its values',
-  (id, before) => {
-    const lab = loadLabByName(builtCourse, id)
-    expect(lab).toMatchObject(before.defaults)
-    expect(formatScript(lab.script)).toBe(before.script)
-    for (const [name, { values }] of Object.entries(before.switches))
-      expect(lab.names.knobs[name].slice(0, values.length), name).toEqual(values)
-  },
+it.each(samplesOf('labs').filter(([, , { defaults }]) => defaults))(
+  'the lab %s of %s keeps its defaults, its script and the order of its values',
+  (id, _release, before) => expectSameControls(loadLabByName(builtCourse, id), before),
 )
 
 it.each(samplesOf('exercises'))('the exercise %s of %s keeps its number', (id, _release, { number }) => {

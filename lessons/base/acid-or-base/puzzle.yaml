@@ -58,10 +58,10 @@ keys:
   b: { do: add(bob his -1)@when(not bob.txn open), label: Bob sells, tells: A customer comes to Bob }
   g:
     do: 'txn(alice [{"f":"add","key":"hers","value":-1},{"f":"add","key":"his","value":1}])'
-    label: she gives one
+    label: Alice gives one
   m:
     do: 'txn(bob [{"f":"add","key":"hers","value":-1},{"f":"add","key":"his","value":1}])'
-    label: he takes one
+    label: Bob takes one
   p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
 
 puzzle:

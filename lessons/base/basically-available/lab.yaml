@@ -176,7 +176,7 @@ story:
   handed over: "{from} {hands|hand} the hint to {node}"
   acked-write-lost: "{by} {has|have} lost a confirmed write"
 keys:
-  r: { do: read(ann cartA) read(jo cartB) read(mia cartC), label: all open the shop }
+  r: { do: read(ann cartA) read(jo cartB) read(mia cartC), label: everyone shops }
   w: { do: write(jo cartB ink), label: Jo adds ink }
   x: { do: crash(ads), label: kill the ads, tells: The ad server dies }
   k: { do: crash(n2), label: kill n2, tells: n2 dies }

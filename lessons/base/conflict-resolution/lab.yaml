@@ -263,7 +263,7 @@ keys:
     label: Bob's app joins the siblings
     tells: Bob's app looks for siblings in Rome
   i: { do: clock(oslo stepMs=5000), label: Oslo's clock is fast, tells: Oslo's clock is 5 s fast }
-  I: { do: clock(oslo stepMs=-5000), label: set it right, tells: Oslo's clock is right again }
+  I: { do: clock(oslo stepMs=-5000), label: correct it, tells: Oslo's clock is right again }
   p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
   h: { do: heal, label: heal, tells: The partition heals }
 knobs:

@@ -221,9 +221,9 @@ knobs:
       twenty-three: { label: 23 s, set: { office.expireMs: 23000 } }
       thirty-one: { label: 31 s, set: { office.expireMs: 31000 } }
 keys:
-  i: { do: cut(office|t1), label: into the tunnel, tells: t1 drives into a tunnel }
+  i: { do: cut(office|t1), label: t1 enters tunnel, tells: t1 drives into a tunnel }
   g: { do: heal, label: start the gossip, tells: The offices start to gossip }
-  v: { do: heal, label: out of the tunnel, tells: t1 leaves the tunnel }
+  v: { do: heal, label: t1 leaves tunnel, tells: t1 leaves the tunnel }
   k: { do: crash(t3), label: t3 goes home, tells: t3 goes home and tells nobody }
   x: { do: crash(t1), label: t1 goes home, tells: t1 goes home and tells nobody }
   e:

@@ -218,7 +218,7 @@ knobs:
       often: { label: every 5 s, set: { n1.askEveryMs: 5050 } }
   line:
     key: g
-    label: to gps and back
+    label: gps round trip
     restarts: true
     values:
       short: { label: 5 + 5 ms }

@@ -182,7 +182,7 @@ story:
   refused-at-live-node: ""
   false-suspicion: ""
 keys:
-  g: { do: set(first=anyone), label: all equally patient, tells: n1 sends heartbeats }
+  g: { do: set(first=anyone), label: use equal timeouts, tells: n1 sends heartbeats }
   w: { do: write(alice seat), label: Alice buys }
   b: { do: write(bob seat), label: Bob buys }
   p: { do: "cut(others>n1)", label: n1 goes deaf, tells: n1 no longer hears the others }

@@ -205,7 +205,7 @@ keys:
     tells: Sales 2 and 5 will be lost
   z:
     do: omit(office receive) omit(office receive 0)@700
-    label: deaf for 0.7 s
+    label: lose all for 0.7 s
     tells: The office drops everything for 0.7 s
   x: { do: omit(office receive 0.3), label: lose 30 %, tells: The office loses 30 % of what arrives }
   o:

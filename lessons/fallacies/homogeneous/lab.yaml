@@ -230,11 +230,11 @@ knobs:
       low: { label: "1,240", set: { server.mtu: 1280 } }
   keep:
     key: m
-    label: keep idle
+    label: reconnect after
     restarts: true
     values:
-      long: { label: for 5 min }
-      short: { label: for 50 s, set: { alice.keepAliveMs: 50000 } }
+      long: { label: 5 min }
+      short: { label: 50 s, set: { alice.keepAliveMs: 50000 } }
   unknown:
     key: c
     label: unknown fields

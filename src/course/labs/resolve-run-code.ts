@@ -9,10 +9,22 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 import { findFirstReleaseLab, validateLegacyRunCode } from '../migrations/run-codes.ts'
 import { loadLabByNameOrPath } from './lab-by-name-or-path.ts'
+import { RELEASED_HASHES, type ReleasedHash } from './released-hashes.ts'
+
+/** Whether the code was made in a released version of `lab` that is proved to give the same run. */
+export const isProvedEqual = (
+  code: ParsedRunCode,
+  lab: Lab,
+  table: readonly ReleasedHash[] = RELEASED_HASHES,
+): boolean => {
+  const entry = table.find(row => row.lab === lab.id && row.released === code.labHash)
+  if (entry?.equals !== lab.hash()) return false
+  return !code.commands.some(({ do: command }) => command.verb === 'key' && entry.unless?.includes(command.key))
+}
 
 /**
  * Chooses the lab in which to replay a run code. In order of preference:
- * 1. The current lab that the code names, if the lab's hash matches the code.
+ * 1. The current lab that the code names, if the lab's hash matches the code or is proved equal to it.
  * 2. A matching lab from `course.firstReleaseLabs()`.
  * 3. The current lab despite its different hash, although the run may then go differently.
  *
@@ -23,7 +35,8 @@ const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> 
     if (error instanceof ContentError) return error
     throw error
   })
-  if (!(current instanceof ContentError) && current.hash() === code.labHash) return current
+  if (!(current instanceof ContentError) && (current.hash() === code.labHash || isProvedEqual(code, current)))
+    return current
   const lab = findFirstReleaseLab(code, course.firstReleaseLabs()) ?? current
   if (lab instanceof ContentError) throw lab
   validateLegacyRunCode(code, lab.definition)
@@ -41,5 +54,5 @@ export const resolveRunCode = async (
   const code = parseRunCode(text)
   const lab = await labForRunCode(course, code)
   validateRunCodeForLab(code, lab)
-  return { ...code, lab, notice: labChangedNotice(code, lab) }
+  return { ...code, lab, notice: isProvedEqual(code, lab) ? null : labChangedNotice(code, lab) }
 }

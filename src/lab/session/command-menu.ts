@@ -81,9 +81,19 @@ const isIsolated = (session: LabSession, node: NodeId): boolean =>
     other => other === node || (session.isCut(node, other) && session.isCut(other, node)),
   )
 
+const LIE_LABELS: ReadonlyMap<string, string> = new Map([
+  ['silent', 'make it go silent'],
+  ['equivocate', 'make it tell two stories'],
+  ['corrupt-values', 'make it send false values'],
+  ['delay-replay', 'make it replay old messages'],
+  ['twins', 'make it act as two nodes'],
+])
+
 const lieMenuItems = (session: LabSession, node: NodeId): readonly CommandMenuItem[] =>
   session.world.nodes[node]?.byzantine === undefined
-    ? session.strategies.map(strategy => menuItem(`make it lie: ${strategy}`, { verb: 'lie', nodes: [node], strategy }))
+    ? session.strategies.map(strategy =>
+        menuItem(LIE_LABELS.get(strategy) ?? `make it lie: ${strategy}`, { verb: 'lie', nodes: [node], strategy }),
+      )
     : [menuItem('make it honest again', { verb: 'honest', nodes: [node] })]
 
 const linkMenuItems = (session: LabSession, from: NodeId, to: NodeId): readonly CommandMenuItem[] => {
@@ -99,7 +109,7 @@ const linkMenuItems = (session: LabSession, from: NodeId, to: NodeId): readonly 
     ...(isCutBackward
       ? []
       : [menuItem(`cut it from ${to} to ${from}`, { verb: 'cut', sides: [[to], [from]], oneWay: true })]),
-    link('lose every third message', { loss: 0.33 }),
+    link('lose a third of the messages', { loss: 0.33 }),
     link('make it slow: 200 ms', { latencyMs: 200 }),
     link('duplicate half the messages', { duplicate: 0.5 }),
     link('reorder its messages', { reorder: 0.5, reorderMs: 100 }),

@@ -168,7 +168,7 @@ test('→ goes on to the messages, and then to the links', () => {
 
 test('where there is room everything that can be done is listed at once', () => {
   const trial = new Trial(course, { columns: 120, rows: 40 }).press('escape').choose('sandbox').choose('raft')
-  expect(trial.press('enter').rows.join('\n')).toMatch(/9 make it lie[\s\S]*0 1 freeze it/)
+  expect(trial.press('enter').rows.join('\n')).toMatch(/9 make it go silent[\s\S]*0 1 freeze it/)
   trial.press('0 1')
   expect(trial.sandbox.run.session.status(trial.sandbox.run.session.servers[0] ?? never())).toBe('paused')
 })

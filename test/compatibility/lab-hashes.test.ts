@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest'
+import { loadLabByName } from '../../src/course/labs/labs.ts'
+import { RELEASED_HASHES } from '../../src/course/labs/released-hashes.ts'
+import { resolveRunCode } from '../../src/course/labs/resolve-run-code.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+import { proveEqual, releasedLabs } from './lab-proof.ts'
+
+const formatLine = entry =>
+  `  { ${Object.entries(entry)
+    .map(([field, text]) => `${field}: '${text}'`)
+    .join(', ')} },`
+
+// The title has the id in full, because vitest would shorten a `$id`.
+it.each(releasedLabs.map(lab => [lab.id, lab]))('the lab %s runs as released', async (id, before) => {
+  const lab = loadLabByName(bundledCourse, id)
+  const entry = RELEASED_HASHES.find(one => one.lab === id && one.released === before.hash)
+  const isChanged = lab.hash() !== before.hash
+  const expected = !isChanged
+    ? { lab: id, released: before.hash }
+    : entry?.differs?.trim()
+      ? { lab: id, released: before.hash, differs: entry.differs }
+      : proveEqual(lab, before)
+  expect(entry, `Put this line into src/course/labs/released-hashes.ts:\n${formatLine(expected)}\n`).toEqual(expected)
+
+  const { text } = before.runs.find(({ code }) =>
+    code.commands.every(({ do: { key } }) => !entry.unless?.includes(key)),
+  )
+  expect((await resolveRunCode(bundledCourse, text)).notice === null).toBe(entry.differs === undefined)
+})
