@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { formatTable } from '../../src/cli/format-table.ts'
-import type { Lesson } from '../../src/course/lesson/lesson.ts'
+import { type Lesson, pageIdOfName } from '../../src/course/lesson/lesson.ts'
 import type { LessonFiles } from '../../src/course/lesson/lesson-files.ts'
 import { ContentError } from '../../src/course/loading/content-error.ts'
 import { createLabEvaluator } from '../../src/course/loading/lab-evaluator.ts'
@@ -47,6 +47,11 @@ const sizeRow = (label: string, lesson: Lesson, minutes: number): readonly strin
   return [label, ...[pages, pictures.length, words, minutes, deeper].map(String)]
 }
 
+const lostPages = (former: Lesson, lesson: Lesson): readonly string[] =>
+  former.pages
+    .filter(({ id, number }) => pageIdOfName(lesson, number) !== id)
+    .map(({ id, number }) => `The page ${id}=${number} is lost. Restore its "id:" and "number:", or make it an alias.`)
+
 export const main = ([id, commit = DEFAULT_COMMIT]: readonly string[]): void => {
   if (id === undefined || !existsSync(`lessons/${id}/lesson.md`))
     throw new ContentError({ file: 'lessons' }, 'name a lesson below this folder, as in: npm run size start/one-click')
@@ -66,6 +71,7 @@ export const main = ([id, commit = DEFAULT_COMMIT]: readonly string[]): void => 
     ? `The main path has ${Math.round((100 * sizeOfMainPath(lesson).words) / sizeOfMainPath(former).words)} % of the words that it had at ${commit}.`
     : `There is nothing to compare with, because git does not find this lesson at ${commit}.`
   const problems = shortFormProblems(lesson).map(problem => `Not in the short form: ${problem}.`)
+  if (former) problems.push(...lostPages(former, lesson))
   if (minutes !== lesson.minutes) problems.push(`Write "minutes: ${minutes}" in lesson.md.`)
   process.stdout.write(`${[...pageTable(lesson), '', ...sizes, '', comparison, ...problems].join('\n')}\n`)
 }
