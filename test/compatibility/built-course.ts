@@ -8,3 +8,5 @@ export const builtCourse = openCompiledCourse('dist/content')
 
 /** Today's title of a page, so that no test depends on its wording. */
 export const titleOf = (lesson: string, page: string) => findPage(builtCourse.lesson(lesson), page)!.title
+
+export const unlockCodesOf = ({ unlockCode, otherUnlockCodes = [] }) => [unlockCode, ...otherUnlockCodes]

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { allLessons } from '../../src/course/catalogue/course.ts'
 import { loadLabByName } from '../../src/course/labs/labs.ts'
-import { findPage } from '../../src/course/lesson/lesson.ts'
+import { pageIdOfName } from '../../src/course/lesson/lesson.ts'
+import { goalIdsInUse, predictionIdsInUse } from '../../src/course/lesson/tasks-in-use.ts'
 import { builtCourse } from './built-course.ts'
 import { expectSameControls } from './lab-proof.ts'
 import { samplesOf } from './samples.ts'
@@ -9,10 +11,9 @@ const idsOf = items => items?.map(({ id }) => id)
 const atLeast = items => expect.arrayContaining(items)
 
 describe.each(samplesOf('lessons'))('the lesson %s of %s', (id, _release, before) => {
-  it('keeps the id and the number of each page', () => {
+  it('keeps the id and the number of each page, if only as an alias', () => {
     const lesson = builtCourse.lesson(id)
-    expect(before.pages.map(page => findPage(lesson, page)?.id)).toEqual(before.pages)
-    expect(before.pages.map((_, at) => findPage(lesson, before.numbers?.[at] ?? at + 1)?.id)).toEqual(before.pages)
+    expect(before.pages.map((_, at) => pageIdOfName(lesson, before.numbers?.[at] ?? at + 1))).toEqual(before.pages)
   })
 
   it('keeps the ids of its goals, predictions and options', () => {
@@ -32,6 +33,16 @@ describe.each(samplesOf('lessons'))('the lesson %s of %s', (id, _release, before
       expect(marks?.slice(0, right.length), name).toBe(right)
     }
   })
+})
+
+// `lesson check` cannot tell a retired task from one that its author forgot to put on a page.
+it.each(allLessons(builtCourse.index))('the lesson $id leaves only released goals and predictions unused', ({ id }) => {
+  const lesson = builtCourse.lesson(id)
+  const releases = samplesOf('lessons').flatMap(([name, , before]) => (name === id ? before : []))
+  expect([...goalIdsInUse(lesson), ...releases.flatMap(({ goals }) => goals)]).toEqual(atLeast(idsOf(lesson.lab.goals)))
+  expect([...predictionIdsInUse(lesson), ...releases.flatMap(({ predictions }) => Object.keys(predictions))]).toEqual(
+    atLeast(idsOf(lesson.lab.predictions)),
+  )
 })
 
 it.each(samplesOf('labs'))('the lab %s of %s keeps its keys and switches', (id, _release, before) => {

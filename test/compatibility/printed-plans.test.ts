@@ -3,46 +3,63 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { corePagesOf } from '../../src/course/lesson/core-pages.ts'
+import { nearestShownPage } from '../../src/course/lesson/excerpt.ts'
 import { findPage } from '../../src/course/lesson/lesson.ts'
+import { mainPath } from '../../src/course/lesson/main-path.ts'
+import { hasAliases } from '../../src/course/lesson/page-aliases.ts'
 import { findRoute } from '../../src/course/route/route.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { temporary } from '../e2e/tutor.ts'
-import { builtCourse } from './built-course.ts'
+import { builtCourse, unlockCodesOf } from './built-course.ts'
 import { samplesOf } from './samples.ts'
 
 const idsOf = items => items.map(({ id }) => id)
 
+/** The core of a rebuilt lesson, and its pages on a route, are chosen again. Those of any other lesson stay. */
+const isRebuilt = id => hasAliases(builtCourse.lesson(id))
+
 describe.each(samplesOf('plans'))('the plan %s of %s', (name, _release, before) => {
-  it('opens the same lessons and exercises, with every page that it had', () => {
+  it('opens the same lessons and exercises, with every page that it had of a lesson that was not rebuilt', () => {
     const plan = resolveChosenCourse(name, builtCourse)
     expect(idsOf(allLessons(plan.index))).toEqual(Object.keys(before.lessons))
     expect(idsOf(plan.listedExercises)).toEqual(before.exercises)
     for (const [id, pages] of Object.entries(before.lessons)) {
       const shown = plan.lesson(id).pages.filter(({ skipped }) => !skipped)
-      expect(idsOf(shown), id).toEqual(expect.arrayContaining(pages))
+      if (isRebuilt(id)) expect(mainPath(shown), id).not.toEqual([])
+      else expect(idsOf(shown), id).toEqual(expect.arrayContaining(pages))
     }
   })
 })
 
-it.each(samplesOf('cores'))('the lesson %s of %s keeps its core', (id, _release, pages) => {
-  expect(corePagesOf(builtCourse.lesson(id)).map(({ pageId }) => pageId)).toEqual(pages)
-})
+it.each(samplesOf('cores'))(
+  'the lesson %s of %s keeps its core, or a place in it resumes in the new one',
+  (id, _release, pages) => {
+    if (!isRebuilt(id)) expect(corePagesOf(builtCourse.lesson(id)).map(({ pageId }) => pageId)).toEqual(pages)
+    const core = resolveChosenCourse(`${id}:1c`, builtCourse).lesson(id)
+    for (const page of pages) expect(nearestShownPage(core, findPage(core, page)).skipped, page).toBe(false)
+  },
+)
 
-it.each(samplesOf('routes'))('the route %s of %s keeps its stops, their pages and its quiz', (id, _release, before) => {
-  const { stops, questions } = findRoute(builtCourse.index, id)
-  for (const { number, lesson, pages } of before.stops) {
-    expect(stops[number - 1]?.lesson).toBe(lesson)
-    const shown = stops[number - 1].shownPages.map(({ pageId }) => pageId)
-    expect(shown, lesson).toEqual(pages)
-  }
-  // A route is finished once all its questions are answered, so a new question would undo that.
-  expect(questions.map(({ ownerId, questionId }) => `${ownerId} ${questionId}`)).toEqual(before.questions)
-})
+it.each(samplesOf('routes'))(
+  'the route %s of %s keeps its stops, the places saved on them, and a finished quiz',
+  (id, _release, before) => {
+    const { stops, questions } = findRoute(builtCourse.index, id)
+    for (const { number, lesson, pages } of before.stops) {
+      expect(stops[number - 1]?.lesson).toBe(lesson)
+      const { shownPages, nearestPageIds } = stops[number - 1]
+      const shown = shownPages.map(({ pageId }) => pageId)
+      if (!isRebuilt(lesson)) expect(shown, lesson).toEqual(pages)
+      for (const page of pages) expect(shown, lesson).toContain(nearestPageIds[page] ?? page)
+    }
+    // A route is finished once as many questions are answered as its quiz has, so a longer quiz would undo that.
+    expect(questions.length).toBeLessThanOrEqual(before.questions.length)
+  },
+)
 
 it.each(samplesOf('lock-codes'))('the lesson %s of %s keeps the lock code of each page', (id, _release, before) => {
   const pages = Object.keys(before)
   const file = join(temporary(), 'locked.yaml')
   writeFileSync(file, JSON.stringify({ title: 'Locked', lessons: [{ lesson: id, locked: pages }] }))
   const lesson = resolveChosenCourse(file, builtCourse).lesson(id)
-  expect(Object.fromEntries(pages.map(page => [page, findPage(lesson, page).unlockCode]))).toEqual(before)
+  for (const page of pages) expect(unlockCodesOf(findPage(lesson, page)), page).toContain(before[page])
 })

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { foldProgress, lessonProgress } from '../../src/course/learner/progress.ts'
+import { findPage } from '../../src/course/lesson/lesson.ts'
 import { reviewScheduleOf } from '../../src/course/review/schedule.ts'
 import { findRoute } from '../../src/course/route/route.ts'
 import { routePageToContinue, statusOfRoute } from '../../src/course/route/route-progress.ts'
@@ -64,8 +65,9 @@ describe.each([
     await terminal.exited
     const exported = linesOf(run('progress export -').stdout)
     expect(exported).toEqual(expect.arrayContaining(events))
+    const page = findPage(builtCourse.lesson(left[0]), left[1]).id
     const known = new Set(events.map(({ id }) => id))
-    expect(exported.filter(({ id }) => !known.has(id))).toMatchObject([{ lesson: left[0], page: left[1] }])
+    expect(exported.filter(({ id }) => !known.has(id))).toMatchObject([{ lesson: left[0], page }])
   })
 })
 
@@ -131,10 +133,11 @@ describe('an event of f186573', () => {
     expect(answerIn(answered('cap/consistency', 'lagging-follower')).answer).toEqual(answer)
   })
 
-  it('leads to the page with the same prediction', () => {
+  it('leads to the page with the same prediction, or to the one that it was merged into', () => {
     const event = first.events.find(({ kind, page }) => kind === 'position' && page.startsWith('predict-second-reader'))
     const { lesson, page } = foldProgress([event]).position
-    const { task } = builtCourse.lesson(lesson).pages.find(({ id }) => id === page)
-    expect(task).toEqual({ kind: 'predict', prediction: 'second-reader' })
+    expect(page).toBe('waiting-for-all-three')
+    const { id, task } = findPage(builtCourse.lesson(lesson), page)
+    if (id === page) expect(task).toEqual({ kind: 'predict', prediction: 'second-reader' })
   })
 })

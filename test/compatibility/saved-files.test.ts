@@ -1,11 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { findPage, pageIdOfName } from '../../src/course/lesson/lesson.ts'
+import { hasAliases } from '../../src/course/lesson/page-aliases.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { isUntouchedStarter } from '../../src/exercise/task-comment.ts'
 import { readRecentExerciseFolders } from '../../src/progress/exercise-folders.ts'
 import { readUserSettings } from '../../src/progress/settings.ts'
-import { builtCourse } from './built-course.ts'
+import { builtCourse, unlockCodesOf } from './built-course.ts'
 import { readSample, released, samplesOf } from './samples.ts'
 import { userOf } from './user.ts'
 
@@ -30,9 +33,23 @@ describe('of the files of eeb9ce3', () => {
 
 describe.each(['workshop', 'workshop-ranges'])('%s.yaml', name => {
   it.each(samplesOf(`${name}-pages`))('keeps the pages and lock codes of %s (%s)', (id, release, before) => {
-    const { pages } = resolveChosenCourse(released(release, `${name}.yaml`), builtCourse).lesson(id)
+    const lesson = resolveChosenCourse(released(release, `${name}.yaml`), builtCourse).lesson(id)
+    if (hasAliases(lesson)) {
+      // Merged and moved pages change which others are shown and locked, so only the pages that the file names are fixed.
+      const entry = parse(readFileSync(released(release, `${name}.yaml`), 'utf8')).lessons.find(
+        one => one.lesson === id,
+      )
+      const { pages = [], locked = [] } = entry
+      for (const page of [...pages, ...locked]) {
+        expect(findPage(lesson, page).skipped, page).toBe(false)
+        expect(findPage(lesson, page).optional, page).toBeFalsy()
+      }
+      for (const page of locked)
+        expect(unlockCodesOf(findPage(lesson, page))).toContain(before[pageIdOfName(lesson, page)])
+      return
+    }
     const stateOf = page => (before[page.id] === 'chosen' ? 'chosen' : (page.unlockCode ?? 'open'))
-    const today = Object.fromEntries(pages.map(page => [page.id, page.skipped ? 'skipped' : stateOf(page)]))
+    const today = Object.fromEntries(lesson.pages.map(page => [page.id, page.skipped ? 'skipped' : stateOf(page)]))
     expect(today).toMatchObject(before)
   })
 })
