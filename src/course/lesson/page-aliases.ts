@@ -1,10 +1,15 @@
 import { ContentError } from '../loading/content-error.ts'
-import type { Page } from './page.ts'
 
 /** The id and the permanent number of a page that was merged or dropped. Both now name the page that took its place. */
 export interface PageAlias {
   readonly id: string
   readonly number: number
+}
+
+/** A page, or its entry in the course index. */
+interface AliasedPage {
+  readonly id: string
+  readonly aliases?: readonly PageAlias[] | undefined
 }
 
 /** Numbers go up to 100, which is the generated page "More questions". */
@@ -26,7 +31,10 @@ export const parseAliases = (
   })
 
 /** Throws ContentError if an alias has the id or the number of a page or of another alias. */
-export const validateAliases = (pages: readonly Page[], file: string): void => {
+export const validateAliases = (
+  pages: readonly (AliasedPage & { readonly number: number; readonly title: string; readonly line: number })[],
+  file: string,
+): void => {
   const aliases = pages.flatMap(page => (page.aliases ?? []).map(alias => ({ ...alias, line: page.line })))
   for (const [at, alias] of aliases.entries())
     for (const field of ['id', 'number'] as const) {
@@ -39,9 +47,6 @@ export const validateAliases = (pages: readonly Page[], file: string): void => {
       )
     }
 }
-
-/** A page, or its entry in the course index. */
-type AliasedPage = Pick<Page, 'id' | 'aliases'>
 
 export const idsOfPage = ({ id, aliases = [] }: AliasedPage): readonly string[] => [id, ...aliases.map(({ id }) => id)]
 
@@ -59,5 +64,5 @@ export const isPageRead = (page: AliasedPage, pagesRead: readonly string[]): boo
  * Whether the lesson has lost pages since it was published. If so, a reference that no longer fits it may have been
  * right when it was written, and is not treated as a mistake.
  */
-export const hasAliases = ({ pages }: { readonly pages: readonly Page[] }): boolean =>
+export const hasAliases = ({ pages }: { readonly pages: readonly AliasedPage[] }): boolean =>
   pages.some(({ aliases }) => aliases !== undefined)
