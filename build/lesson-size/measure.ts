@@ -4,6 +4,7 @@ import type { Page } from '../../src/course/lesson/page.ts'
 import { inlinesOfBlock, type ProseBlock } from '../../src/course/lesson/prose.ts'
 import { namesInShowList } from '../../src/course/lesson/show-list.ts'
 import { isFullWidthPage } from '../../src/course/lesson/to-remember-page.ts'
+import { displayedPageCount } from '../../src/course/workshop/counted-pages.ts'
 import { weightOfPages } from '../../src/course/workshop/page-times.ts'
 import { sum } from '../../src/kernel/sum.ts'
 
@@ -57,7 +58,7 @@ export interface LessonSize {
 export const sizeOfMainPath = (lesson: Lesson): LessonSize => {
   const pages = mainPath(lesson.pages)
   return {
-    pages: pages.filter(({ task }) => task.kind !== 'answer').length,
+    pages: displayedPageCount(lesson),
     pictures: [...new Set(pages.flatMap(page => picturesOnPage(page, lesson)))],
     words: sum(pages.map(wordsOnPage)),
   }

@@ -30,7 +30,7 @@ const opened = async argv => {
 const pagesIn = course =>
   allLessons(course.index).flatMap(({ id }, lesson) =>
     mainPath(course.lesson(id).pages)
-      .filter(({ skipped }) => !skipped)
+      .filter(({ skipped, task }) => !skipped && task.kind !== 'answer')
       .map((page, at) => `${lesson + 1}.${at + 1} ${page.id}`),
   )
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
-import { mainPath, pagePosition, questionsOnPage } from '../../src/course/lesson/main-path.ts'
+import { questionsOnPage } from '../../src/course/lesson/main-path.ts'
+import { displayedPageCount, pagePosition } from '../../src/course/workshop/counted-pages.ts'
 import { openCompiledCourse } from '../../src/course/loading/load.ts'
 import type { QuizQuestion } from '../../src/course/quiz/quiz-question.ts'
 import { run } from './program.ts'
@@ -56,9 +57,11 @@ const turn = async (terminal: RunningTerminal, lesson: Lesson, index: number): P
   const task = lesson.pages[index]?.task
   // The first lesson ends at home, and any other leads to the next.
   const end = lesson.id === 'start/one-click' ? 'Start here' : ' 1/'
-  const { position, count } = pagePosition(lesson.pages, index)
-  const offersMore = position === count && index + 1 < lesson.pages.length
-  const after = offersMore ? 'Move on' : position === count ? end : ` ${position + 1}/${count}`
+  const { position, count } = pagePosition(lesson, lesson.pages[index])
+  const offersMore = task?.kind !== 'predict' && position === count && index + 1 < lesson.pages.length
+  const nextPlace = offersMore ? 'Move on' : position === count ? end : ` ${position + 1}/${count}`
+  // An answer has the number of its prediction, so only its title shows that the page has turned.
+  const after = task?.kind === 'predict' ? lesson.pages[index + 1].title : nextPlace
   // The page turns by itself once the run is over; enter goes to its end.
   if (task?.kind === 'predict') await press(terminal, '1', /to the end|You said/)
   if (task?.kind === 'goal') await solve(terminal, lesson, task.goals[0] ?? '')
@@ -80,7 +83,7 @@ it.each([
 ])('%s is walked from its first page to its last, at %i columns and %i rows', async (id, cols, rows) => {
   const lesson = read(id)
   const terminal = launch({ args: ['learn', id], cols, rows })
-  await terminal.runUntil(`1/${mainPath(lesson.pages).length}`)
+  await terminal.runUntil(`1/${displayedPageCount(lesson)}`)
   for (const page of lesson.pages.keys()) await turn(terminal, lesson, page)
   const { out } = run(['list', '--json'], terminal.home)
   expect(JSON.parse(out)).toContainEqual(expect.objectContaining({ id, status: 'finished' }))

@@ -41,7 +41,7 @@ const printClassReport = async (
       'nobody in these exports has started any of these lessons; name the lessons they took with --about',
     )
   const formatForPeople = format === 'html' ? formatClassReportHtml : formatClassReportText
-  const text = format === 'json' ? formatJson(report) : `${formatForPeople(report)}\n`
+  const text = format === 'json' ? formatJson(report) : `${formatForPeople(report, course)}\n`
   context.stdout.write(sanitizeWithAsciiFallback(text, format !== 'text' || context.unicode))
 }
 

@@ -46,15 +46,13 @@ export interface QuestionSet {
 export interface LessonSummary extends QuestionSet {
   readonly track: string
   readonly minutes: number
+  /** Unlike the screen, this counts a prediction and its answer as two. */
   readonly mainPageCount: number
   readonly optionalPages: readonly OptionalPageSummary[]
-  /**
-   * Set only if a route or workshop shows just some of the lesson's pages, and numbers those 1, 2, 3 and so on. It
-   * gives their positions in the full lesson. With `[1, 4, 5]`, the learner's page 2 is really page 4.
-   */
-  readonly shownPagePositions?: readonly number[]
-  /** The number of pages and aliases, if there are aliases. An older handout may name any page up to this one. */
-  readonly formerPageCount?: number
+  /** For each page number on the screen, the position at which it begins. With `[1, 2, 4]`, page 3 is the fourth. */
+  readonly numberedPagePositions: readonly number[]
+  /** The highest page number that an older handout may name. Answers and aliases once had numbers of their own. */
+  readonly formerPageCount: number
   /** One sentence, shown beside the list of lessons. */
   readonly about: string
   /** What the learner can do or knows afterwards. */

@@ -61,20 +61,6 @@ export const validateOptionalPages = (pages: readonly Page[], file: string): voi
     )
 }
 
-/**
- * Returns both numbers for the label "page 3 of 9" of `pages[index]`. The main path and the optional pages are counted
- * separately, each from 1. The optional pages must come last in `pages`.
- */
-export const pagePosition = (
-  pages: readonly Page[],
-  index: number,
-): { readonly position: number; readonly count: number } => {
-  const main = mainPath(pages).length
-  return index < main
-    ? { position: index + 1, count: main }
-    : { position: index - main + 1, count: pages.length - main }
-}
-
 /** Whether this is the page "More questions", which `withOptionalQuestionsPage` generates. */
 const isOptionalQuestionsPage = ({ task }: Page): boolean => task.kind === 'questions' && task.optional === true
 

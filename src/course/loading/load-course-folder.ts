@@ -21,6 +21,7 @@ import { summariseTrackQuiz, teachingPagesOf } from '../quiz/teaching-pages.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { parseTrackQuiz, validateTrackQuizPages } from '../quiz/track-quiz.ts'
 import { readRoutes } from '../route/read-route.ts'
+import { numberedPages, pagesCountedForNumbering } from '../workshop/counted-pages.ts'
 import { ContentError } from './content-error.ts'
 import { type CourseDefinition, courseSchema } from './course-file.ts'
 import type { LabEvaluator } from './lab-evaluator.ts'
@@ -46,12 +47,10 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
         ? { id, aliases, title, position: index + 1, revealsPredictionAnswer: task.kind === 'answer' }
         : [],
   ),
-  // A route or workshop may show only pages 2, 5 and 6 of a lesson, and number them 1, 2 and 3. Record [2, 5, 6], so
-  // that a page number that the user types can be mapped back to the page.
-  ...(lesson.isRenumbered && {
-    shownPagePositions: lesson.pages.flatMap(({ skipped }, index) => (skipped ? [] : index + 1)),
-  }),
-  ...(hasAliases(lesson) && { formerPageCount: lesson.pages.flatMap(idsOfPage).length }),
+  numberedPagePositions: numberedPages(lesson)
+    .filter(({ optional, skipped }) => !(optional && skipped))
+    .map(page => lesson.pages.indexOf(page) + 1),
+  formerPageCount: (hasAliases(lesson) ? lesson.pages.flatMap(idsOfPage) : pagesCountedForNumbering(lesson)).length,
   goalIds: goalIdsInUse(lesson),
   predictionCount: predictionIdsInUse(lesson).length,
   hasPuzzle: lesson.pages.some(({ task, skipped }) => task.kind === 'puzzle' && !skipped),

@@ -12,6 +12,7 @@ import { listedLessonIds } from '../loading/course-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
+import { numberedPages } from '../workshop/counted-pages.ts'
 import type { BrokenRoute, Route, RouteStop, SuggestionAfterRoute } from './route.ts'
 import { type RouteDefinition, routeSchema } from './route-file.ts'
 
@@ -81,6 +82,7 @@ const stopOf = (
     title: definition.title ?? lesson.title,
     advice: definition.remedy,
     shownPages: shownPages.map(({ id }) => parts.find(({ pageId: page }) => page === id) ?? toSelectedPage(id)),
+    numberedPageIds: numberedPages(excerpt).map(({ id }) => id),
     nearestPageIds: Object.fromEntries(
       excerpt.pages.flatMap(page => {
         const nearest = nearestShownPage(excerpt, page).id

@@ -2,6 +2,7 @@ import { excerptOf } from '../lesson/excerpt.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { SelectedPage } from '../lesson/selected-page.ts'
 import type { ContentError } from '../loading/content-error.ts'
+import type { PagePosition } from '../workshop/counted-pages.ts'
 
 /** A stop on a route: one lesson that the route visits, and which of its pages are shown. */
 export interface RouteStop {
@@ -15,6 +16,8 @@ export interface RouteStop {
   readonly advice?: string | undefined
   /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
   readonly shownPages: readonly SelectedPage[]
+  /** Those of `shownPages` that have a page number of their own. */
+  readonly numberedPageIds: readonly string[]
   /** For each alias and each page that the route leaves out, the page at which a place saved there resumes. */
   readonly nearestPageIds: Readonly<Record<string, string>>
 }
@@ -64,6 +67,17 @@ export const pagesOfRoute = ({ stops }: Route): readonly RoutePageRef[] =>
 /** The 0-based index of a page in the route, or -1 if the route does not have it. */
 export const pageIndexInRoute = (route: Route, wanted: RoutePageRef | undefined): number =>
   pagesOfRoute(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
+
+const countNumbered = ({ stops }: Route, pages: readonly RoutePageRef[]): number =>
+  pages.filter(({ lesson, page }) => stops.some(stop => stop.lesson === lesson && stop.numberedPageIds.includes(page)))
+    .length
+
+export const displayedRoutePageCount = (route: Route): number => countNumbered(route, pagesOfRoute(route))
+
+export const positionOnRoute = (route: Route, page: RoutePageRef): PagePosition => ({
+  position: countNumbered(route, pagesOfRoute(route).slice(0, pageIndexInRoute(route, page) + 1)),
+  count: displayedRoutePageCount(route),
+})
 
 /**
  * Returns a copy of `lesson` that shows only the pages that the route stop lists, and has the stop's title.

@@ -1,8 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { mainPath } from '../../course/lesson/main-path.ts'
 import { findRoute } from '../../course/route/route.ts'
-import { displayedPageNumber, pagesCountedForNumbering } from '../../course/workshop/counted-pages.ts'
+import { displayedPageCount, displayedPageNumber } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
@@ -35,7 +34,7 @@ const describePosition = (lastLesson: LessonState, { course }: ScreenContext): s
   if (position === 1) return `about ${formatCount(selfStudyMinutes(lastLesson.lesson), 'minute')}`
   return currentPageOf(lastLesson).optional
     ? 'going deeper'
-    : `page ${position} of ${mainPath(pagesCountedForNumbering(lastLesson.lesson)).length}`
+    : `page ${position} of ${displayedPageCount(lastLesson.lesson)}`
 }
 
 /**

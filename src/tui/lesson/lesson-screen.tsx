@@ -3,11 +3,10 @@ import type { ReactNode } from 'react'
 import { allLessons } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
-import { pagePosition } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { findRoute } from '../../course/route/route.ts'
-import { displayedPageNumber, pagesCountedForNumbering } from '../../course/workshop/counted-pages.ts'
+import { displayedPageNumber, pagePosition } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { activityAfterLesson, offeredOptionalPages } from '../home/optional-pages.ts'
@@ -60,7 +59,7 @@ const LessonProgressIndicator = ({ context, state }: ScreenComponentProps<Lesson
   const route = findRoute(context.course, lesson.route)
   if (route !== undefined) return <RouteProgressIndicator context={context} state={state} route={route} />
   const index = displayedPageNumber(lesson, currentPageOf(state)) - 1
-  const { position, count } = pagePosition(pagesCountedForNumbering(lesson), index)
+  const { position, count } = pagePosition(lesson, currentPageOf(state))
   const sectionLabel = lesson.pages[pageIndex]?.optional ? 'going deeper  ' : ''
   const prefix = {
     alone: index === 0 ? `${formatCount(selfStudyMinutes(lesson), 'minute')}  ` : '',

@@ -1,4 +1,4 @@
-import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
+import { findRoute, positionOnRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
 import { routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { progressGlyphsOf } from '../home/progress-marks.ts'
@@ -9,8 +9,10 @@ import { menuValueOf } from '../screen/menu-value.ts'
 import { describeRouteLength } from './route-overview.ts'
 
 /** Formats a page's position in its route, as in "page 7 of 52". */
-export const formatRoutePosition = (route: Route, page: RoutePageRef): string =>
-  `page ${pageIndexInRoute(route, page) + 1} of ${pagesOfRoute(route).length}`
+export const formatRoutePosition = (route: Route, page: RoutePageRef): string => {
+  const { position, count } = positionOnRoute(route, page)
+  return `page ${position} of ${count}`
+}
 
 /** The description of a route in a menu: what it is about, its length, and how far the learner has got. */
 export const describeRoute = (route: Route, { progress }: ScreenContext): string => {

@@ -1,4 +1,4 @@
-import { pagesOfRoute, type Route } from '../../course/route/route.ts'
+import { displayedRoutePageCount, type Route } from '../../course/route/route.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { blankLine, type Line, line, lineWidth } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
@@ -25,7 +25,7 @@ export const hasClosingScreen = ({ stops }: Route): boolean => stops.some(({ adv
 
 /** A sentence with the route's number of pages and minutes. */
 export const describeRouteLength = (route: Route): string =>
-  `A route of ${formatCount(pagesOfRoute(route).length, 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
+  `A route of ${formatCount(displayedRoutePageCount(route), 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
 
 const inTwoColumns = (rows: readonly Line[], width: number): readonly Line[] => {
   const half = Math.ceil(rows.length / 2)

@@ -1,6 +1,6 @@
 import { Text } from 'ink'
 import type { ReactNode } from 'react'
-import { pageIndexInRoute, pagesOfRoute, type Route } from '../../course/route/route.ts'
+import { positionOnRoute, type Route } from '../../course/route/route.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
@@ -25,7 +25,7 @@ export const RouteProgressIndicator = ({
   const page = { lesson: state.lesson.id, page: currentPageOf(state).id }
   const title = sanitizeLine(route.title)
   if (theme.screenReader) return <StyledText>{formatRoutePosition(route, page)}</StyledText>
-  const [position, count] = [pageIndexInRoute(route, page) + 1, pagesOfRoute(route).length]
+  const { position, count } = positionOnRoute(route, page)
   const done = Math.max(1, Math.floor((DOT_COUNT * position) / count))
   const rest = `${theme.glyph.open.repeat(DOT_COUNT - done)}  ${position}/${count}`
   const prefix = `${settings.speed === 1 ? title : `speed ${settings.speed}x`}  `

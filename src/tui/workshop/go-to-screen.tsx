@@ -23,7 +23,7 @@ export const GoToScreen = ({ context, state: typed }: ScreenComponentProps<strin
       { text: sanitizeLine(title), style: index + 1 === selectedNumber ? 'strong' : 'plain' },
     ],
   )
-  const examplePage = Math.min(5, allLessons(course)[0]?.shownPagePositions?.length ?? 5)
+  const examplePage = Math.min(5, allLessons(course)[0]?.numberedPagePositions.length ?? 5)
   const listHeight = layoutOf(context.size).rows - 4
   return (
     <Screen

@@ -1,4 +1,4 @@
-import { allLessons, type LessonSummary } from '../../course/catalogue/course.ts'
+import { allLessons } from '../../course/catalogue/course.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
@@ -14,14 +14,6 @@ const goToExercise = (typed: string, { course }: ScreenContext): ScreenTransitio
     : { state: typed, leaves: 'home', effects: [{ type: 'open-exercise', id: exercise.id }] }
 }
 
-/** The highest page number that the lesson shows. */
-const lastPageNumberOf = (lesson: LessonSummary): number => {
-  // If a workshop shows only some pages, it numbers them 1, 2, 3 and so on, so the last number is their count.
-  if (lesson.shownPagePositions !== undefined) return lesson.shownPagePositions.length
-  // The optional pages, if any, follow the main path.
-  return lesson.optionalPages.at(-1)?.position ?? lesson.mainPageCount
-}
-
 /**
  * Opens the page that was typed: "2.5" is the page that the second lesson shows as page 5. If the lesson has become
  * shorter since a handout was printed, a page beyond its end opens the last one.
@@ -30,16 +22,12 @@ const goToPage = (typed: string, context: ScreenContext): ScreenTransition<strin
   const lessons = allLessons(context.course)
   const [number = 0, typedPage = 1] = typed.split('.').filter(Boolean).map(Number)
   const lesson = lessons[number - 1]
-  const lastPage = lesson === undefined ? 0 : lastPageNumberOf(lesson)
-  const page = typedPage <= (lesson?.formerPageCount ?? 0) ? Math.min(typedPage, lastPage) : typedPage
-  if (lesson !== undefined && page >= 1 && page <= lastPage) {
-    const positionInFullLesson = lesson.shownPagePositions?.[page - 1] ?? page
-    return {
-      state: typed,
-      leaves: 'home',
-      effects: [{ type: 'open-lesson', id: lesson.id, page: positionInFullLesson }],
-    }
-  }
+  const positions = lesson?.numberedPagePositions ?? []
+  const lastPage = positions.length
+  const isPastNewEnd = typedPage > lastPage && typedPage <= (lesson?.formerPageCount ?? 0)
+  const page = positions[(isPastNewEnd ? lastPage : typedPage) - 1]
+  if (lesson !== undefined && page !== undefined)
+    return { state: typed, leaves: 'home', effects: [{ type: 'open-lesson', id: lesson.id, page }] }
   const notice = lesson
     ? `Lesson ${number} has pages 1 to ${lastPage}.`
     : 'Begin with the number of a lesson from the list.'

@@ -132,7 +132,7 @@ describe('a script', () => {
       mergedInto: 'two-addresses-in-a-file',
       cameThisFar: { count: 0 },
     })
-    expect(formatClassReportText(report)).toContain('(8 pages)')
+    expect(formatClassReportText(report, after)).toContain('(5 pages)')
   })
 })
 
@@ -173,7 +173,7 @@ describe("a teacher's material", () => {
   it('a place on a handout that is beyond the new end opens the last page, unless it never existed', () => {
     const trial = participantIn(resolveChosenCourse('fallacies:1c', after)).openLesson(ID)
     expect(currentPageOf(trial.press('@ 1 . 6 enter').lesson).id).toBe('to-remember')
-    expect(trial.press('@ 1 . 1 2 enter').rows.join('\n')).toContain('Lesson 1 has pages 1 to 4')
+    expect(trial.press('@ 1 . 1 2 enter').rows.join('\n')).toContain('Lesson 1 has pages 1 to 3')
   })
 
   it('a question, a glossary entry and the index of concepts lead to the page that took over', () => {

@@ -48,12 +48,16 @@ describe.each(course.index.routes)('the route $id', route => {
     const pages = pagesOfRoute(route)
     const troubles: string[] = []
     let acts = 0
+    const numbered = pages.map(
+      ref => course.lesson(ref.lesson).pages.find(({ id }) => id === ref.page)?.task.kind !== 'answer',
+    )
+    const numberOf = (at: number) => numbered.slice(0, at + 1).filter(Boolean).length
     for (const [at, expected] of pages.entries()) {
       const { lesson, task } = trial.lesson
       const page = currentPageOf(trial.lesson)
       expect({ lesson: lesson.id, page: page.id }).toEqual(expected)
       expect(trial.rows[0]).toContain(lesson.title)
-      expect(trial.rows[0]).toContain(` ${at + 1}/${pages.length}`)
+      expect(trial.rows[0]).toContain(` ${numberOf(at)}/${numberOf(pages.length)}`)
       const found = [...missing(trial, saidBy(trial)), ...overfull(trial), ...reachGoals(trial)]
       if (task.kind === 'goal') found.push(...missing(trial, saidBy(trial)))
       troubles.push(...found.map(what => `${page.id}: ${what}`))

@@ -9,7 +9,7 @@ import { goalIdsInUse } from '../../../course/lesson/tasks-in-use.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
-import { displayedPageNumber, pagesCountedForNumbering } from '../../../course/workshop/counted-pages.ts'
+import { pagesCountedForNumbering } from '../../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../../course/workshop/page-times.ts'
 import { median, minutesOnPages } from '../../../course/workshop/times.ts'
 import { sum } from '../../../kernel/sum.ts'
@@ -135,7 +135,8 @@ const pageReports = (lesson: Lesson, group: readonly PersonWithAnswers[], countP
     return {
       id,
       number: page.number,
-      position: displayedPageNumber(lesson, page),
+      // Scripts rely on each row having a position of its own, so an answer counts here, unlike on the screen.
+      position: pagesCountedForNumbering(lesson).indexOf(page) + 1,
       title: page.title,
       medianMinutes: roundToTenth(median(people.flatMap(({ spent }) => spent.get(id) ?? []))),
       cameThisFar: countPeople(cameThisFar),

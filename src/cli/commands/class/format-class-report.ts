@@ -1,3 +1,6 @@
+import type { Lesson } from '../../../course/lesson/lesson.ts'
+import type { Course } from '../../../course/loading/load.ts'
+import { displayedPageCount, displayedPageNumber } from '../../../course/workshop/counted-pages.ts'
 import { MAX_IDLE_MINUTES } from '../../../course/workshop/times.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatTable } from '../../format-table.ts'
@@ -21,7 +24,20 @@ const formatHeadcounts = (groups: { readonly [label: string]: Headcount }): stri
     .flatMap(([label, headcount]) => (headcount.count === 0 ? [] : `${label}: ${formatHeadcount(headcount)}.`))
     .join(' ')
 
-const progressSection = ({ lessons }: ClassReport): Section => ({
+type LessonReport = ClassReport['lessons'][number]
+
+/** Who got how far, furthest first. Those on a prediction and those on its answer are on the same page. */
+const headcountsByPage = ({ id, pages }: LessonReport, course: Course): Record<string, Headcount> => {
+  const headcounts: Record<string, Headcount> = {}
+  for (const page of pages.toReversed()) {
+    const label = `Got to page ${displayedPageNumber(course.lesson(id), page)}`
+    const { count, names = [] } = headcounts[label] ?? { count: 0 }
+    headcounts[label] = { count: count + page.cameThisFar.count, names: [...names, ...(page.cameThisFar.names ?? [])] }
+  }
+  return headcounts
+}
+
+const progressSection = ({ lessons }: ClassReport, course: Course): Section => ({
   title: 'Where the group stands',
   table: [
     ['lesson', 'finished', 'in progress', 'not started'],
@@ -30,17 +46,17 @@ const progressSection = ({ lessons }: ClassReport): Section => ({
       ...[lesson.finished, lesson.underWay, lesson.notStarted].map(({ count }) => `${count}`),
     ]),
   ],
-  list: lessons.map(({ title, finished, pages, notStarted }) => [
-    `${title} (${formatCount(pages.length, 'page')})`,
+  list: lessons.map(lesson => [
+    `${lesson.title} (${formatCount(displayedPageCount(course.lesson(lesson.id)), 'page')})`,
     formatHeadcounts({
-      Finished: finished,
-      ...Object.fromEntries(pages.toReversed().map(page => [`Got to page ${page.position}`, page.cameThisFar])),
-      'Not started': notStarted,
+      Finished: lesson.finished,
+      ...headcountsByPage(lesson, course),
+      'Not started': lesson.notStarted,
     }),
   ]),
 })
 
-type PageReport = ClassReport['lessons'][number]['pages'][number] & { readonly place: string }
+type PageReport = LessonReport['pages'][number] & { readonly place: string }
 type Result = PageReport['questions'][number]
 
 const formatTally = ({ right, of }: Result['first']): string => `${right} of ${of}`
@@ -119,15 +135,20 @@ const withoutAliases = (report: ClassReport): ClassReport => ({
   lessons: report.lessons.map(lesson => ({ ...lesson, pages: lesson.pages.filter(page => !('mergedInto' in page)) })),
 })
 
-const sectionsOf = (fullReport: ClassReport): readonly Section[] => {
+const placeOf = (lesson: Lesson, page: LessonReport['pages'][number]): string => {
+  const number = displayedPageNumber(lesson, page)
+  return `${lesson.title}, page ${number}${number > displayedPageCount(lesson) ? ' (going deeper)' : ''}: ${page.title}`
+}
+
+const sectionsOf = (fullReport: ClassReport, course: Course): readonly Section[] => {
   const report = withoutAliases(fullReport)
   const { lessons, misconceptions } = report
-  const pages = lessons.flatMap(({ title, pages }) =>
-    pages.map(page => ({ ...page, place: `${title}, page ${page.position}: ${page.title}` })),
+  const pages = lessons.flatMap(({ id, pages }) =>
+    pages.map(page => ({ ...page, place: placeOf(course.lesson(id), page) })),
   )
   const difficulty = (page: PageReport): number => page.stopped.count + page.skippedGoal.count + page.neededTips.count
   const sections: readonly Section[] = [
-    progressSection(report),
+    progressSection(report, course),
     repeatSection(pages, report.people.count),
     ...problemSections(report),
     {
@@ -179,10 +200,10 @@ const sectionsOf = (fullReport: ClassReport): readonly Section[] => {
 
 const titleOf = ({ people }: ClassReport): string => `Class report: ${formatCount(people.count, 'person', 'people')}`
 
-export const formatClassReportText = (report: ClassReport): string =>
+export const formatClassReportText = (report: ClassReport, course: Course): string =>
   [
     underlinedHeading(titleOf(report), '='),
-    ...sectionsOf(report).flatMap(({ title, about, table, list = [] }) => [
+    ...sectionsOf(report, course).flatMap(({ title, about, table, list = [] }) => [
       underlinedHeading(title),
       ...(about ? [wrapParagraph(about)] : []),
       ...(table ? [formatTable(table, ['left', 'right', 'right', 'right']).join('\n')] : []),
@@ -212,12 +233,12 @@ dd { margin: 0; white-space: pre-line }
 </style>`
 
 /** A self-contained HTML page, without scripts or external resources. */
-export const formatClassReportHtml = (report: ClassReport): string =>
+export const formatClassReportHtml = (report: ClassReport, course: Course): string =>
   [
     HTML_HEAD,
     element('title', titleOf(report)),
     element('h1', titleOf(report)),
-    ...sectionsOf(report).flatMap(({ title, about, table, list }) => [
+    ...sectionsOf(report, course).flatMap(({ title, about, table, list }) => [
       element('h2', title),
       ...(about ? [element('p', about)] : []),
       ...(table

@@ -1,5 +1,6 @@
 import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { type LessonOrPuzzleActivity, totalMinutes } from '../../../course/workshop/activities.ts'
+import { hasOwnNumber } from '../../../course/workshop/counted-pages.ts'
 import type { ScheduledActivity } from '../../../course/workshop/plan.ts'
 import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
@@ -61,7 +62,7 @@ const notesOnPages = (
   pages.map(({ page, displayedNumber, minutes }, index) =>
     [
       wrapParagraph(
-        `Page ${number}.${displayedNumber}: ${page.title} (${ACTIVITY_BY_TASK[page.task.kind]}, ${minutes} min) [${page.id}]`,
+        `Page ${number}.${displayedNumber}${hasOwnNumber(page) ? '' : ', answer'}: ${page.title} (${ACTIVITY_BY_TASK[page.task.kind]}, ${minutes} min) [${page.id}]`,
         `${formatWorkshopTime(at + totalMinutes(pages.slice(0, index)))}  `,
       ),
       ...(page.unlockCode && page.unlockCode !== pages[index - 1]?.page.unlockCode

@@ -1,4 +1,4 @@
-import { pagesCountedForNumbering } from '../../../course/workshop/counted-pages.ts'
+import { numberedPages } from '../../../course/workshop/counted-pages.ts'
 import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
 import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
 import { formatCount } from '../../../kernel/plural.ts'
@@ -75,7 +75,7 @@ const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
 const describeOptionalPages = ({ schedule }: WorkshopPlan): readonly string[] => {
   const places = schedule.flatMap(activity => {
     if (activity.kind !== 'lesson') return []
-    const first = pagesCountedForNumbering(activity.lesson).findIndex(({ optional, skipped }) => optional && !skipped)
+    const first = numberedPages(activity.lesson).findIndex(({ optional, skipped }) => optional && !skipped)
     return first < 0 ? [] : `${activity.number}.${first + 1}`
   })
   return places.length === 0

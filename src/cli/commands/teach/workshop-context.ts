@@ -1,6 +1,7 @@
 import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import type { LessonOrPuzzleActivity, WorkshopActivity } from '../../../course/workshop/activities.ts'
+import { hasOwnNumber } from '../../../course/workshop/counted-pages.ts'
 import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
 import type { WorkshopMaterials } from './materials.ts'
 
@@ -57,7 +58,10 @@ export const sampleInputForGoToScreen = ({
   )
   if (lesson === undefined) return { destination: 'e1', meaning: 'exercise 1' }
   // Use the lesson's fifth page (an arbitrary choice), or the last page of a shorter lesson.
-  const page = lesson.pages.slice(0, 5).at(-1)?.displayedNumber
+  const page = lesson.pages
+    .filter(({ page }) => hasOwnNumber(page))
+    .slice(0, 5)
+    .at(-1)?.displayedNumber
   return { destination: `${lesson.number}.${page}`, meaning: `lesson ${lesson.number}, page ${page}` }
 }
 
