@@ -1,6 +1,7 @@
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import type { Page } from '../../src/course/lesson/page.ts'
+import { textWithStops } from '../../src/course/lesson/page-text.ts'
 import { inlinesOfBlock, type ProseBlock } from '../../src/course/lesson/prose.ts'
 import { namesInShowList } from '../../src/course/lesson/show-list.ts'
 import { isFullWidthPage } from '../../src/course/lesson/to-remember-page.ts'
@@ -24,8 +25,7 @@ const countWords = (blocks: readonly ProseBlock[]): number =>
     .filter(word => /[\p{L}\p{N}]/u.test(word)).length
 
 /** The words of a page's text and stops, without its code and its "More". */
-export const wordsOnPage = ({ blocks, stops = [] }: Page): number =>
-  countWords([...blocks, ...stops.flatMap(stop => stop.blocks)])
+export const wordsOnPage = (page: Page): number => countWords(textWithStops(page))
 
 /** What a page draws, apart from the story. */
 export const picturesOnPage = (page: Page, { lab, puzzle, pages }: Lesson): readonly string[] => {

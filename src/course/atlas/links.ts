@@ -26,6 +26,7 @@ export const withLinksToAtlas = (lesson: Lesson, atlas: readonly AtlasSystem[]):
     ...page,
     blocks: page.blocks.map(linkBlock),
     more: page.more.map(linkBlock),
+    ...(page.stops && { stops: page.stops.map(stop => ({ ...stop, blocks: stop.blocks.map(linkBlock) })) }),
   }))
   return { ...lesson, pages }
 }

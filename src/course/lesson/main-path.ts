@@ -30,6 +30,7 @@ export const withOptionalQuestionsPage = (pages: readonly Page[], quiz: readonly
     task: { kind: 'questions', optional: true },
     optional: true,
     blocks: [],
+    stops: [],
     more: [],
   })
 }

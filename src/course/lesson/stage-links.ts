@@ -2,6 +2,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Page } from './page.ts'
+import { textWithStops } from './page-text.ts'
 import { type InlineText, inlinesOfBlock, transformBlockText } from './prose.ts'
 
 /**
@@ -15,9 +16,7 @@ const unparsedLinkTargetOf = ({ text, style }: InlineText): string | undefined =
  * prose at something in the pictures beside it. Throws ContentError if a link is malformed.
  */
 export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
-  const inlines = [...page.blocks, ...page.more, ...(page.stops ?? []).flatMap(stop => stop.blocks)]
-    .flatMap(inlinesOfBlock)
-    .flat()
+  const inlines = [...textWithStops(page), ...page.more].flatMap(inlinesOfBlock).flat()
   const [unparsedTarget] = inlines.flatMap(inline => unparsedLinkTargetOf(inline) ?? [])
   if (unparsedTarget !== undefined)
     throw new ContentError(

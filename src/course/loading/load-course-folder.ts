@@ -328,12 +328,12 @@ export const validateLessonReferences = (
 }
 
 /**
- * Throws ContentError for a broken glossary link in a page's main text. A broken link in the page's expandable "More"
+ * Throws ContentError for a broken glossary link in a page's text or stops. A broken link in the page's "More"
  * section gets only a warning, from `lessonWarnings`, because earlier releases accepted it and users' lessons must
  * still load.
  */
 const validateGlossaryLinks = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
-  for (const { blocks, line } of pages) {
+  for (const { blocks, line } of pages.flatMap(page => [page, ...(page.stops ?? [])])) {
     const [message] = describeBrokenGlossaryLinks(blocks, glossary)
     if (message !== undefined) throw new ContentError({ file, line }, message)
   }

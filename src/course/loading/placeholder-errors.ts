@@ -2,6 +2,7 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { CLAIM_PLACEHOLDER, isMissingExpect, LOOSE_CLAIM_PLACEHOLDER } from '../lesson/claim-placeholders.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { Page } from '../lesson/page.ts'
+import { textWithStops } from '../lesson/page-text.ts'
 import { inlinesOfBlock } from '../lesson/prose.ts'
 import { ContentError } from './content-error.ts'
 import type { TextFile } from './read-content-file.ts'
@@ -10,8 +11,8 @@ import type { TextFile } from './read-content-file.ts'
 const MARKDOWN_CODE = /(`+|~{3,})[\s\S]*?\1/g
 
 /** The text of a page as the learner reads it, without its code. */
-const proseOf = ({ blocks, more }: Page): string =>
-  [...blocks, ...more]
+const proseOf = (page: Page): string =>
+  [...textWithStops(page), ...page.more]
     .flatMap(inlinesOfBlock)
     .flat()
     .map(({ text, style }) => (style === 'code' ? ' ' : text))

@@ -26,6 +26,9 @@ export interface PageWithDuration {
  */
 export type PastWorkshopEvents = readonly (readonly ProgressEvent[])[]
 
+/** A stop has one sentence, and a plain page about four. */
+const WEIGHT_OF_STOP = 0.25
+
 /** A heuristic for how long pages take: a plain page or a question counts 1, a goal or puzzle 3, and an incident 6. */
 export const weightOfPages = (lesson: Lesson, pages: readonly Page[]): number => {
   const weight = (page: Page): number =>
@@ -34,7 +37,7 @@ export const weightOfPages = (lesson: Lesson, pages: readonly Page[]): number =>
       : { read: 1, answer: 1, predict: 1, goal: 3, puzzle: 3, questions: questionsOnPage(page, lesson.quiz).length }[
           page.task.kind
         ]
-  return sum(pages.map(weight))
+  return sum(pages.map(page => weight(page) + WEIGHT_OF_STOP * (page.stops?.length ?? 0)))
 }
 
 /** Estimates the time for `pages` as a share of the lesson's `minutes`, which is the time for its main path. */

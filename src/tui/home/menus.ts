@@ -1,3 +1,4 @@
+import { textWithStops } from '../../course/lesson/page-text.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
 import { quizMenuTopics } from '../../course/quiz/quiz-topic.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
@@ -64,7 +65,7 @@ const searchResultsOf = (
   query: string,
   { lesson }: MenuOrigin,
 ): readonly CourseSearchItem[] => {
-  const blocks = lesson === null ? [] : currentPageOf(lesson).blocks
+  const blocks = lesson === null ? [] : textWithStops(currentPageOf(lesson))
   const linkedIds = [...proseLinkTargetsOf(blocks), ...proseLinkTargetsOf(blocks, 'system')]
   return findSearchHits(createSearchIndex(context), query, linkedIds)
 }
@@ -94,7 +95,7 @@ const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: MenuOrigin): 
   const letters = labKeysOf(lab).filter(
     ({ letter }) => !isAsking && lesson?.task.kind !== 'puzzle' && !offered.includes(letter),
   )
-  const linkedSystems = page === null ? [] : proseLinkTargetsOf([...page.blocks, ...page.more], 'system')
+  const linkedSystems = page === null ? [] : proseLinkTargetsOf([...textWithStops(page), ...page.more], 'system')
   return {
     title: 'More',
     entries: [

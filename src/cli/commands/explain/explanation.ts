@@ -1,5 +1,6 @@
 import { allDetectors } from '../../../check/findings/detectors.ts'
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
+import { textWithStops } from '../../../course/lesson/page-text.ts'
 import { inlinesOfBlock } from '../../../course/lesson/prose.ts'
 import { commandLineForPage } from '../../command-lines.ts'
 import { isLooseTextMatch } from './find-entries.ts'
@@ -37,7 +38,7 @@ export interface CourseToSearch {
 
 /** The page's first paragraph that links to the term. It serves as the example if the glossary gives none. */
 const findUsage = ({ page }: PageWithLesson, id: string): string | undefined =>
-  [...page.blocks, ...page.more]
+  [...textWithStops(page), ...page.more]
     .flatMap(inlinesOfBlock)
     .find(inlines => inlines.some(({ term }) => term === id))
     ?.map(({ text }) => text)

@@ -3,6 +3,7 @@ import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import { idsOfPage } from '../../../course/lesson/page-aliases.ts'
+import { textWithStops } from '../../../course/lesson/page-text.ts'
 import { proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { isLooseTextMatch } from './find-entries.ts'
@@ -40,8 +41,10 @@ export const findTeachingPage = (
   entry: GlossaryEntry,
   pages: readonly PageWithLesson[],
 ): PageWithLesson | undefined => {
-  const linking = pages.filter(({ page }) => proseLinkTargetsOf([...page.blocks, ...page.more]).includes(entry.id))
-  const linkingInProse = linking.filter(({ page }) => proseLinkTargetsOf(page.blocks).includes(entry.id))
+  const linking = pages.filter(({ page }) =>
+    proseLinkTargetsOf([...textWithStops(page), ...page.more]).includes(entry.id),
+  )
+  const linkingInProse = linking.filter(({ page }) => proseLinkTargetsOf(textWithStops(page)).includes(entry.id))
   const hasTermAsTitle = ({ page }: PageWithLesson): boolean =>
     isLooseTextMatch(page.title, entry.term.replace(/ \(.*\)/, ''))
   return (

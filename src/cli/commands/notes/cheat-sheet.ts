@@ -1,5 +1,6 @@
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
+import { textWithStops } from '../../../course/lesson/page-text.ts'
 import { type InlineText, type ProseBlock, paragraphBlock, proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
 import { isToRememberPage } from '../../../course/lesson/to-remember-page.ts'
 import type { Course } from '../../../course/loading/load.ts'
@@ -12,7 +13,7 @@ const summaryOf = ({ pages, recap }: Lesson): readonly ProseBlock[] => {
 }
 
 const termsOf = ({ pages }: Lesson, glossary: readonly GlossaryEntry[]): readonly string[] => {
-  const items = proseLinkTargetsOf(pages.flatMap(({ blocks, more }) => [...blocks, ...more]))
+  const items = proseLinkTargetsOf(pages.flatMap(page => [...textWithStops(page), ...page.more]))
     .flatMap(id => glossary.find(entry => entry.id === id) ?? [])
     .map(({ term, says }): InlineText[] => [{ text: term, style: 'strong' }, { text: `: ${says}` }])
   return items.length === 0

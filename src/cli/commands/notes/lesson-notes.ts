@@ -1,6 +1,7 @@
 import { foldProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page, ShowEntry } from '../../../course/lesson/page.ts'
+import { textOfStops } from '../../../course/lesson/page-text.ts'
 import { type InlineText, type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
 import { namesInShowList } from '../../../course/lesson/show-list.ts'
 import { isFullWidthPage } from '../../../course/lesson/to-remember-page.ts'
@@ -113,18 +114,20 @@ const runsToShow = (state: LessonState): readonly IllustrationRun[] => {
 const bodyOf = (context: PageContext, runs: readonly IllustrationRun[]): readonly ProseBlock[] => {
   const { task } = context.state
   const { blocks, offeredKeys } = currentPageOf(context.state)
+  const stops = textOfStops(currentPageOf(context.state))
   const pictures = runs.map(run => pictureBlocks(run, context))
   switch (task.kind) {
     case 'read':
-      return [...blocks, ...pictures.flat()]
+      return [...blocks, ...stops, ...pictures.flat()]
     case 'predict':
-      return [...blocks, ...predictionBlocks(task, context)]
+      return [...blocks, ...predictionBlocks(task, context), ...stops]
     case 'answer': {
       const outcome = task.prediction.options[task.correctIndex]?.say ?? ''
-      return [labelledParagraph('Outcome:', withFullStop(outcome)), ...blocks, ...pictures.flat()]
+      return [labelledParagraph('Outcome:', withFullStop(outcome)), ...blocks, ...stops, ...pictures.flat()]
     }
     case 'goal':
       return blocks.concat(
+        stops,
         task.goals.flatMap((goal, index) => [
           ...proseBlocksOfGoal(goal),
           ...(pictures[index] ?? []),
@@ -136,6 +139,7 @@ const bodyOf = (context: PageContext, runs: readonly IllustrationRun[]): readonl
       return [...blocks, ...questions, paragraphBlock('Check your answers with ', commandFor(context), '.')]
     }
     case 'puzzle':
+      // A puzzle's stops are left out, because they may give its solution away.
       return [
         ...blocks,
         ...initialPictureBlocks(context),

@@ -1,6 +1,7 @@
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { questionsOnPage } from '../../../course/lesson/main-path.ts'
 import type { Page } from '../../../course/lesson/page.ts'
+import { textOfStops } from '../../../course/lesson/page-text.ts'
 import { inlinesOfBlock, type ProseBlock } from '../../../course/lesson/prose.ts'
 import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
@@ -104,22 +105,26 @@ export const instructorNotesForPage = (
 ): readonly InstructorNote[] => {
   const { task } = page
   const say = instructorNotesUnderLabel('Say', plainParagraphsOf(page.blocks))
+  const stops = plainParagraphsOf(textOfStops(page)).map((text): InstructorNote => ['Stop', text])
   switch (task.kind) {
     case 'read':
     case 'answer':
-      return say
+      return [...say, ...stops]
     case 'goal':
-      return lab.goals.flatMap(goal =>
-        task.goals.includes(goal.id) ? goalNotes(lab, page, goal, describeKeysToGoal(lesson, lab, page, goal)) : [],
-      )
+      return lab.goals
+        .flatMap(goal =>
+          task.goals.includes(goal.id) ? goalNotes(lab, page, goal, describeKeysToGoal(lesson, lab, page, goal)) : [],
+        )
+        .concat(stops)
     case 'puzzle':
-      return [...say, ...puzzleNotes(lesson, page)]
+      return [...say, ...stops, ...puzzleNotes(lesson, page)]
     case 'predict':
       return [
         ...instructorNotesUnderLabel('Ask', plainParagraphsOf(page.blocks)),
         ...lab.predictions.flatMap(prediction =>
           prediction.id === task.prediction ? predictionNotes(lab, prediction, misconceptions) : [],
         ),
+        ...stops,
       ]
     case 'incidents':
       return [...say, ...task.incidents.flatMap(instructorNotesForIncident)]
