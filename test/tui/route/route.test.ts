@@ -31,7 +31,7 @@ const restarted = (before: Trial): Trial => {
 
 it('resumes through "Continue", on home and after quitting', () => {
   const trial = begun(3).press('escape')
-  expect(text(trial)).toMatch(/Continue The essentials.*page 4 of \d+/s)
+  expect(text(trial)).toMatch(/Continue The essentials.*page 3 of \d+/s)
   expect(place(restarted(trial).choose('continue'))).toEqual(pages[3])
   expect(place(restarted(trial).choose('route essentials'))).toEqual(pages[3])
   expect(openDefaultStartScreen(restarted(trial).model)[1]).toMatchObject([

@@ -32,7 +32,7 @@ const headcountsByPage = ({ id, pages }: LessonReport, course: Course): Record<s
   for (const page of pages.toReversed()) {
     const label = `Got to page ${displayedPageNumber(course.lesson(id), page)}`
     const { count, names = [] } = headcounts[label] ?? { count: 0 }
-    headcounts[label] = { count: count + page.cameThisFar.count, names: [...names, ...(page.cameThisFar.names ?? [])] }
+    headcounts[label] = { count: count + page.cameThisFar.count, names: [...(page.cameThisFar.names ?? []), ...names] }
   }
   return headcounts
 }
