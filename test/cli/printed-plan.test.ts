@@ -137,7 +137,9 @@ it('the commands open a plan from measured times without the exports', async () 
 
 it('a printed name keeps its pages when the estimates change', () => {
   const slower = { ...bundledCourse, lesson: id => ({ ...bundledCourse.lesson(id), minutes: 30 }) }
-  expect(pagesIn(resolveChosenCourse(NINETY, slower))).toEqual(pagesIn(resolveChosenCourse(NINETY, bundledCourse), { countsAnswers: true }))
+  expect(pagesIn(resolveChosenCourse(NINETY, slower))).toEqual(
+    pagesIn(resolveChosenCourse(NINETY, bundledCourse), { countsAnswers: true }),
+  )
 })
 
 it('teach prints the same rows again for a printed name', async () => {

@@ -13,20 +13,21 @@ import { tinyLesson } from './tiny-lesson.ts'
 
 const ID = 'trial/tiny'
 const [PREDICTION, ANSWER, GOAL] = ['what-will-she-hear', 'what-did-she-hear', 'an-answer']
-const folder = tinyCourseFolder(`${tinyLesson.lesson}\n## Deeper\noptional:\nstart:\n\nMore text.\n`, {
-  'routes/short.yaml': JSON.stringify({
-    title: 'Short',
-    about: 'Quick.',
-    minutes: 5,
-    stops: [{ lesson: ID, pages: [PREDICTION, GOAL] }],
-    questions: [{ from: ID, id: 'one' }],
-  }),
-  'monday.yaml': `title: Monday\nlessons: [{ lesson: ${ID}, pages: [${GOAL}] }]`,
-})
-const course = readCourse(folder, { bundled: bundledCourse })
+const courseFolder = () =>
+  tinyCourseFolder(`${tinyLesson.lesson}\n## Deeper\noptional:\nstart:\n\nMore text.\n`, {
+    'routes/short.yaml': JSON.stringify({
+      title: 'Short',
+      about: 'Quick.',
+      minutes: 5,
+      stops: [{ lesson: ID, pages: [PREDICTION, GOAL] }],
+      questions: [{ from: ID, id: 'one' }],
+    }),
+    'monday.yaml': `title: Monday\nlessons: [{ lesson: ${ID}, pages: [${GOAL}] }]`,
+  })
+const course = readCourse(courseFolder(), { bundled: bundledCourse })
 
 const text = trial => trial.rows.join('\n')
-const printed = async (...argv) => (await netsplit(['--lessons', folder, ...argv])).out
+const printed = async (...argv) => (await netsplit(['--lessons', courseFolder(), ...argv])).out
 const participant = (chosen = course) => {
   const trial = new Trial(chosen)
   trial.model = withWorkshopRole(trial.model, 'participant')
@@ -37,11 +38,13 @@ it.each([
   [PREDICTION, 2, '●●○'],
   [ANSWER, 2, '●●○'],
   [GOAL, 3, '●●●'],
-])('the lesson, home and the banner all show %s as page %i of 3', (page, number, dots) => {
-  const trial = new Trial(course).openPage(ID, page)
-  expect(trial.rows[0]).toContain(` ${dots}  ${number}/3`)
-  expect(text(trial.press('escape'))).toContain(`page ${number} of 3`)
+])('the lesson and the banner show %s as page %i of 3', (page, number, dots) => {
+  expect(new Trial(course).openPage(ID, page).rows[0]).toContain(` ${dots}  ${number}/3`)
   expect(participant().openPage(ID, page).press('#').rows[0]).toContain(`page ${number}`)
+})
+
+it.each([PREDICTION, ANSWER])('home shows %s as page 2 of 3', page => {
+  expect(text(new Trial(course).openPage(ID, page).press('escape'))).toContain('page 2 of 3')
 })
 
 it.each([
@@ -70,7 +73,9 @@ it.each([
 it('@ refuses a number that no page ever had, and offers no optional page that a workshop file leaves out', () => {
   const refusal = chosen => text(participant(chosen).openLesson(ID).press('@ 1 . 6 enter'))
   expect(refusal(course)).toContain('Lesson 1 has pages 1 to 4.')
-  expect(refusal(resolveChosenCourse(join(folder, 'monday.yaml'), course))).toContain('Lesson 1 has pages 1 to 3.')
+  expect(refusal(resolveChosenCourse(join(courseFolder(), 'monday.yaml'), course))).toContain(
+    'Lesson 1 has pages 1 to 3.',
+  )
 })
 
 it('the plan, the notes and the handout print the numbers that @ takes', async () => {

@@ -10,24 +10,25 @@ const withStop = (setting, sentence, lesson = tinyLesson.lesson) =>
 const lineOfStop = lesson => lesson.split('stop:')[0].split('\n').length
 const printed = async (folder, ...argv) => (await netsplit(['--lessons', folder, ...argv])).out
 
-const withStopOnEveryPage = tinyCourseFolder(
-  ['keys: w', 'predict: answer', 'answer: answer', 'goal: done'].reduce(
-    (lesson, setting, at) => withStop(setting, `Moment ${at + 1}.`, lesson),
-    tinyLesson.lesson,
-  ),
-)
+const withStopOnEveryPage = () =>
+  tinyCourseFolder(
+    ['keys: w', 'predict: answer', 'answer: answer', 'goal: done'].reduce(
+      (lesson, setting, at) => withStop(setting, `Moment ${at + 1}.`, lesson),
+      tinyLesson.lesson,
+    ),
+  )
 
 it('notes --full prints the stops after the text of their page, and after the options of a prediction', async () => {
-  expect(await printed(withStopOnEveryPage, 'notes', 'trial/tiny', '--full')).toMatch(
+  expect(await printed(withStopOnEveryPage(), 'notes', 'trial/tiny', '--full')).toMatch(
     /runs\.\s+Moment 1\..*Say first\..*Nothing.*Moment 2\..*Watch\.\s+Moment 3\..*Get one\.\s+Moment 4\./s,
   )
 })
 
 it("the leader's notes have the stops, and the handout does not", async () => {
-  expect(await printed(withStopOnEveryPage, 'teach', 'trial/tiny', '--only', 'notes')).toMatch(
+  expect(await printed(withStopOnEveryPage(), 'teach', 'trial/tiny', '--only', 'notes')).toMatch(
     /runs\.\s+Stop +Moment 1\..*RIGHT.*Stop +Moment 2\..*Watch\.\s+Stop +Moment 3\..*Goal.*Stop +Moment 4\./s,
   )
-  const handout = await printed(withStopOnEveryPage, 'teach', 'trial/tiny', '--only', 'handout')
+  const handout = await printed(withStopOnEveryPage(), 'teach', 'trial/tiny', '--only', 'handout')
   expect(handout).toContain('An answer')
   expect(handout).not.toContain('Moment')
 })
