@@ -10,7 +10,7 @@ const progressFile = (home: string): string => join(home, 'config', 'netsplit', 
 /** From the first page to a stored prediction: its run begins once the answer is on disk. */
 const predict = async (terminal: RunningTerminal): Promise<void> => {
   terminal.send('\r')
-  await terminal.runUntil('2/9')
+  await terminal.runUntil('2/10')
   terminal.send('\r')
   await terminal.runUntil('The goal is still open')
   terminal.send('\r')
