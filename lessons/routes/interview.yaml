@@ -86,9 +86,8 @@ stops:
   - lesson: fallacies/backoff
     pages:
       - page: gone-in-a-second
-        scene: Once a retry is safe, the next question is when to send it.
+        scene: Retries are safe now. But when should you send them?
       - exponential-backoff
-      - breaking-news
       - will-backoff-help
       - jitter
   - lesson: challenges/containing-failure

@@ -1,5 +1,5 @@
 # A news server that takes 25 ms a request and queues three more. One client node stands for 32 phones.
-# For comparisons there is a second server: Bob's stays down, and the herd calls it without jitter.
+# The pages use only `who=phones`. The other nodes, and the tasks that need them, stay for scripts and run codes.
 nodes:
   alice: { role: client }
   phones: { role: client }
@@ -32,64 +32,7 @@ workloads:
   alert: { clients: [phones], ratePerS: 10000, every: even, count: 32, startMs: 100, mix: { read: 1 }, keys: [news] }
   twin: { clients: [herd], ratePerS: 10000, every: even, count: 32, startMs: 100, mix: { read: 1 }, keys: [news] }
 panels:
-  attempts:
-    kind: timeline
-    title: each dot is an attempt
-    axisMs: 5000
-    rows:
-      - { label: API, bar: [{ text: down, when: api is down, tint: bad }, { text: up, when: did restart, tint: ok }] }
-      - label: Alice
-        marks:
-          - { when: sent request from alice, text: { text: "", tint: cyan } }
-          - { when: alice ok, text: news, sign: ok }
-          - { when: alice.read unknown, text: gives up, sign: bad }
-      - { label: his API, for: api2, bar: { text: stays down, when: api2 is down, tint: bad } }
-      - label: Bob
-        for: bob
-        marks:
-          - { when: sent request from bob, text: { text: "", tint: cyan } }
-          - { when: bob ok, text: news, sign: ok }
-          - { when: bob.read unknown, text: gives up, sign: bad }
-    notes:
-      - "each attempt times out after 0.2 s"
-      - [{ text: "waits: 0.1, 0.2, 0.4, 0.8, 1.6, 2, 2 s", when: knob backoff=on }, no wait between attempts]
-  waste:
-    kind: gauges
-    title: requests of 32 phones
-    gauges:
-      - label: sent
-        max: 150
-        parts:
-          - { name: served, amount: ok of phones, tint: ok }
-          - { name: unanswered, amount: { of: messages of phones, minus: ok of phones }, tint: bad }
-  comeback:
-    kind: timeline
-    title: two crowds retry through an outage
-    axisMs: 6000
-    dense: true
-    rows:
-      - { label: APIs, bar: [{ text: down, when: api is down, tint: bad }, { text: up, when: did restart, tint: ok }] }
-      - label: no jitter
-        marks: [{ when: sent request from herd, text: { text: "", tint: magenta } }]
-      - { label: "  served", for: herd, marks: [{ outcome: ok, text: "", sign: ok }] }
-      - label: jitter
-        marks: [{ when: sent request from phones, text: { text: "", tint: cyan } }]
-      - { label: "  served", for: phones, marks: [{ outcome: ok, text: "", sign: ok }] }
-    notes:
-      - { text: "equal waits: {messages of herd} requests, in waves of 32", tint: magenta }
-      - { text: "random waits: {messages of phones} requests, spread out", tint: cyan }
-  served:
-    kind: gauges
-    title: phones served, of 32
-    gauges:
-      - { label: no jitter, amount: ok of herd, max: 32, tint: ok }
-      - { label: jitter, amount: ok of phones, max: 32, tint: ok }
-charts:
-  - title: requests
-    intervalMs: 200
-    rates:
-      - { say: sent, measure: messages of clients }
-      - { say: answered, measure: ok }
+  herd: { kind: herd, title: 32 phones and one API, client: phones, server: api }
 keys:
   w: { do: read(alice news), label: Alice opens the news }
   k: { do: crash(api) restart(api)@3000, label: restart the API, tells: The API goes down for 3 s }
@@ -127,6 +70,16 @@ knobs:
     values:
       "off": {}
       "on": { set: { client.jitter: full } }
+  cap:
+    key: c
+    initial: two
+    restarts: true
+    values:
+      fifth: { label: 0.2 s, set: { client.maxBackoffMs: 200 } }
+      half: { label: 0.5 s, set: { client.maxBackoffMs: 500 } }
+      one: { label: 1 s, set: { client.maxBackoffMs: 1000 } }
+      two: { label: 2 s }
+      eight: { label: 8 s, set: { client.maxBackoffMs: 8000 } }
 
 predictions:
   - id: herd
@@ -213,45 +166,112 @@ goals:
   - id: spread
     needs: [jitter, backoff]
     say: Break up the herd
-    why: The retries no longer arrive in waves that overflow the queue. So fewer are dropped, and everybody is served sooner.
+    why: The phones no longer return together, so fewer are dropped, and the API is rarely idle.
     steps:
-      - { say: all 32 served within 3 s, when: measure ok >= 32 and measure latency max <= 3000, now: "{ok} served" }
-      - {
-          say: at most 120 requests,
-          when: measure ok >= 1 and measure messages of phones <= 120,
-          now: "{messages of phones} sent",
-        }
-    lost:
-      - when: measure unserved >= 1 and knob jitter=on and knob backoff=off
-        because: "This app applies jitter to its backoff wait, and without backoff that wait is zero."
-      - { when: measure unserved >= 1, because: A phone has run out of retries. }
+      - say: at most 120 requests
+        when: measure ok >= 1 and measure messages of phones <= 120
+        now: "{messages of phones}"
+        column: requests
+      - say: all served in 3 s
+        when: measure ok >= 32 and measure latency max <= 3000
+        now: "{latency max} ms"
+        column: slowest
     tips:
       - What does jitter do to a wait of zero?
-      - This app only randomises its backoff wait, so it needs both. Unlucky phones also need more than three retries.
-      - Set r to 6, then press b, j and space.
-    solution: { knobs: { who: phones, retries: six, backoff: "on", jitter: "on" } }
+      - Backoff makes the phones wait, and jitter makes each wait different.
+      - Press b and j.
+    solution: { knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on" } }
     wrong:
-      - {
-          knobs: { who: phones, retries: twenty, jitter: "on" },
-          because: "This app applies jitter to its backoff wait, and without backoff that wait is zero.",
-        }
+      - knobs: { who: phones, retries: twenty, jitter: "on" }
+        because: Without backoff there is no wait for jitter to change.
+      - knobs: { who: phones, retries: twenty, backoff: "on" }
+        because: All phones wait equally long, so they return in waves.
+  - id: everybody
+    needs: [retries]
+    say: Get the news to everybody
+    why: Each wave serves only four, so 32 phones need 144 requests.
+    steps:
+      - { say: all 32 served, when: measure ok of phones >= 32, now: "{ok of phones}", column: served }
+    lost:
+      - when: measure unserved of phones >= 1 and not phones.read open
+        because: The other phones have used up their retries.
+    tips:
+      - How many phones does each wave serve?
+      - The last four phones are served in the eighth wave.
+      - Press r four times.
+    solution: { knobs: { who: phones, retries: ten } }
+    wrong:
+      - { knobs: { who: phones, retries: six }, because: "Six retries make seven waves, which serve 28 phones." }
+  - id: still-trying
+    needs: [backoff]
+    say: Outlast the outage
+    why: The waits of 0.1, 0.2, 0.4, 0.8 and 1.6 s stretch five retries past the outage.
+    steps:
+      - say: nobody gives up
+        when: did restart and measure unserved of phones = 0
+        now: "{unserved of phones}"
+        column: gave up
+      - say: at most 200 requests
+        when: phones invoked and measure messages of phones <= 200
+        now: "{messages of phones}"
+        column: requests
+    lost:
+      - when: measure unserved of phones >= 32
+        because: The last retry came before the API was back.
+      - when: did restart and measure messages of phones >= 201
+        because: Each phone sends five requests a second to a dead API.
+    tips:
+      - Without backoff, how long do ten retries last?
+      - More retries last longer, but cost more requests. Longer waits cost none.
+      - Press b.
+    solution: { knobs: { who: phones, retries: ten, backoff: "on" }, do: k@0 }
+    wrong:
+      - knobs: { who: phones, retries: twenty }
+        do: k@0
+        because: Each phone sends five requests a second to a dead API.
+      - knobs: { who: phones, retries: four, backoff: "on" }
+        do: k@0
+        because: The last retry came before the API was back.
+  - id: cap
+    tradeoff: true
+    needs: [cap]
+    say: Be back soon, but gently
+    why: A lower cap brings the phones back sooner, but sends more requests to a dead API.
+    steps:
+      - say: at most 250 requests
+        when: phones invoked and measure messages of phones <= 250
+        now: "{messages of phones}"
+        column: requests
+      - say: all served in 4.5 s
+        when: measure ok of phones >= 32 and measure latency max <= 4500
+        now: "{latency max} ms"
+        column: slowest
+    tips:
+      - A phone fails just before the API returns. How long can it sleep?
+      - The API is back after 3 s, which leaves 1.5 s for the last wait.
+      - Press c three times.
+    solution: { knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on", cap: one }, do: k@0 }
+    wrong:
+      - knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on", cap: two }
+        do: k@0
+        because: A phone that fails just before the API returns can still sleep for 2 s.
+      - knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on", cap: half }
+        do: k@0
+        because: With such short waits, the phones keep hitting the dead API.
+      - knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on", cap: fifth }
+        do: k@0
+        because: With such short waits, the phones keep hitting the dead API.
 
 claims:
-  - id: sooner
-    say: During the outage the crowd with jitter sends more requests than the five waves of the other.
-    run: { knobs: { who: crowds, retries: twenty, backoff: "on", jitter: "on" }, do: k@0 z@0, untilMs: 3000 }
-    expect: measure messages of herd = 160 and measure messages of phones >= 170
   - id: patient
-    say: With backoff, the fifth retry starts after 4.1 s.
-    run: { knobs: { retries: five, backoff: "on" }, do: k@0 w@0 }
-    expect: measure messages of alice = 6
-    measure: latency of alice max
-    atLeast: 4100
-    atMost: 4150
-  - id: too-patient
-    say: With six retries Bob is still waiting after 6.4 s.
-    run: { knobs: { who: pair, retries: six, backoff: "on" }, do: x@0, untilMs: 6450 }
-    expect: measure messages of bob = 7 and measure unserved of bob = 0
+    say: With backoff, the phones' fifth retry comes after the outage.
+    run: { knobs: { who: phones, retries: five, backoff: "on" }, do: k@0, untilMs: 3000 }
+    expect: measure messages of phones = 160 and measure unserved = 0
+  - id: postponed
+    say: An API that stays down gets every retry, in spite of backoff and jitter.
+    run: { knobs: { who: phones, retries: six, backoff: "on", jitter: "on" }, do: crash(api)@0 }
+    seeds: 3
+    expect: measure messages of phones = 224
   - id: waves
     say: Without jitter the herd sends 144 requests, with or without backoff.
     run: { knobs: { who: phones, retries: twenty }, over: { backoff: ["off", "on"] } }

@@ -18,26 +18,7 @@ words: { nothing: news, reads: got, waits: waiting }
 workloads:
   readers: { clients: [phones], ratePerS: 5, every: even, count: 10, startMs: 20, mix: { read: 1 }, keys: [news] }
 panels:
-  readers:
-    kind: timeline
-    title: the attempts of ten readers
-    axisMs: 3000
-    rows:
-      - { label: API, bar: [{ text: down, when: api is down, tint: bad }, { text: up, tint: ok }] }
-      - label: attempts
-        marks: [{ when: sent request from phones, text: { text: "", tint: cyan } }]
-      - label: served
-        marks: [{ outcome: ok, text: "", sign: ok }]
-      - label: gave up
-        marks: [{ outcome: unknown, text: "", sign: bad }]
-    notes:
-      - "{messages of phones} attempts, {ok} served, {unserved} gave up"
-charts:
-  - title: requests
-    intervalMs: 200
-    rates:
-      - { say: sent, measure: messages of phones }
-      - { say: answered, measure: ok }
+  herd: { kind: herd, title: ten readers and one API, client: phones, server: api }
 knobs:
   timeout:
     key: o

@@ -1,6 +1,6 @@
 items:
   - id: total-wait
-    page: exponential-backoff
+    page: the-worst-moment
     kind: estimate
     stem: A client waits 1 s before its first retry and doubles the wait, up to a cap of 8 s. Without jitter, how long does it wait in all over six retries?
     misconceptions: [retries-cost-nothing]
@@ -34,7 +34,8 @@ items:
           why: "Once every random wait exceeds the cap, all become 30 s. Cap first, then randomise.",
         }
   - id: steady-load
-    page: the-worst-moment
+    page: the-api-stays-down
+    optional: true
     kind: single
     stem: 100 new calls a second go to a service that has been down for an hour. Each is retried 4 times, with backoff and jitter. How many requests a second is that?
     options:
@@ -47,7 +48,7 @@ items:
       - {
           say: About 500,
           right: true,
-          why: "Each call makes five attempts sooner or later. A retry budget or circuit breaker would cut that.",
+          why: "Each call makes five attempts sooner or later. A retry budget would cut that.",
         }
   - id: reconnect
     page: jitter
@@ -63,8 +64,7 @@ items:
       - say: Exactly 120 s
         why: The same herd arrives two minutes later.
   - id: no-cap
-    page: exponential-backoff
-    optional: true
+    page: the-worst-moment
     kind: single
     stem: A client waits 1, 2, 4 s and so on, without a cap. Its retry at 511 s fails, and the service returns at 520 s. When is the client served?
     misconceptions: [longer-backoff-is-harmless]

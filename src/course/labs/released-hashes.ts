@@ -123,7 +123,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'failures/too-late/puzzle', released: 'r9kz41jfsqyn' },
   { lab: 'fallacies/administrator', released: '2r4i8z0fxscg' },
   { lab: 'fallacies/administrator/puzzle', released: 'ok1ypf57axqh' },
-  { lab: 'fallacies/backoff', released: '5mbyzmr6w7dm' },
+  { lab: 'fallacies/backoff', released: '5mbyzmr6w7dm', equals: '5mbyzmr6wbmk' },
   { lab: 'fallacies/backoff/puzzle', released: 'qs7yzmr6w4dn' },
   { lab: 'fallacies/bandwidth', released: 'ry1g8h4yf4bg' },
   { lab: 'fallacies/bandwidth/puzzle', released: 'd5o0s72xacwt' },

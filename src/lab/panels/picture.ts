@@ -1,5 +1,7 @@
 import type { GaugesShape } from './shapes/gauges.ts'
 import type { GridShape } from './shapes/grid.ts'
+import type { LoadShape } from './shapes/load.ts'
+import type { MarksShape } from './shapes/marks.ts'
 import type { PoolShape } from './shapes/pool.ts'
 import type { SpansShape } from './shapes/spans.ts'
 import type { StateMachineShape } from './shapes/states.ts'
@@ -18,6 +20,8 @@ export type Shape =
   | GridShape
   | GaugesShape
   | PoolShape
+  | MarksShape
+  | LoadShape
   | TextShape
 
 /** The content of a panel at one moment, as plain data: a title, and shapes one below the other. */

@@ -5,6 +5,7 @@ import { createBreakerDataSource } from './sources/breaker.ts'
 import { createBlockchainDataSource } from './sources/chain.ts'
 import { createGaugesDataSource } from './sources/gauges.ts'
 import { createGossipDataSource } from './sources/gossip.ts'
+import { createHerdDataSource } from './sources/herd.ts'
 import { createRaftLogsDataSource } from './sources/logs.ts'
 import { createElectionDataSource } from './sources/logs-election.ts'
 import { createVotesDataSource } from './sources/logs-votes.ts'
@@ -32,6 +33,7 @@ const DATA_SOURCE_FACTORIES: {
   chain: createBlockchainDataSource,
   breaker: createBreakerDataSource,
   workers: createWorkersDataSource,
+  herd: createHerdDataSource,
   waterfall: createWaterfallDataSource,
   timeline: createTimelineDataSource,
   logs: createRaftLogsDataSource,

@@ -35,8 +35,9 @@ export const retryOptions = defineOptions({
   }),
   retries: numberOption({ integer: true, min: 0, default: 0, doc: 'The maximum number of retries.' }),
   backoff: enumOption(['none', 'exponential'], {
-    doc: 'The pause before a retry: none, or 100 ms before the first and twice as long before each further one, up to 2 s.',
+    doc: 'The pause before a retry: none, or 100 ms before the first and twice as long before each further one.',
   }),
+  maxBackoffMs: numberOption({ min: 0, default: 2000, doc: 'The cap at which the pause stops doubling.' }),
   jitter: enumOption(['none', 'full'], {
     doc: 'With full jitter each pause has a random length between zero and the backoff.',
   }),
@@ -58,7 +59,6 @@ export const retryOptions = defineOptions({
 export type RetryPolicy = ConfigOf<typeof retryOptions>
 
 const BASE_BACKOFF_US = 100_000
-const MAX_BACKOFF_US = 2_000_000
 
 /** The cost of a retry, one token. The budget is counted in thousandths of a token so that sums stay exact. */
 const RETRY_COST_MILLITOKENS = 1000
@@ -213,7 +213,7 @@ export const scheduleRetry = (
   if (config.backoff === 'none') return 'now'
   // Stop at 30 doublings, because `1 << 31` overflows to a negative number.
   const doublings = Math.min(retriesSoFar, 30)
-  const backoffUs = Math.min(MAX_BACKOFF_US, BASE_BACKOFF_US * (1 << doublings))
+  const backoffUs = Math.min(msToUs(config.maxBackoffMs), BASE_BACKOFF_US * (1 << doublings))
   out.setTimer(`pause:${requestId}`, { minUs: config.jitter === 'full' ? 0 : backoffUs, maxUs: backoffUs })
   return 'after a pause'
 }

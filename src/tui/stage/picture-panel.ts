@@ -6,6 +6,8 @@ import type { Panel } from './panel.ts'
 import { branchesPanel } from './shapes/branches.ts'
 import { gaugesPanel } from './shapes/gauges.ts'
 import { gridPanel } from './shapes/grid.ts'
+import { loadPanel } from './shapes/load.ts'
+import { marksPanel } from './shapes/marks.ts'
 import { poolPanel } from './shapes/pool.ts'
 import { timeSpansPanel } from './shapes/spans.ts'
 import { stateDiagramPanel } from './shapes/states.ts'
@@ -19,6 +21,8 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
     gauges: gaugesPanel,
     grid: gridPanel,
     pool: poolPanel,
+    marks: marksPanel,
+    load: loadPanel,
     spans: timeSpansPanel,
     text: textPanel,
     states: stateDiagramPanel,

@@ -103,6 +103,14 @@ describe('when a client asks again', () => {
     expect(attempts(run)).toEqual([0, 200, 500, 1000, 1900, 3600, 5700, 7800])
   })
 
+  test('after a pause that doubles up to a chosen cap', () => {
+    const run = lab({ retries: 4, backoff: 'exponential', maxBackoffMs: 300 })
+    run.crash('n1').crash('n2')
+    run.ask('alice', 'read', 'x')
+    run.run(9000)
+    expect(attempts(run)).toEqual([0, 200, 500, 900, 1300])
+  })
+
   test('with full jitter the pause lies between nothing and that', () => {
     const pauses = Array.from({ length: 40 }, (_, seed) => {
       const run = lab({ retries: 1, backoff: 'exponential', jitter: 'full' }, { seed })

@@ -3,6 +3,7 @@ import type { DeepReadonly } from '../deep-readonly.ts'
 import { blockchainPanelSchema } from './chain-schema.ts'
 import { gaugesPanelSchema } from './gauges-schema.ts'
 import { gossipPanelSchema } from './gossip-schema.ts'
+import { herdPanelSchema } from './herd-schema.ts'
 import { electionPanelSchema, logsPanelSchema, votesPanelSchema } from './logs-schema.ts'
 import { quorumPanelSchema } from './quorum-schema.ts'
 import { requestsPanelSchema } from './requests-schema.ts'
@@ -28,6 +29,7 @@ export const panelSchema = z.discriminatedUnion('kind', [
   blockchainPanelSchema,
   breakerPanelSchema,
   workersPanelSchema,
+  herdPanelSchema,
   waterfallPanelSchema,
   timelinePanelSchema,
   logsPanelSchema,

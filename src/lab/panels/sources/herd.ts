@@ -1,0 +1,126 @@
+import type { NodeId } from '../../../kernel/ids.ts'
+import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
+import { sum } from '../../../kernel/sum.ts'
+import type { TraceEvent } from '../../../kernel/trace.ts'
+import { NOTE_TEXTS, REPLY_PREFIXES } from '../../../kernel/trace-texts.ts'
+import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
+import { requireNode } from '../../definition/resolve-nodes.ts'
+import type { RunView } from '../../run/run-view.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
+import type { Arrivals, LoadShape } from '../shapes/load.ts'
+import type { Mark, MarksShape } from '../shapes/marks.ts'
+
+const INTERVAL_US = 100_000
+const AXIS_LENGTHS_US = [2e6, 5e6, 10e6, 20e6] as const
+/** Requests after this time are counted but not drawn, which keeps the state bounded. */
+const MAX_AXIS_US = 60e6
+const MAX_MARKS = 500
+const NONE: Arrivals = { accepted: 0, dropped: 0 }
+
+const LEGEND: MarksShape['legend'] = [
+  { sign: 'ok', text: 'served', tint: 'ok' },
+  { sign: 'bad', text: 'gave up', tint: 'bad' },
+  { sign: 'timer', text: 'waiting', tint: 'highlight' },
+  { sign: 'idle', text: 'idle', tint: 'dim' },
+]
+
+interface HerdState {
+  readonly arrivals: ReadonlyMap<number, Arrivals>
+  readonly total: Arrivals
+  readonly outages: readonly { readonly fromUs: number; readonly toUs?: number }[]
+  /** The running timeout or backoff of each open operation. */
+  readonly timers: ReadonlyMap<string, { readonly setUs: number; readonly firesUs: number }>
+}
+
+const EMPTY: HerdState = { arrivals: new Map(), total: NONE, outages: [], timers: new Map() }
+
+const arrivalOf = ({ cause, effects }: TraceEvent, client: NodeId, server: NodeId): keyof Arrivals | undefined => {
+  if (cause.type !== 'deliver' && cause.type !== 'arrive') return undefined
+  if (cause.node !== server || cause.message.from !== client) return undefined
+  if (cause.type === 'arrive') return effects.some(({ type }) => type === 'lost') ? 'dropped' : undefined
+  const isTurnedAway = effects.some(
+    effect =>
+      (effect.type === 'note' && effect.text === NOTE_TEXTS.queueFull) ||
+      (effect.type === 'sent' && effect.message.info.label.startsWith(REPLY_PREFIXES.fail)),
+  )
+  return isTurnedAway ? 'dropped' : 'accepted'
+}
+
+const withArrival = (state: HerdState, fate: keyof Arrivals, atUs: number): HerdState => {
+  const counted = (before: Arrivals = NONE): Arrivals => ({ ...before, [fate]: before[fate] + 1 })
+  const interval = Math.floor(atUs / INTERVAL_US)
+  const arrivals =
+    atUs < MAX_AXIS_US ? new Map(state.arrivals).set(interval, counted(state.arrivals.get(interval))) : state.arrivals
+  return { ...state, arrivals, total: counted(state.total) }
+}
+
+const observe = (before: HerdState, event: TraceEvent, client: NodeId, server: NodeId): HerdState => {
+  const { atUs } = event
+  const fate = arrivalOf(event, client, server)
+  let state = fate ? withArrival(before, fate, atUs) : before
+  for (const effect of event.effects) {
+    if (effect.type === 'timer-set' && effect.node === client) {
+      const op = effect.timer.slice(effect.timer.indexOf(':') + 1)
+      state = { ...state, timers: new Map(state.timers).set(op, { setUs: atUs, firesUs: effect.firesUs }) }
+    } else if (effect.type === 'completed' && effect.node === client)
+      state = { ...state, timers: new Map([...state.timers].filter(([op]) => op !== effect.op)) }
+    else if (effect.type === 'status' && effect.node === server && atUs < MAX_AXIS_US) {
+      const outages = state.outages.map(outage => ({ toUs: atUs, ...outage }))
+      state = { ...state, outages: effect.status === 'down' ? [...outages, { fromUs: atUs }] : outages }
+    }
+  }
+  return state
+}
+
+const markOf = (operation: Operation | undefined, { timers }: HerdState, nowUs: number): Mark => {
+  if (operation === undefined) return { sign: 'idle' }
+  if (!isAwaitingReply(operation)) return { sign: operation.outcome === 'ok' ? 'ok' : 'bad' }
+  const timer = timers.get(operation.id)
+  return { sign: 'timer', elapsed: timer ? (nowUs - timer.setUs) / Math.max(1, timer.firesUs - timer.setUs) : 0 }
+}
+
+const roomOf = (run: RunView, server: NodeId): number | undefined => {
+  const config = run.world.nodes[server]?.config ?? run.spec.nodes.find(({ id }) => id === server)?.config
+  const { workers = 0, queueLimit = 0 } = (config ?? {}) as { workers?: number; queueLimit?: number }
+  return workers > 0 && queueLimit > 0 ? workers + queueLimit : undefined
+}
+
+export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'herd'>, HerdState> = (
+  definition,
+  lab,
+  path,
+) => {
+  const client = requireNode(definition.client, lab.nodes, [...path, 'client'])
+  const server = requireNode(definition.server, lab.nodes, [...path, 'server'])
+  const expected = sum(
+    lab.workloads
+      .filter(({ clients, maxOperationsPerClient }) => clients.includes(client) && maxOperationsPerClient <= MAX_MARKS)
+      .map(({ maxOperationsPerClient }) => maxOperationsPerClient),
+  )
+  return {
+    observe: (state = EMPTY, event) => observe(state, event, client, server),
+    picture: (run, _, state = EMPTY, lastTry = undefined) => {
+      const operations = run.history.filter(operation => operation.client === client).slice(-MAX_MARKS)
+      const marks = Array.from({ length: Math.max(expected, operations.length) }, (_, index) =>
+        markOf(operations[index], state, run.nowUs),
+      )
+      const intervals = [...state.arrivals, ...(lastTry?.arrivals ?? [])]
+      const endUs = Math.max(
+        marks.some(({ sign }) => sign === 'timer') ? run.nowUs : 0,
+        ...intervals.map(([interval]) => interval * INTERVAL_US),
+      )
+      const load: LoadShape = {
+        kind: 'load',
+        intervalUs: INTERVAL_US,
+        axisUs: AXIS_LENGTHS_US.find(length => endUs < length) ?? MAX_AXIS_US,
+        arrivals: state.arrivals,
+        lastTry: lastTry?.arrivals,
+        total: state.total,
+        max: Math.max(1, expected, ...intervals.map(([, { accepted, dropped }]) => accepted + dropped)),
+        room: roomOf(run, server),
+        outages: state.outages.map(outage => ({ toUs: run.nowUs, ...outage })),
+      }
+      return { title: definition.title, shapes: [{ kind: 'marks', marks, legend: LEGEND }, load] }
+    },
+  }
+}

@@ -1,0 +1,40 @@
+import type { Mark, MarksShape } from '../../../lab/panels/shapes/marks.ts'
+import { Canvas } from '../../canvas.ts'
+import type { Theme } from '../../theme.ts'
+import type { Panel } from '../panel.ts'
+
+const ROWS = 2
+const LEGEND_WIDTH = '│ ✓ 32 waiting'.length
+const MAX_SPACING = 4
+
+const glyphOf = ({ sign, elapsed = 0.5 }: Mark, { glyph, unicode }: Theme): string => {
+  if (sign !== 'timer') return glyph[sign === 'idle' ? 'dot' : sign]
+  return unicode ? '○◔◑◕'.charAt(Math.min(3, Math.floor(elapsed * 4))) : glyph.open
+}
+
+export const marksPanel = ({ marks, legend }: MarksShape): Panel => {
+  const entries = legend
+    .map(entry => ({ ...entry, count: marks.filter(({ sign }) => sign === entry.sign).length }))
+    .filter(({ count }) => count > 0)
+  return {
+    heightRange: () => ({ min: ROWS, max: ROWS }),
+    draw: (width, height, theme) => {
+      const canvas = new Canvas(width, Math.min(height, ROWS), theme)
+      const room = Math.max(1, width - LEGEND_WIDTH)
+      const perRow = Math.max(1, Math.min(room, Math.ceil(marks.length / ROWS)))
+      const spacing = Math.min(MAX_SPACING, Math.floor(room / perRow))
+      for (const [index, mark] of marks.entries()) {
+        const tint = legend.find(({ sign }) => sign === mark.sign)?.tint
+        canvas.text((index % perRow) * spacing, Math.floor(index / perRow), glyphOf(mark, theme), tint)
+      }
+      const x = perRow * spacing + 2
+      for (let y = 0; y < ROWS; y++) canvas.text(x - 2, y, theme.glyph.vertical, 'dim')
+      for (const [y, { sign, text, tint, count }] of entries.entries()) {
+        canvas.text(x, y, glyphOf({ sign }, theme), tint)
+        canvas.text(x + 2, y, `${String(count).padStart(2)} ${text}`)
+      }
+      return canvas.lines()
+    },
+    describe: () => [[{ text: `${entries.map(({ count, text }) => `${count} ${text}`).join(', ') || 'Nobody yet'}.` }]],
+  }
+}
