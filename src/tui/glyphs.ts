@@ -79,6 +79,8 @@ export const PARTIAL_BLOCKS: readonly string[] = [...' ▏▎▍▌▋▊▉']
 
 /** ASCII fallbacks for characters that may occur in prose and are not in `GLYPH_FORMS`. */
 const PROSE_FALLBACKS: Readonly<Record<string, string>> = {
+  '‹': '<',
+  '›': '>',
   '“': '"',
   '”': '"',
   '‘': "'",

@@ -24,7 +24,7 @@ import type { MeasureExpression } from '../language/measure-expression.ts'
 import { isStaticNodeSet } from '../language/node-set.ts'
 import type { KindAndOrdinalLookup } from '../language/operation-selector.ts'
 import { storyLinesOfRun } from '../story/narrate-run.ts'
-import type { StoryLine } from '../story/story.ts'
+import type { StoryEntry, StoryLine } from '../story/story.ts'
 import {
   type ConditionContext,
   createKindAndOrdinalLookup,
@@ -86,6 +86,10 @@ export class RunView implements ConditionContext {
   }
   get ended(): boolean {
     return this.run.ended
+  }
+  /** Null if the run is open-ended. */
+  get untilUs(): number | null {
+    return this.run.constants.untilUs
   }
   get endedWithEventsPending(): boolean {
     return this.run.ended && nextEventUs(this.run.world) !== undefined
@@ -238,6 +242,10 @@ export class RunView implements ConditionContext {
   get story(): readonly StoryLine[] {
     this.#cache.story ??= storyLinesOfRun(this.run, this.findings)
     return this.#cache.story
+  }
+  /** The story without its findings. It is the same object until the story changes, and costs nothing to read. */
+  get storyEntries(): readonly StoryEntry[] {
+    return this.run.story.entries
   }
   get goals(): { readonly [goal: string]: GoalCompletion } {
     return this.run.goals

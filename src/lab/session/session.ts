@@ -17,6 +17,7 @@ import {
   EMPTY_UNDO_STACK,
   redoLastCommand,
   type UndoStack,
+  type UndoStackEntry,
   undoLastCommand,
   undoStackWithNewCommand,
 } from './undo-stack.ts'
@@ -143,6 +144,10 @@ export class LabSession extends RunView {
   redo(): LabSession {
     return this.#goTo({ us: this.nowUs }, redoLastCommand(this.#undoStack))
   }
+  /** The commands that the learner has issued and not undone, oldest first. */
+  get moves(): readonly UndoStackEntry[] {
+    return commandsUpTo(this.#undoStack.last)
+  }
   get canUndo(): boolean {
     return this.#undoStack.last !== null
   }
@@ -169,7 +174,7 @@ export class LabSession extends RunView {
    * `script` are not included.
    */
   get commands(): readonly ScheduledCommand[] {
-    return [...this.run.constants.commands, ...commandsUpTo(this.#undoStack.last).map(({ command }) => command)]
+    return [...this.run.constants.commands, ...this.moves.map(({ command }) => command)]
   }
 
   /**

@@ -1,9 +1,9 @@
 import type { Knob } from '../definition/lab.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 
-/** The name of the value after `current`, wrapping round after the last. Undefined if the knob has no values. */
-export const nextKnobValue = ({ values }: Knob, current: string | undefined): string | undefined =>
-  values[(values.findIndex(({ name }) => name === current) + 1) % values.length]?.name
+/** The name of the value after or before `current`, wrapping round at the ends. */
+export const nextKnobValue = ({ values }: Knob, current: string | undefined, direction = 1): string | undefined =>
+  values.at((values.findIndex(({ name }) => name === current) + direction) % values.length)?.name
 
 /**
  * The settings in which every knob has the last value in its list, which usually means that its feature is fully on.

@@ -91,6 +91,13 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
 export const isPermanentlyFalse = (condition: Condition, context: ConditionContext): boolean =>
   isPermanently(false, condition, context)
 
+const mentionsMeasure = (c: Condition): boolean =>
+  c.type === 'measure' || ('of' in c && [c.of].flat().some(mentionsMeasure))
+
+/** Whether the condition is true for the rest of the run, and has no number that may still grow. False when unsure. */
+export const isSettledTrue = (condition: Condition, context: ConditionContext): boolean =>
+  !mentionsMeasure(condition) && isPermanently(true, condition, context)
+
 /**
  * Explains to the learner why this run can no longer reach the goal, or returns null if it still might. A goal is
  * unreachable if one of the author's failure conditions (`deadEnds`) holds, or if the goal's own condition is certain

@@ -75,6 +75,12 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
 /** The root component, which draws the current screen in the model's theme. */
 export const App = ({ model, send }: AppProps): ReactNode => (
   <ThemeContext value={model.theme}>
-    <CurrentScreen model={model} send={send} />
+    <Box
+      paddingLeft={(model.terminalSize.columns - model.size.columns) >> 1}
+      paddingTop={(model.terminalSize.rows - model.size.rows) >> 1}
+      height={model.terminalSize.rows}
+    >
+      <CurrentScreen model={model} send={send} />
+    </Box>
   </ThemeContext>
 )

@@ -1,7 +1,7 @@
 import { editState } from '../edit-state.ts'
 import { isLastPage } from '../lesson/lesson-state.ts'
 import { menuValueOf } from '../screen/menu-value.ts'
-import { pauseStageRunIfPlaying } from '../stage/stage-run.ts'
+import { pauseStageRun } from '../stage/stage-run.ts'
 import { type AppModel, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /**
@@ -30,7 +30,7 @@ export const goBack = (model: AppModel): AppModel => {
       const isRoute = state.lesson.route !== undefined
       // A route goes on after a lesson's last page, to its next lesson or its quiz.
       const hasMoreToRead = isRoute || !isLastPage(state)
-      draft.lastLesson = hasMoreToRead ? { ...state, run: pauseStageRunIfPlaying(state.run) } : null
+      draft.lastLesson = hasMoreToRead ? { ...state, run: pauseStageRun(state.run) } : null
       if (isRoute) draft.notice = 'You left the route. In it, backspace goes back a page.'
       else if (hasMoreToRead && state.page > 0) draft.notice = 'You left the lesson. In it, backspace goes back a page.'
     }

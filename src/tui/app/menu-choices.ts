@@ -170,7 +170,8 @@ const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: strin
   const key = labKeysOf(menuOriginOf(model).lab).find(({ letter }) => menuValueOf('letter', letter) === value)
   if (key === undefined) return [model, []]
   const below = currentScreen(back)
-  if (below.kind === 'lesson') return applyLessonTransition(back, pressLessonLabKey(below.state, key.letter))
+  if (below.kind === 'lesson')
+    return applyLessonTransition(back, pressLessonLabKey(below.state, key.letter, back.progress))
   if (below.kind !== 'sandbox') return [model, []]
   return [replaceCurrentScreen(back, { kind: 'sandbox', state: pressSandboxLabKey(below.state, key.letter).state }), []]
 }

@@ -14,8 +14,10 @@ import type { RouteOverviewState } from '../route/route-overview.ts'
 import type { FindingSearchJob } from '../sandbox/finding-search.ts'
 import type { SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { isBelowMinTerminalSize } from '../screen/layout.ts'
+import { isBelowMinTerminalSize, type Size } from '../screen/layout.ts'
+import { isComputing } from '../stage/playback.ts'
 import type { StageRun } from '../stage/stage-run.ts'
+import type { Theme } from '../theme.ts'
 import type { WorkshopRole, WorkshopState } from '../workshop/workshop.ts'
 
 /** The state of each screen that is not a menu. */
@@ -45,6 +47,8 @@ export type AppScreen =
  * state of closed screens that the learner may resume.
  */
 export interface AppModel extends ScreenContext {
+  /** The whole terminal. `size` is the part of it that the current screen uses. */
+  readonly terminalSize: Size
   /** The stack of open screens, with the home screen first and the current one last. */
   readonly screens: readonly [AppScreen, ...AppScreen[]]
   /**
@@ -65,10 +69,23 @@ export type AppScreenOf<Kind extends AppScreen['kind']> = Extract<AppScreen, { r
 /** The home screen with the cursor on "Continue", and no track expanded. */
 export const HOME_SCREEN: AppScreen = { kind: 'home', highlighted: 'continue', expandedTrack: null }
 
+const MAX_PAGE_COLUMNS = 130
+const MAX_LESSON_ROWS = 34
+
+/** A large terminal gets a centred page, so that the eye need not travel. A workbench can use all the room. */
+export const viewportOf = ({ kind }: AppScreen, terminal: Size, { screenReader }: Theme): Size =>
+  screenReader || kind === 'exercise' || kind === 'sandbox'
+    ? terminal
+    : {
+        columns: Math.min(terminal.columns, MAX_PAGE_COLUMNS),
+        rows: kind === 'lesson' ? Math.min(terminal.rows, MAX_LESSON_ROWS) : terminal.rows,
+      }
+
 /** The initial model: the home screen, no workshop, and no glossary, atlas or review schedule loaded yet. */
 export const createAppModel = (
   start: Omit<
     AppModel,
+    | 'terminalSize'
     | 'screens'
     | 'lastLesson'
     | 'suspendedSandboxes'
@@ -82,6 +99,8 @@ export const createAppModel = (
   >,
 ): AppModel => ({
   ...start,
+  terminalSize: start.size,
+  size: viewportOf(HOME_SCREEN, start.size, start.theme),
   glossary: [],
   atlas: [],
   schedule: [],
@@ -203,7 +222,15 @@ export const isScreenPlaying = (model: AppModel): boolean => {
   const isCovered = showsTooSmallMessage || isShareDialogueOpen || model.workshop.banner !== null
   if (isCovered) return false
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.simulation.nowMs
-  if (screen.kind === 'quiz') return screen.state.predictionLessonState?.run.playing ?? false
   if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)
-  return stageRunOfScreen(screen)?.playing ?? false
+  return runOnStage(screen)?.playing ?? false
+}
+
+const runOnStage = (screen: AppScreen): StageRun | undefined =>
+  screen.kind === 'quiz' ? screen.state.predictionLessonState?.run : stageRunOfScreen(screen)
+
+/** Whether a run is being simulated ahead, one slice a tick. Those ticks should come at once, and show nothing new. */
+export const isScreenComputing = (model: AppModel): boolean => {
+  const run = runOnStage(currentScreen(model))
+  return run !== undefined && isComputing(run) && isScreenPlaying(model)
 }

@@ -14,7 +14,14 @@ import type { TerminalKey } from '../terminal/key.ts'
 import type { Terminal } from '../terminal/open-terminal.ts'
 import { App } from './app.tsx'
 import type { AppMessage } from './app-message.ts'
-import { type AppModel, type BackgroundWork, backgroundWorkToRun, currentScreen, isScreenPlaying } from './model.ts'
+import {
+  type AppModel,
+  type BackgroundWork,
+  backgroundWorkToRun,
+  currentScreen,
+  isScreenComputing,
+  isScreenPlaying,
+} from './model.ts'
 import { TypeAheadGuard } from './type-ahead-guard.ts'
 import { isMenuVisible, updateApp } from './update.ts'
 
@@ -93,6 +100,7 @@ export const runApp = (
   const renderer = createInkRenderer(terminal)
   let model = initialModel
   let tickTimer: NodeJS.Timeout | undefined
+  let nextSlice: NodeJS.Immediate | undefined
   let lastTickMs = 0
   let runningWork: { job?: BackgroundWork['job'] | undefined; stop: AbortController } = { stop: new AbortController() }
   let effectQueue = Promise.resolve()
@@ -142,7 +150,8 @@ export const runApp = (
   const dispatch = (message: AppMessage): void => {
     model = { ...model, nowMs: Date.now() }
     const [next, effects] = updateApp(model, message)
-    const changed = next !== model
+    const isSlice = message.type === 'tick' && isScreenComputing(next)
+    const changed = next !== model && !isSlice
     const isNewPage = currentPageId(next) !== currentPageId(model)
     model = next
     const isAboutTerminal = message.type === 'resize' || message.type === 'background'
@@ -175,6 +184,13 @@ export const runApp = (
       for await (const runs of ports.sweep(job, signal)) if (!signal.aborted) dispatch({ type: 'sweep-progress', runs })
   }
   const syncTickTimer = (): void => {
+    if (isScreenComputing(model))
+      // Node reads the keyboard between two of these.
+      nextSlice ??= setImmediate(() => {
+        nextSlice = undefined
+        lastTickMs = performance.now()
+        if (isScreenComputing(model)) dispatch({ type: 'tick', elapsedMs: 0 })
+      })
     if (!isScreenPlaying(model)) {
       clearInterval(tickTimer)
       tickTimer = undefined
@@ -193,6 +209,7 @@ export const runApp = (
 
   terminal.onClose(() => {
     clearInterval(tickTimer)
+    clearImmediate(nextSlice)
     runningWork.stop.abort()
   })
   // If an initial effect opens a screen, draw nothing until that screen is open, so that the home screen does not flash

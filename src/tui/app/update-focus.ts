@@ -5,7 +5,7 @@ const showsPuzzleExplanation = (model: AppModel): boolean => {
   const screen = currentScreen(model)
   if (screen.kind !== 'lesson') return false
   const { task } = screen.state
-  return task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)
+  return task.kind === 'puzzle' && task.phase === 'explained' && !isScreenPlaying(model)
 }
 
 /**
@@ -21,14 +21,12 @@ const proseFingerprintOf = (model: AppModel): string => {
     return `${model.screens.length} ${kind} ${screen.state.attempt.version} ${screen.state.tipIndex} ${screen.state.playback === null}`
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
-  const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // On a projector, do not count reaching a goal as new text, because showing the text would hide the run from the
-  // audience.
-  if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (showsPuzzleExplanation(model)) return 'puzzle explanation'
-  const positionInTask =
-    task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.questionIndex : ''
-  return `${model.screens.length} ${kind} ${page} ${positionInTask}`
+  // The learner sees the decisive moment first, and turns to the words about it with tab or enter.
+  const question =
+    task.kind === 'answer' && screen.state.run.direction.truths.length > 0 ? screen.state.page - 1 : screen.state.page
+  const positionInTask = task.kind === 'questions' ? task.quiz?.questionIndex : ''
+  return `${model.screens.length} ${kind} ${screen.state.lesson.id} ${question} ${positionInTask}`
 }
 
 const sessionOf = (model: AppModel): unknown => stageRunOfScreen(currentScreen(model))?.session

@@ -38,6 +38,7 @@ import {
   pushScreen,
   replaceCurrentScreen,
   stageRunOfScreen,
+  viewportOf,
 } from './model.ts'
 import { onTabKey } from './on-tab.ts'
 import { openGoToScreen, openReview } from './open.ts'
@@ -47,7 +48,10 @@ import { updateFocus } from './update-focus.ts'
 
 /** The app's pure reducer: returns the next model and the effects to perform. */
 export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult => {
-  const [next, effects] = dispatchMessage(model, message)
+  const [updated, effects] = dispatchMessage(model, message)
+  const { columns, rows } = viewportOf(currentScreen(updated), updated.terminalSize, updated.theme)
+  const isResized = columns !== updated.size.columns || rows !== updated.size.rows
+  const next = isResized ? { ...updated, size: { ...updated.size, columns, rows } } : updated
   // A tall screen shows a page's glossary entries below its prose, so they have to be loaded.
   const needsGlossary =
     (message.type === 'lesson-loaded' || message.type === 'resize') &&
@@ -68,7 +72,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
     case 'click':
       return [onClick(model, message), []]
     case 'resize':
-      return [{ ...model, size: { ...model.size, ...message.size } }, []]
+      return [{ ...model, terminalSize: message.size }, []]
     case 'background':
       return [{ ...model, theme: createTheme({ ...model.theme, background: message.background }) }, []]
     case 'tick':

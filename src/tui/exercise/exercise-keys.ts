@@ -5,7 +5,6 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { applyPlaybackAction, type Playback, pausePlayback } from '../stage/playback.ts'
 import {
   currentExerciseTips,
   type ExerciseState,
@@ -17,10 +16,12 @@ import {
 import { fullWidthTextLines } from './full-width-text.ts'
 import {
   isAtReplayEnd,
+  pauseReplay,
   playbackAtReplayEnd,
   playReplayFrom,
-  type ReplayCursor,
-  replayPlaybackDriver,
+  type ReplayPlayback,
+  resumeReplay,
+  stepReplay,
 } from './replay-cursor.ts'
 
 /** The exercise screen's `ScreenTransition`, which can also move on in a workshop's plan. */
@@ -63,7 +64,7 @@ const onFullWidthTextKey = (
   if (action === 'leave' || action === 'previous') return leave
   if (state.mode === 'step' && state.playback !== null && (action === 'left' || action === 'right'))
     return {
-      state: { ...state, scrolledRows: 0, playback: applyPlaybackAction(replayPlaybackDriver, state.playback, action) },
+      state: { ...state, scrolledRows: 0, playback: stepReplay(state.playback, action === 'left' ? -1 : 1) },
     }
   if (state.mode === 'step' && action === 'inspect-step') return leave
   if (action !== 'next' && action !== 'toggle-playback') return { state }
@@ -75,22 +76,23 @@ const onFullWidthTextKey = (
 
 const onReplayKey = (
   state: ExerciseState,
-  playback: Playback<ReplayCursor>,
+  playback: ReplayPlayback,
   { id, action }: PressedKey,
 ): ExerciseTransition => {
   const { judgingSetup, attempt, undoStack } = state
-  const watch = (next: Playback<ReplayCursor>): ExerciseTransition => ({
+  const watch = (next: ReplayPlayback): ExerciseTransition => ({
     state: { ...state, playback: next },
     focus: 'stage',
   })
   if (action === 'toggle-playback' && isAtReplayEnd(playback))
     return watch(playReplayFrom(playback.replay, 0, playback.showsSummary))
   if (action === 'next') return watch(playbackAtReplayEnd(playback.replay, playback.showsSummary))
-  const moved = applyPlaybackAction(replayPlaybackDriver, playback, action)
-  if (moved !== null) return watch(moved)
-  if (action === 'toggle-verbose') return watch({ ...playback, showsSummary: !playback.showsSummary })
-  if (action === 'inspect-step')
-    return switchMode({ ...state, playback: pausePlayback(replayPlaybackDriver, playback) }, 'step')
+  if (action === 'toggle-playback') return watch(playback.playing ? pauseReplay(playback) : resumeReplay(playback))
+  if (action === 'left' || action === 'up') return watch(stepReplay(playback, -1))
+  if (action === 'right' || action === 'down') return watch(stepReplay(playback, 1))
+  if (action === 'toggle-verbose')
+    return watch((playback.playing ? resumeReplay : pauseReplay)({ ...playback, showsSummary: !playback.showsSummary }))
+  if (action === 'inspect-step') return switchMode({ ...state, playback: pauseReplay(playback) }, 'step')
   if (action === 'next-failing-run')
     return { state: startReplay(state, (state.replayIndex + 1) % attempt.verdict.replays.length) }
   if (action === 'undo')
@@ -105,7 +107,7 @@ const onReplayKey = (
     isAtReplayEnd(playback) ? 0 : playback.nowUs / 1000,
   )
   return {
-    ...watch(pausePlayback(replayPlaybackDriver, playback)),
+    ...watch(pauseReplay(playback)),
     effects: [{ type: 'replay-exercise', judgingSetup, text: attempt.text, scenario }],
   }
 }

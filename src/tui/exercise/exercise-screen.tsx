@@ -94,7 +94,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
         ...keys.flatMap(({ key, label }) => hint(key, sanitizeLine(label), hasRun)),
       ]}
       commonKeyHints={[
-        ...hint('space', playback?.playing ? 'stop' : 'run', hasRun),
+        ...hint('space', playback?.playing ? 'pause' : 'play', hasRun),
         ...hint('← →', 'step', hasRun),
         ...hint('.', playback?.showsSummary ? 'unfold' : 'fold', hasRun),
         ...hint('o', 'details', hasRun),

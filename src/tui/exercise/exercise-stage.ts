@@ -8,13 +8,13 @@ import { clusterMapPanel } from '../stage/map-panel.ts'
 import type { MapView } from '../stage/map-view.ts'
 import type { Panel } from '../stage/panel.ts'
 import { cardTextWidth, layOutMap } from '../stage/place-cards.ts'
-import type { Playback } from '../stage/playback.ts'
 import { drawPanelStack, panelStackHeightRange } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { codePanel } from './code-panel.ts'
 import { type ExerciseState, showsFullWidthText } from './exercise-state.ts'
 import { inspectedListPanel } from './list-panel.ts'
-import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
+import type { ReplayPlayback } from './replay-cursor.ts'
+import { latestVisibleStep } from './replay-cursor.ts'
 import { storyPanelOfReplay } from './replay-story.ts'
 import { buildMapViewOfReplay, sequenceDiagramViewOfReplay } from './replay-views.ts'
 import { hasMachineStateToShow, machineStatePanel } from './state-panel.ts'
@@ -132,7 +132,7 @@ export const tabKeyDestinationInExercise = (
 }
 
 /** The panels of a run, from the top: the cluster's state, the story, and the code that ran most recently. */
-const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layout: Layout, theme: Theme): Panel[] => {
+const runPanels = (state: ExerciseState, playback: ReplayPlayback, layout: Layout, theme: Theme): Panel[] => {
   const { exercise } = state.judgingSetup
   const { rows, stageColumns: width, isWide } = layout
   const groups = statePanelGroupsOf(exercise, playback.replay, layout)

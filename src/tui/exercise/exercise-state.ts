@@ -3,8 +3,7 @@ import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { type JudgedRecording, PENDING_VERDICT } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
-import { type Playback, tickPlayback } from '../stage/playback.ts'
-import { playbackAtReplayEnd, playReplayFrom, type ReplayCursor, replayPlaybackDriver } from './replay-cursor.ts'
+import { playbackAtReplayEnd, playReplayFrom, type ReplayPlayback, tickReplay } from './replay-cursor.ts'
 
 /** The state of the exercise screen: the latest version of the learner's file, its verdict, and what is on show. */
 export interface ExerciseState {
@@ -27,14 +26,14 @@ export interface ExerciseState {
   /** How far the learner has scrolled down in the text of the `task`, `step` or `solution` mode. */
   readonly scrolledRows: number
   /** The replay on the stage and the position in it. Null while the verdict has no replay. */
-  readonly playback: Playback<ReplayCursor> | null
+  readonly playback: ReplayPlayback | null
   /** The index into `attempt.verdict.replays` of the replay that is on the stage. */
   readonly replayIndex: number
   /**
    * Earlier values of `playback`. One is pushed whenever the learner injects a fault into the run, so that undo can
    * restore it.
    */
-  readonly undoStack: readonly Playback<ReplayCursor>[]
+  readonly undoStack: readonly ReplayPlayback[]
   /** Which of `currentExerciseTips` is shown, if any. */
   readonly tipIndex: number | null
   readonly awaitsResetConfirmation: boolean
@@ -102,7 +101,7 @@ export const hasPassedExercise = ({ judgingSetup, attempt }: ExerciseState, { ex
 
 export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseState => ({
   ...state,
-  playback: state.playback && tickPlayback(replayPlaybackDriver, state.playback, elapsedMs),
+  playback: state.playback && tickReplay(state.playback, elapsedMs),
 })
 
 /**

@@ -1,13 +1,7 @@
 import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import type { RecordedClusterState, RecordedPacketFlight, ReplayStep } from '../../exercise/run/recording.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import {
-  type Playback,
-  type PlaybackDriver,
-  type PlaybackTickOptions,
-  pausePlayback,
-  startPlayback,
-} from '../stage/playback.ts'
+import { type Beat, frameAt, lastKeyframeOf, type Schedule, scheduleOf } from '../stage/schedule.ts'
 
 /**
  * A position in a replay, with the flags that affect how the story up to that position is told. A replay is the judge's
@@ -30,11 +24,11 @@ export interface ReplayCursor {
   readonly hasSteppedBack: boolean
 }
 
-/**
- * When two steps of the story are far apart, playback skips the middle of the gap. It plays only this much simulated
- * time after the first step, and as much before the second.
- */
-const GAP_MARGIN_US = 1e6
+export interface ReplayPlayback extends ReplayCursor {
+  readonly playing: boolean
+  /** How far the replay's schedule has been played. */
+  readonly playedMs: number
+}
 
 /**
  * A step is visible unless the summary hides it. The story shows only visible steps, and the cursor stops only there.
@@ -105,69 +99,52 @@ const cursorAt = (
   return { replay, step, nowUs: replay.steps[step]?.atUs ?? 0, showsSummary, hasSteppedBack }
 }
 
-const moveByOneVisibleStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
-  cursorAt(cursor.replay, cursor.showsSummary, positionAmongVisibleSteps(cursor) + direction, direction < 0)
+/** Longer than a lesson's run, because each step also shows a line of the learner's code. */
+const MAX_REPLAY_MS = 12_000
 
-/**
- * Advances the cursor by about `simulatedUs`, for one tick of playback. Skips most of any long idle period, and stops
- * early after `maxStoryLines` lines of the story.
- */
-const advanceCursor = (cursor: ReplayCursor, { simulatedUs, maxStoryLines }: PlaybackTickOptions): ReplayCursor => {
-  const { replay, nowUs, showsSummary } = cursor
-  const position = positionAmongVisibleSteps(cursor)
-  const gapStartUs = cursorAt(replay, showsSummary, position).nowUs
-  const gapEndUs = cursorAt(replay, showsSummary, position + 1).nowUs
-  const skipsMiddleOfGap = nowUs - gapStartUs >= GAP_MARGIN_US
-  const targetUs = Math.max(nowUs + simulatedUs, skipsMiddleOfGap ? gapEndUs - GAP_MARGIN_US : 0)
-  // Limit how far one tick can advance, so that the learner can follow their code as it runs.
-  const furthest = cursorAt(replay, showsSummary, position + maxStoryLines)
-  if (furthest.nowUs <= targetUs) return furthest
-  return { ...furthest, step: replay.steps.findLastIndex(({ atUs }) => atUs <= targetUs), nowUs: targetUs }
+const scheduleOfReplay = memoizeLast((replay: JudgedRecording, showsSummary: boolean): Schedule => {
+  const beats = visibleStepIndexesOf(replay, showsSummary).map((step): Beat => {
+    const { atUs, line, text } = replay.steps[step]!
+    const arriving = replay.packetFlights.find(({ arrivesUs }) => arrivesUs === atUs)
+    return { us: atUs, count: step + 1, sentence: `${line ?? text}`, sentUs: arriving?.sentUs ?? atUs }
+  })
+  const end = { us: replay.steps.at(-1)?.atUs ?? 0, count: replay.steps.length }
+  return scheduleOf(beats, { us: beats[0]?.us ?? 0, count: 0 }, end, { followsMessages: true, maxMs: MAX_REPLAY_MS })
+})
+
+export const pauseReplay = (cursor: ReplayCursor): ReplayPlayback => ({ ...cursor, playing: false, playedMs: 0 })
+
+/** Plays on from the cursor. At the end of the replay, it stays paused. */
+export const resumeReplay = (cursor: ReplayCursor): ReplayPlayback => {
+  const keyframe = scheduleOfReplay(cursor.replay, cursor.showsSummary).find(({ count }) => count > cursor.step)
+  return isAtReplayEnd(cursor) ? pauseReplay(cursor) : { ...cursor, playing: true, playedMs: keyframe?.ms ?? 0 }
 }
 
-const NO_FIXED_PACE = 0
+export const stepReplay = (cursor: ReplayCursor, direction: 1 | -1): ReplayPlayback =>
+  pauseReplay(
+    cursorAt(cursor.replay, cursor.showsSummary, positionAmongVisibleSteps(cursor) + direction, direction < 0),
+  )
 
-/** Adapts an exercise's replay to the shared playback controls: play, pause and step. */
-export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
-  // Keep only the fields of `ReplayCursor`, and drop the fields that `Playback` adds, such as `playing`.
-  withoutPlaybackState: ({ replay, step, nowUs, showsSummary, hasSteppedBack }) => ({
-    replay,
-    step,
-    nowUs,
-    showsSummary,
-    hasSteppedBack,
-  }),
-  storyLineCount: cursor => positionAmongVisibleSteps(cursor) + 1,
-  // Playback uses this flag only to slow down, which replays do not need.
-  showsBackgroundTraffic: () => false,
-  // Let playback choose its own pace from `latenciesUs`, so that each packet is slow enough to follow.
-  fixedPaceUsPerS: () => NO_FIXED_PACE,
-  latenciesUs: cursor => visiblePacketsInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
-  advance: (cursor, options) => {
-    const next = advanceCursor(cursor, options)
-    return { run: next, isAtVisibleEvent: positionAmongVisibleSteps(next) > positionAmongVisibleSteps(cursor) }
-  },
-  shouldAutoPause: isAtReplayEnd,
-  // Both kinds of stepping are the same here, because each visible event of a replay has its own story line.
-  stepEvent: moveByOneVisibleStep,
-  stepStoryLine: moveByOneVisibleStep,
-}
-
-/** Starts playback at the last visible step at or before `step`. At the end of the replay, it stays paused. */
-export const playReplayFrom = (
-  replay: JudgedRecording,
-  step: number,
-  showsSummary: boolean,
-): Playback<ReplayCursor> => {
+/** Starts playback at the last visible step at or before `step`. */
+export const playReplayFrom = (replay: JudgedRecording, step: number, showsSummary: boolean): ReplayPlayback => {
   const position = visibleStepIndexesOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
-  const cursor = cursorAt(replay, showsSummary, position)
-  return isAtReplayEnd(cursor)
-    ? pausePlayback(replayPlaybackDriver, cursor)
-    : startPlayback(replayPlaybackDriver, cursor)
+  return resumeReplay(cursorAt(replay, showsSummary, position))
 }
 
 /** Playback that is paused at the replay's last step. `showsSummary` shortens the story to its main steps. */
-export const playbackAtReplayEnd = (replay: JudgedRecording, showsSummary: boolean): Playback<ReplayCursor> => {
-  const lastPosition = visibleStepIndexesOf(replay, showsSummary).length - 1
-  return pausePlayback(replayPlaybackDriver, cursorAt(replay, showsSummary, lastPosition))
+export const playbackAtReplayEnd = (replay: JudgedRecording, showsSummary: boolean): ReplayPlayback =>
+  pauseReplay(cursorAt(replay, showsSummary, Number.POSITIVE_INFINITY))
+
+export const tickReplay = (playback: ReplayPlayback, elapsedMs: number): ReplayPlayback => {
+  const { replay, showsSummary, playing } = playback
+  if (!playing) return playback
+  const schedule = scheduleOfReplay(replay, showsSummary)
+  const playedMs = playback.playedMs + elapsedMs
+  if (playedMs >= lastKeyframeOf(schedule).ms) return playbackAtReplayEnd(replay, showsSummary)
+  const { us, count } = frameAt(schedule, playedMs)
+  const step = Math.max(
+    count - 1,
+    replay.steps.findLastIndex(({ atUs }) => atUs < us),
+  )
+  return { ...playback, playedMs, step, nowUs: us, hasSteppedBack: false }
 }

@@ -9,13 +9,13 @@ import type { StoryLine } from '../../lab/story/story.ts'
 import { type Line, line, takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Panel } from '../stage/panel.ts'
-import type { Playback } from '../stage/playback.ts'
 import type { SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { storyPanel } from '../stage/story-panel.ts'
 import { describeStoryForScreenReader, type StoryView } from '../stage/story-rows.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
+import type { ReplayPlayback } from './replay-cursor.ts'
 import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
 
 /**
@@ -182,7 +182,7 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
  */
 export const storyPanelOfReplay = (
   state: ExerciseState,
-  playback: Playback<ReplayCursor>,
+  playback: ReplayPlayback,
   diagram: SequenceDiagramView | null,
   rowsToRequest: { readonly min: number; readonly max: number },
 ): Panel => {

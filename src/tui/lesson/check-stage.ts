@@ -1,47 +1,17 @@
 import type { Page } from '../../course/lesson/page.ts'
+import { textWithStops } from '../../course/lesson/page-text.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { plainText } from '../line.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
 import { drawStage, layOutStage } from '../stage/stage.ts'
-import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import type { StageRun } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
-import { sessionWithGoalSolved } from './expected-run.ts'
+import { finalRunsOf } from './final-runs.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
-import { createPredictionRun } from './opening-run.ts'
-import { createPuzzleRun, withScenarioResults } from './puzzle-state.ts'
 
 const layout = layoutOf(PAGE_TERMINAL_SIZE)
 const theme = createTheme({ colour: false, unicode: true })
-
-/** How far to run a page with no goal, prediction or puzzle before its stage is checked. A lab may run for hours. */
-const MAX_PLAYED_US = 30_000_000
-
-const advanceRunTo = (run: StageRun, untilUs: number): StageRun =>
-  stageRunWithSession(run, run.session.advanceTo(untilUs))
-
-/**
- * The runs with which a page can end:
- * - On a page with goals, the solution of each goal.
- * - In a puzzle, its solution. A `hold` puzzle has a run for each scenario that the solution must pass.
- * - On a page with a prediction, the run that it asks about.
- * - On a page that reveals a prediction's answer, none, because its run is already over when the page opens.
- * - On any other page, its own run, played for at most `MAX_PLAYED_US`.
- */
-const finalRuns = ({ task, lab, run }: LessonState): readonly StageRun[] => {
-  const fresh = { ...run, story: [] }
-  if (task.kind === 'goal') return task.goals.map(goal => stageRunWithSession(fresh, sessionWithGoalSolved(lab, goal)))
-  if (task.kind === 'predict')
-    return [advanceRunTo(createPredictionRun(lab, task.prediction, false), task.prediction.run.untilUs)]
-  if (task.kind === 'answer') return []
-  if (task.kind !== 'puzzle') return [advanceRunTo(run, Math.min(lab.untilUs, run.session.nowUs + MAX_PLAYED_US))]
-  if (task.puzzle.kind === 'break') return [stageRunWithSession(fresh, sessionWithGoalSolved(task.lab, task.puzzle))]
-  const { settings } = task.puzzle.solution
-  const tried = withScenarioResults(task, settings)
-  return tried.scenarioResults.map(({ run: finishedRun }, scenarioIndex) =>
-    advanceRunTo(createPuzzleRun({ ...tried, scenarioIndex }, settings, false), finishedRun.nowUs),
-  )
-}
 
 const fitError = (run: StageRun, { showList }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout
@@ -101,9 +71,9 @@ export const findStageProblems = (
 ): readonly { readonly problem: string; readonly line: number }[] => {
   const page = currentPageOf(state)
   const hasPanel = namesInShowList(page.showList, 'panel').length > 0
-  const stageLinks = proseLinkTargetsOf([...page.blocks, ...page.more], 'highlight')
+  const stageLinks = proseLinkTargetsOf([...textWithStops(page), ...page.more], 'highlight')
   if (state.task.kind === 'questions' || (!hasPanel && stageLinks.length === 0)) return []
-  const runs = [state.run, ...finalRuns(state)]
+  const runs = [state.run, ...finalRunsOf(state)]
   const fitErrors = (hasPanel ? runs : []).flatMap((run, index) => {
     const error = fitError(run, page)
     return error === undefined

@@ -37,3 +37,8 @@ export const exerciseOffersOf = (
     },
   ].flatMap(offer => offer ?? [])
 }
+
+export const describeExerciseOffers = (state: LessonState, context: ScreenContext): string | null =>
+  exerciseOffersOf(state, context)
+    .map(({ key, label }) => `${key}: ${label}`)
+    .join('   ') || null

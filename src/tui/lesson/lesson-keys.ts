@@ -1,33 +1,31 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
-import { CERTAINTY_FAIRLY_SURE } from '../../course/quiz/grade.ts'
 import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
-import type { Goal } from '../../lab/definition/tasks.ts'
-import type { RunView } from '../../lab/run/run-view.ts'
-import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
-import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
-import type { PressedKey } from '../keymap.ts'
-import { areShallowEqual } from '../memoize-last.ts'
+import type { Knob } from '../../lab/definition/lab.ts'
+import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
+import type { KeyAction, PressedKey } from '../keymap.ts'
 import { isAnswerInputEmpty, isKeyBoundInAnswerInput } from '../quiz/answer-input.ts'
 import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
 import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.ts'
-import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
-import {
-  createStageRun,
-  hasUpcomingActivity,
-  isAutoPaused,
-  pauseStageRunIfPlaying,
-  playStageRun,
-  type StageRun,
-  tickStageRun,
-} from '../stage/stage-run.ts'
+import { applyRunControlAction, makeMove, onLabKey, type RunAfterKeyPress, turnSwitch } from '../stage/lab-keys.ts'
+import { isAtFinalMoment, isComputing, jumpToStop, playStageRun, tickStageRun } from '../stage/playback.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
+import { currentGoalOf, firstOpenGoal, onGoalRunChanged, showNextTip } from './goal-keys.ts'
 import { currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
-import { createPredictionRun } from './opening-run.ts'
-import { onLabKeyOrDigitInPuzzle, onPuzzleKeyAction, tickPuzzle } from './puzzle-keys.ts'
-import { goalTipText, unreachedGoalNotice } from './tips.ts'
+import { shownRunOf } from './page-run.ts'
+import { answerPrediction, onPredictionRunChanged, startPredictionRun } from './prediction-keys.ts'
+import {
+  explainPuzzle,
+  jumpToPuzzleStop,
+  onDigitInPuzzle,
+  onMoveInPuzzle,
+  onPuzzleKeyAction,
+  setPuzzleSwitch,
+  tickPuzzle,
+} from './puzzle-keys.ts'
 import { type PageTurnResult, turnPage } from './turn-page.ts'
+import { goBackToGoal } from './verdict.ts'
 
 /** The lesson screen's response to a key press or a timer tick. */
 export interface LessonScreenTransition extends PageTurnResult {
@@ -37,99 +35,30 @@ export interface LessonScreenTransition extends PageTurnResult {
   readonly incident?: string
 }
 
-/** The first goal of the page that has not been reached yet. */
-export const firstOpenGoal = ({ task }: LessonState): Goal | undefined =>
-  task.kind === 'goal' ? task.goals.find(({ id }) => !task.reached.includes(id)) : undefined
-
-/** Updates the text of the current tip, so that it does not ask for something that has already been done. */
-const refreshTip = (state: LessonState): LessonState => {
-  const { task, run } = state
-  const goal = firstOpenGoal(state)
-  if (task.kind !== 'goal' || task.tipsShown === 0 || goal === undefined) return state
-  return withTaskChanges(state, task, {
-    tipText: goalTipText(goal, task.tipsShown, run.session, currentPageOf(state).offeredKeys, state.openingSettings),
-  })
+const onRunChanged = (
+  before: LessonState,
+  { run, notice }: RunAfterKeyPress,
+  progress: Progress,
+): LessonScreenTransition => {
+  const state = { ...before, hasSeenEnd: before.hasSeenEnd || isAtFinalMoment(run) }
+  const transition =
+    state.task.kind === 'predict' ? onPredictionRunChanged(state, run, progress) : onGoalRunChanged(state, run)
+  return notice === undefined ? transition : { ...transition, notice }
 }
 
-const isSameRun = ({ session }: StageRun, { session: otherSession }: StageRun): boolean =>
-  session.settings === otherSession.settings && areShallowEqual(session.commands, otherSession.commands)
-
-/** Whether the page has goals left to reach, and this run can no longer reach any of them. */
-const areGoalsUnreachable = ({ task }: LessonState, run: RunView): boolean => {
-  const remaining = task.kind === 'goal' ? task.goals.filter(({ id }) => !task.reached.includes(id)) : []
-  return remaining.length > 0 && remaining.every(goal => whyGoalIsUnreachable(goal, run) !== null)
-}
-
-/**
- * Handles a change in the run. If the run has just reached a goal, the goal is recorded and playback pauses so that the
- * learner can see why. Playback also pauses at the moment when all remaining goals become unreachable.
- */
-const onRunChanged = (state: LessonState, run: StageRun, notice?: string): LessonScreenTransition => {
-  const next: LessonState = { ...state, run }
-  const noticeField = notice === undefined ? {} : { notice }
-  const { task } = state
-  if (task.kind !== 'goal') return { state: next, ...noticeField }
-  const { session } = run
-  const newlyReached = task.goals.filter(goal => !task.reached.includes(goal.id) && isGoalReached(goal, session))
-  const goal = firstOpenGoal(state)
-  // Pause only on the change that leaves no goal reachable. Pausing on later ticks too would stop the learner from
-  // playing on to see what follows.
-  if (
-    newlyReached.length === 0 &&
-    goal !== undefined &&
-    areGoalsUnreachable(state, session) &&
-    !areGoalsUnreachable(state, state.run.session)
-  )
-    return {
-      state: refreshTip({ ...next, run: pauseStageRunIfPlaying(run) }),
-      notice: unreachedGoalNotice(goal, session, currentPageOf(state).offeredKeys),
-    }
-  if (newlyReached.length === 0) return { state: isSameRun(run, state.run) ? next : refreshTip(next), ...noticeField }
-  const reached = [...task.reached, ...newlyReached.map(({ id }) => id)]
-  return {
-    // A goal's `successExplanation` is shown in the same row as notices. Drop any notice, because it would hide the
-    // explanation.
-    notice: newlyReached.some(({ successExplanation }) => successExplanation !== null)
-      ? null
-      : (noticeField.notice ?? null),
-    state: withTaskChanges({ ...next, run: pauseStageRunIfPlaying(run) }, task, {
-      reached,
-      tipsShown: 0,
-      tipText: null,
-    }),
-    events: newlyReached.map(({ id }) => ({
-      kind: 'goal-reached',
-      lesson: state.lesson.id,
-      goal: id,
-      code: session.runCode(),
-    })),
-  }
-}
-
-/**
- * Advances playback of the current page's run by `elapsedMs` of real time, and handles the consequences, such as a goal
- * being reached.
- */
+/** Advances the page's run by `elapsedMs` of real time, and handles the consequences, such as a goal being reached. */
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonScreenTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
-  const wereUnreachable = areGoalsUnreachable(state, state.run.session)
-  // End the tick at the very event that puts the goals out of reach, so that `onRunChanged` pauses there.
-  const shouldEndTick = (view: RunView): boolean => !wereUnreachable && areGoalsUnreachable(state, view)
-  const run = tickStageRun(state.run, elapsedMs, shouldEndTick)
-  // Once the learner has made a prediction and watched the run, turn to the page that reveals the answer.
-  // The learner cannot pause on a prediction's page, so a run that has stopped has finished.
-  const hasPredictionRunEnded = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
-  if (hasPredictionRunEnded) return turnPage({ ...state, run }, 1, progress)
-  const transition = onRunChanged(state, run)
-  const hasJustPausedByItself = run !== state.run && isAutoPaused(run)
-  const goal = hasJustPausedByItself ? firstOpenGoal(transition.state) : undefined
-  if (goal === undefined) return transition
-  // Playback ran out of things to show before `goal` was reached, so tell the learner what to do next.
-  return {
-    ...transition,
-    state: refreshTip(transition.state),
-    notice: unreachedGoalNotice(goal, run.session, currentPageOf(state).offeredKeys),
-  }
+  const run = tickStageRun(state.run, elapsedMs)
+  const foundNothing = isComputing(state.run) && !run.playing && !run.showsResult && run.session.moves.length === 0
+  return onRunChanged(state, { run, ...(foundNothing && { notice: 'Nothing happens by itself here.' }) }, progress)
+}
+
+/** Whether enter belongs to the run rather than turning the page: it is playing, or has stopped on its way to its point. */
+export const isMidRun = ({ run, task, hasSeenEnd }: LessonState): boolean => {
+  if (run.playing) return true
+  if (task.kind === 'predict') return task.hasRunStarted && task.correctIndex === null
+  return task.kind === 'read' && run.direction.stops.length > 0 && run.direction.moves === null && !hasSeenEnd
 }
 
 const SKIP_WARNINGS = {
@@ -144,9 +73,9 @@ const SKIP_WARNINGS = {
 const skipWarningOf = (state: LessonState): string | null => {
   const { task } = state
   const isUnfinished =
-    task.kind === 'predict' ||
+    (task.kind === 'predict' && !task.hasRunStarted) ||
     (task.kind === 'goal' && firstOpenGoal(state) !== undefined) ||
-    (task.kind === 'puzzle' && task.fewestMoves === null) ||
+    (task.kind === 'puzzle' && task.fewestMoves === null && task.phase === 'open') ||
     (task.kind === 'incidents' && task.incidents.some(id => !task.solved.includes(id)))
   return isUnfinished ? SKIP_WARNINGS[task.kind] : null
 }
@@ -173,8 +102,11 @@ export const onEnterKeyInLesson = (state: LessonState, progress: Progress): Less
     const { results } = task.quiz
     return { state: withTaskChanges(state, task, { quiz: advanceQuiz(task.quiz) ?? null, results }) }
   }
-  // Let the learner skip the rest of a prediction's run without a warning. The next page shows how the run ends.
-  if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
+  if (task.kind === 'puzzle' && state.run.playing) return jumpToPuzzleStop({ ...state, task })
+  if (isMidRun(state))
+    return onRunChanged(state, { run: (state.run.playing ? jumpToStop : playStageRun)(state.run) }, progress)
+  if (task.kind === 'puzzle' && task.phase === 'solved' && task.puzzle.explanation !== null)
+    return { state: explainPuzzle({ ...state, task }) }
   // Ignore enter between the learner's answer and the start of the run, which waits for the answer to be saved.
   // Otherwise the page could turn before the learner sees the run. A vote starts no run, so there is nothing to wait
   // for.
@@ -182,35 +114,6 @@ export const onEnterKeyInLesson = (state: LessonState, progress: Progress): Less
   if (isSavingAnswer) return { state }
   const warning = skipWarningOf(state)
   return warning === null ? turnPage(state, 1, progress) : warnOrSkip(state, warning, progress)
-}
-
-/**
- * Records the learner's answer to the page's prediction. `digit` is the number shown beside the chosen option on the
- * screen. The run starts later, in `onLessonProgressSaved`, so that the learner cannot see the outcome before the
- * answer is recorded.
- *
- * Pass `voteRound` for a workshop vote, which is a provisional answer. A vote replaces any earlier vote, and does not
- * start the run.
- */
-export const answerPrediction = (state: LessonState, digit: number, voteRound?: number): LessonScreenTransition => {
-  const { task, lesson } = state
-  const isVote = voteRound !== undefined
-  if (task.kind !== 'predict' || (task.chosenIndex !== null && !isVote)) return { state }
-  const chosenIndex = task.order[digit - 1]
-  const option = chosenIndex === undefined ? undefined : task.prediction.options[chosenIndex]
-  if (chosenIndex === undefined || option === undefined) return { state }
-  const event: NewProgressEvent = {
-    kind: 'predicted',
-    lesson: lesson.id,
-    prediction: task.prediction.id,
-    option: option.id,
-    // Fill in a placeholder, because the progress file's format requires this field and we do not ask learners how sure
-    // they are of a prediction. The statistics on certainty ignore `predicted` events.
-    certainty: CERTAINTY_FAIRLY_SURE,
-    ...(isVote && { vote: voteRound }),
-  }
-  const vote = isVote && { isVoting: true, lastVoteRound: voteRound }
-  return { state: withTaskChanges(state, task, { chosenIndex, ...vote }), events: [event] }
 }
 
 const answerQuestion = (state: LessonState, key: string, progress: Progress): LessonScreenTransition => {
@@ -253,52 +156,59 @@ const onQuestionsPageKey = (
   return again === undefined ? { state } : { state: withTaskChanges(state, task, { quiz: again }) }
 }
 
-/** Shows the next, stronger tip. After the last tip it plays the goal's solution. */
-const showNextTip = (state: LessonState): LessonScreenTransition => {
-  const { task, lesson, lab } = state
-  if (task.kind !== 'goal') return { state, notice: 'This page has no goal, so there is no tip.' }
-  const goal = firstOpenGoal(state)
-  if (goal === undefined) return { state, notice: 'The goal is reached. Press enter to go on.' }
-  const level = task.tipsShown + 1
-  const tipUsed: NewProgressEvent = {
-    kind: 'tip-used',
-    lesson: lesson.id,
-    goal: goal.id,
-    level: Math.min(level, goal.tips.length + 1),
-  }
-  if (level <= goal.tips.length)
-    return { state: refreshTip(withTaskChanges(state, task, { tipsShown: level })), events: [tipUsed] }
-  const { settings, seed, commands } = goal.solution
-  const run = createStageRun(lab, { settings, seed, commands }, state.run.showsBackgroundTraffic)
-  return { state: { ...state, run: playStageRun(run) }, events: [tipUsed] }
+const onSwitch = (state: LessonState, knob: Knob, direction: 1 | -1, progress: Progress): LessonScreenTransition => {
+  const { task, run, controls } = state
+  const chosen = { ...resetSkipWarning(state), chosenRow: controls.switches.indexOf(knob) }
+  if (task.kind !== 'puzzle')
+    return onRunChanged(
+      { ...chosen, replacedRun: shownRunOf(state) },
+      { run: turnSwitch(run, knob, direction) },
+      progress,
+    )
+  const value = nextKnobValue(knob, run.session.initialSettings[knob.name], direction) ?? knob.initial
+  return { state: setPuzzleSwitch({ ...chosen, task }, knob.name, value) }
 }
 
-const applyRunAfterKeyPress = (state: LessonState, transition: RunAfterKeyPress): LessonScreenTransition =>
-  onRunChanged(resetSkipWarning(state), transition.run, transition.notice)
+/** On a page with switches, the arrows choose a row and change it. Null if the action is not theirs, or is for time. */
+const onArrow = (state: LessonState, action: KeyAction, progress: Progress): LessonScreenTransition | null => {
+  const { switches } = state.controls
+  const rows = switches.length + 1
+  if (switches.length > 0 && (action === 'up' || action === 'down'))
+    return { state: { ...state, chosenRow: (state.chosenRow + (action === 'up' ? rows - 1 : 1)) % rows } }
+  const knob = switches[state.chosenRow]
+  return knob && (action === 'left' || action === 'right')
+    ? onSwitch(state, knob, action === 'left' ? -1 : 1, progress)
+    : null
+}
+
+const onRunAction = (state: LessonState, action: KeyAction, progress: Progress): LessonScreenTransition => {
+  const { task, run, verdict, controls } = state
+  if (task.kind === 'puzzle') return onPuzzleKeyAction({ ...resetSkipWarning(state), task }, action)
+  if (action === 'tip') return showNextTip(state)
+  const goal = action === 'undo' && verdict?.kind === 'lost' && controls.moves.length > 0 && currentGoalOf(state)
+  const result = goal ? { run: goBackToGoal(state, goal) } : applyRunControlAction(run, action)
+  return onRunChanged(resetSkipWarning(state), result, progress)
+}
 
 /** Handles a key in a lesson, according to the page's task. */
 export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonScreenTransition => {
   const { action } = key
   const { task } = state
+  const isDigit = /^[1-9]$/.test(key.id)
   if (task.kind === 'questions') return onQuestionsPageKey(state, key, progress)
   // Ignore `tab`, which the caller has already handled if the stage has another view to switch to.
   if (action === 'next-mode') return { state }
   if (action === 'next') return onEnterKeyInLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
-  if (task.kind === 'puzzle' && action !== undefined && action !== 'share')
-    return onPuzzleKeyAction({ ...resetSkipWarning(state), task }, action)
-  if (action === 'tip') return showNextTip(state)
   // An incident's id is a digit, and pressing that digit opens the incident.
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
-  if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
+  if (task.kind === 'predict' && !task.hasRunStarted)
+    return isDigit ? answerPrediction(state, Number(key.id)) : { state }
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
-  if (action !== undefined) {
-    const keyPressResult = applyRunControlAction(state.run, action)
-    return applyRunAfterKeyPress(state, keyPressResult)
-  }
+  if (action !== undefined) return onArrow(state, action, progress) ?? onRunAction(state, action, progress)
   const letter = offeredKeyFor(state, key.id)
-  if (task.kind === 'puzzle') return onLabKeyOrDigitInPuzzle({ ...resetSkipWarning(state), task }, letter ?? key.id)
-  return letter === undefined ? { state } : pressLessonLabKey(state, letter)
+  if (letter !== undefined) return pressLessonLabKey(state, letter, progress)
+  return task.kind === 'puzzle' && isDigit ? onDigitInPuzzle({ ...state, task }, Number(key.id)) : { state }
 }
 
 /**
@@ -320,26 +230,17 @@ export const isKeyBoundInLesson = (state: LessonState, id: string): boolean => {
 const offeredKeyFor = (state: LessonState, typed: string): string | undefined =>
   [typed, typed.toUpperCase()].find(letter => currentPageOf(state).offeredKeys.includes(letter))
 
-const PAUSED_NOTICE = 'The run is paused. Make your moves, then press space.'
-
 /** Presses a key that the lab defines, even one that the page does not list (the help menu offers those). */
-export const pressLessonLabKey = (state: LessonState, letter: string): LessonScreenTransition => {
-  const pressed = onLabKey(state.run, letter)
-  // A paused run stays paused, so that the learner can press several keys at one simulated moment. Say so, because a
-  // panel may show no effect of the key until the run plays.
-  const needsSpace = !pressed.run.playing && hasUpcomingActivity(pressed.run)
-  return applyRunAfterKeyPress(state, needsSpace ? { notice: PAUSED_NOTICE, ...pressed } : pressed)
-}
-
-/**
- * Plays the run that the page's prediction is about. Call it once the learner's choice has been saved, or when a
- * workshop's voting is over. Does nothing on other pages.
- */
-export const startPredictionRun = (state: LessonState): LessonState => {
-  const { task } = state
-  if (task.kind !== 'predict') return state
-  const run = createPredictionRun(state.lab, task.prediction, currentPageOf(state).showsBackgroundTraffic)
-  return withTaskChanges({ ...state, run: playStageRun(run) }, task, { hasRunStarted: true })
+export const pressLessonLabKey = (state: LessonState, letter: string, progress: Progress): LessonScreenTransition => {
+  const { task, controls, run } = state
+  const knob = controls.switches.find(({ key }) => key === letter)
+  if (knob !== undefined) return onSwitch(state, knob, 1, progress)
+  if (task.kind === 'puzzle') return onMoveInPuzzle({ ...resetSkipWarning(state), task }, letter)
+  // The run may reach a goal at the stop at which the move is made.
+  const arrived = onRunChanged(resetSkipWarning(state), { run: jumpToStop(run) }, progress)
+  const press = controls.moves.includes(letter) ? makeMove : onLabKey
+  const moved = onRunChanged(arrived.state, press(arrived.state.run, letter), progress)
+  return { ...moved, events: [...(arrived.events ?? []), ...(moved.events ?? [])] }
 }
 
 /**

@@ -8,18 +8,27 @@ import { resolveLabWithBuiltIns } from '../../course/loading/lab-evaluator.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
+import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import type { Goal, PredictionQuestion } from '../../lab/definition/tasks.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
-import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 import { editState } from '../edit-state.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
 import { toGradableQuestions } from '../quiz/gradable-question.ts'
 import { type AnsweredQuestion, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
 import { isSameJsonIncludingKeyOrder } from '../same-json.ts'
-import { pauseStageRunIfPlaying, type StageRun, setupEndUsOf } from '../stage/stage-run.ts'
+import { showResult } from '../stage/playback.ts'
+import { type StageRun, setupEndUsOf, withDirection } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
-import { createFinishedPredictionRun, createPredictionPreviewRun, createScriptedRun } from './opening-run.ts'
+import type { Try, Verdict } from './attempt.ts'
+import {
+  createAnswerRun,
+  createFinishedPredictionRun,
+  createPredictionPreviewRun,
+  createScriptedRun,
+  rightOptionIndexOf,
+} from './opening-run.ts'
+import { controlsOf, type PageControls, pageDirectionOf } from './page-controls.ts'
 import { describeRelevantKnobs } from './prediction-setup.ts'
 import { createPuzzleRun, initialPuzzleTaskState, type PuzzleTaskState } from './puzzle-state.ts'
 
@@ -51,6 +60,10 @@ export type PageTaskState =
       /** The learner's answer, as an index into `prediction.options`. Null until they have answered. */
       readonly chosenIndex: number | null
       readonly hasRunStarted: boolean
+      /** Null until the run has reached the decisive moment. */
+      readonly correctIndex: number | null
+      /** The sentences that the previous page has shown, which need not be played slowly again. */
+      readonly seen: readonly string[]
       /**
        * Whether the learner has begun to vote. In a workshop, participants vote on the answer, discuss it with a
        * neighbour, and vote again before they see the run. Outside a workshop, pressing V starts the same procedure.
@@ -63,6 +76,7 @@ export type PageTaskState =
   | {
       readonly kind: 'answer'
       readonly prediction: PredictionQuestion
+      readonly order: readonly number[]
       /** Null if the learner skipped the prediction. */
       readonly chosenIndex: number | null
       readonly correctIndex: number
@@ -87,6 +101,15 @@ export interface LessonState {
   readonly run: StageRun
   /** The knob settings with which the page opened, kept to tell which knobs the learner has changed since. */
   readonly openingSettings: KnobSettings
+  readonly controls: PageControls
+  /** The row that the arrows change: an index into `controls.switches`, or their number for time. */
+  readonly chosenRow: number
+  readonly tries: readonly Try[]
+  /** The run before the latest change of a switch. */
+  readonly replacedRun: StageRun | null
+  readonly verdict: Verdict | null
+  /** Whether the page's run has been at its end. */
+  readonly hasSeenEnd: boolean
   readonly stageMode: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
   readonly scrolledRows?: number
@@ -162,7 +185,13 @@ export const savedPredictionOptionIndex = (
   return index < 0 ? null : index
 }
 
-const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progress): PageTaskState => {
+const initialTaskState = (
+  page: Page,
+  lesson: Lesson,
+  lab: Lab,
+  progress: Progress,
+  before: StageRun | null,
+): PageTaskState => {
   const { task } = page
   switch (task.kind) {
     case 'read':
@@ -190,12 +219,20 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
       const order = shuffledOrder(prediction.options.length, prediction.id)
       const knobSummary = describeRelevantKnobs(lab, prediction, lesson.pages.slice(0, lesson.pages.indexOf(page)))
       const unanswered = { chosenIndex: null, hasRunStarted: false, isVoting: false, lastVoteRound: 0 }
-      return { kind: 'predict', prediction, knobSummary, order, ...unanswered }
+      const seen = before?.story.map(({ text }) => text) ?? []
+      return { kind: 'predict', prediction, knobSummary, order, correctIndex: null, seen, ...unanswered }
     }
     case 'answer': {
       const prediction = predictionOf(lab, task.prediction)
       const chosenIndex = savedPredictionOptionIndex(prediction, lesson.id, progress)
-      return { kind: 'answer', prediction, chosenIndex, correctIndex: findRightOptionIndex(lab, prediction) }
+      const order = shuffledOrder(prediction.options.length, prediction.id)
+      return {
+        kind: 'answer',
+        prediction,
+        order,
+        chosenIndex,
+        correctIndex: rightOptionIndexOf(lab, prediction, before),
+      }
     }
     case 'questions':
       return {
@@ -210,18 +247,33 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
 export const predictionCommandsAfterSetup = (lab: Lab, { run }: PredictionQuestion): readonly ScheduledCommand[] =>
   run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= setupEndUsOf(lab))
 
+/** A page of switches opens with the result of its setting, unless that would solve it or skip one of its stops. */
+const opensWithResult = ({ direction, session }: StageRun, page: Page): boolean =>
+  direction.showsWholeRun &&
+  direction.stops.length === 0 &&
+  page.jumpToCondition === null &&
+  direction.goals.every(({ solution }) =>
+    Object.entries(settingsForEveryKnob(session.lab, solution.settings)).some(
+      ([name, value]) => session.settings[name] !== value,
+    ),
+  )
+
 /** The run that a page opens with. `before` is the run of the previous page. */
-const openingRunOf = (page: Page, task: PageTaskState, lab: Lab, before: StageRun | null): StageRun => {
-  if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
+const openingRunOf = (lesson: Lesson, page: Page, task: PageTaskState, lab: Lab, before: StageRun | null): StageRun => {
+  const { showsBackgroundTraffic } = page
+  if (task.kind === 'puzzle')
+    return createPuzzleRun(task, {}, { direction: pageDirectionOf(lesson, page, task.lab, []), showsBackgroundTraffic })
+  if (task.kind === 'answer') return createAnswerRun(lesson, page, lab, task.prediction, before)
   // On a prediction page, leave out the commands that would give away the answer. Pages that show the nodes' logs are
   // exempt, because they ask the learner to work out the answer from the final logs.
-  if (task.kind === 'predict' && !page.showList.includes('logs'))
-    return createPredictionPreviewRun(page, lab, task.prediction, predictionCommandsAfterSetup(lab, task.prediction))
-  if (task.kind === 'answer' || task.kind === 'predict')
-    return createFinishedPredictionRun(page, lab, task.prediction, before)
-  if (page.startScript === null && before !== null)
-    return { ...pauseStageRunIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
-  return createScriptedRun(page, lab)
+  if (task.kind === 'predict')
+    return page.showList.includes('logs')
+      ? createFinishedPredictionRun(page, lab, task.prediction, null)
+      : createPredictionPreviewRun(page, lab, task.prediction, predictionCommandsAfterSetup(lab, task.prediction))
+  const start =
+    page.startScript === null && before !== null ? { ...before, showsBackgroundTraffic } : createScriptedRun(page, lab)
+  const run = withDirection(start, pageDirectionOf(lesson, page, lab, task.kind === 'goal' ? task.goals : []))
+  return opensWithResult(run, page) ? showResult(run) : run
 }
 
 /** Whether the previous page is a puzzle. A puzzle has its own lab, so the page after it cannot continue its run. */
@@ -258,12 +310,12 @@ export const initialLessonStateAt = (
 ): LessonState => {
   const index = Math.max(0, Math.min(pageIndex, lesson.pages.length - 1))
   const target = pageAt(lesson, index)
-  const task = initialTaskState(target, lesson, lab, progress)
   // Start afresh on the page after a puzzle, because the puzzle's run belongs to a different lab.
   const runToContinue = followsPuzzle(lesson, index)
     ? null
     : (previousRun ?? inheritedRun(lesson, lab, index, progress))
-  const run = openingRunOf(target, task, lab, runToContinue)
+  const task = initialTaskState(target, lesson, lab, progress, runToContinue)
+  const run = openingRunOf(lesson, target, task, lab, runToContinue)
   return {
     lesson,
     lab,
@@ -271,6 +323,12 @@ export const initialLessonStateAt = (
     task,
     run,
     openingSettings: run.session.settings,
+    controls: controlsOf(target, run.session.lab, run.direction.goals),
+    chosenRow: 0,
+    tries: [],
+    replacedRun: null,
+    verdict: null,
+    hasSeenEnd: false,
     stageMode: 'default',
     hasWarnedAboutSkipping: false,
     quizTaskToResume: null,
@@ -307,14 +365,28 @@ export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab,
   const before = currentPageOf(state)
   const found = lesson.pages.findIndex(page => idsOfPage(page).includes(before.id))
   const index = found < 0 ? Math.min(state.page, lesson.pages.length - 1) : found
-  const taskAndRunStartOf = ({ task, startScript, jumpToCondition, showsBackgroundTraffic }: Page): unknown => [
+  const taskAndRunStartOf = ({
+    task,
+    startScript,
+    jumpToCondition,
+    showsBackgroundTraffic,
+    stops,
+    moves,
+    offeredKeys,
+  }: Page): unknown => [
+    stops?.map(({ when }) => when),
+    moves,
+    offeredKeys,
     task,
     startScript,
     jumpToCondition,
     showsBackgroundTraffic,
   ]
   // Compare property order too, because knobs and their values are displayed in that order.
-  const isSameLab = isSameJsonIncludingKeyOrder([lesson.lab, lesson.puzzle], [state.lesson.lab, state.lesson.puzzle])
+  const isSameLab = isSameJsonIncludingKeyOrder(
+    [lesson.lab, lesson.puzzle, lesson.moves],
+    [state.lesson.lab, state.lesson.puzzle, state.lesson.moves],
+  )
   const isSamePage = isSameJsonIncludingKeyOrder(taskAndRunStartOf(pageAt(lesson, index)), taskAndRunStartOf(before))
   if (isSameLab && isSamePage && isSameJsonIncludingKeyOrder(lesson.quiz, state.lesson.quiz))
     return { ...state, lesson, page: index }

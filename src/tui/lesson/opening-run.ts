@@ -1,3 +1,4 @@
+import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
@@ -7,8 +8,13 @@ import { parseCondition } from '../../lab/language/condition-text.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { LabSession } from '../../lab/session/session.ts'
+import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { createStageRun, pauseStageRunIfPlaying, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import { PLAIN_DIRECTION } from '../stage/direction.ts'
+import { currentForecastOf, isAtFinalMoment, jumpToStop, showResult } from '../stage/playback.ts'
+import { createStageRun, type StageRun, stageRunWithSession, withDirection } from '../stage/stage-run.ts'
+import { namedMomentOf } from '../stage/stops.ts'
+import { predictionDirectionOf, predictionPagesOf } from './prediction-page.ts'
 import { faultsToPreview } from './prediction-setup.ts'
 
 /** Creates the run that a prediction is about, ready to be played from its beginning. */
@@ -26,11 +32,11 @@ export const createPredictionRun = (lab: Lab, { run }: PredictionQuestion, shows
 const MAX_SEEK_EVENTS = 200_000
 
 /**
- * Seeks to the moment when the condition first holds. Returns the session unchanged if that moment does not come within
+ * Seeks to the moment when the condition first holds. Null if that moment does not come within
  * `MAX_SEEK_EVENTS`.
  */
-const seekToCondition = (session: LabSession, condition: string | null): LabSession => {
-  if (condition === null) return session
+const seekToCondition = (session: LabSession, condition: string | null): LabSession | null => {
+  if (condition === null) return null
   const wanted = parseCondition(condition, session.lab.names)
   const start = session.seek({ eventCount: 0 })
   if (conditionHolds(wanted, start)) return start
@@ -38,7 +44,7 @@ const seekToCondition = (session: LabSession, condition: string | null): LabSess
     events: MAX_SEEK_EVENTS,
     isAt: (_, view) => conditionHolds(wanted, view),
   })
-  return conditionHolds(wanted, found) ? found : session
+  return conditionHolds(wanted, found) ? found : null
 }
 
 /**
@@ -64,8 +70,10 @@ export const createScriptedRun = (page: Page, lab: Lab): StageRun => {
     return isWritingInitialData(run)
       ? createStageRun(lab, setup, page.showsBackgroundTraffic, initialDataWrittenAtUs(run))
       : run
-  const finished = stageRunWithSession(run, run.session.advanceTo(lab.untilUs))
-  return stageRunWithSession(finished, seekToCondition(finished.session, page.jumpToCondition))
+  return stageRunWithSession(
+    run,
+    seekToCondition(run.session, page.jumpToCondition) ?? run.session.advanceTo(lab.untilUs),
+  )
 }
 
 /** A prediction's run without the commands that would give away the answer, which are `commandsAfterSetup`. */
@@ -88,19 +96,47 @@ export const createPredictionPreviewRun = (
   )
 }
 
-/**
- * A prediction's run after it has been played, paused at the page's `jumpToCondition` or else at the end. `before` is
- * the run of the previous page, which is reused if it is the same run and has ended.
- */
+const isRunOf = ({ run: declared }: PredictionQuestion, run: StageRun | null): run is StageRun =>
+  run !== null && run.direction.truths.length > 0 && areShallowEqual(run.session.commands, declared.commands)
+
+/** Which option is right. `run` is the previous page's, which may have found that out already. */
+export const rightOptionIndexOf = (lab: Lab, prediction: PredictionQuestion, run: StageRun | null): number => {
+  const truth = isRunOf(prediction, run) && run.forecast?.end ? run.forecast.truth?.condition : undefined
+  const index = prediction.options.findIndex(({ rightWhen }) => rightWhen === truth)
+  return index >= 0 ? index : findRightOptionIndex(lab, prediction)
+}
+
+/** A prediction's run at the page's `jumpToCondition`, or else at its end. `before` is reused if it is the same run. */
 export const createFinishedPredictionRun = (
   page: Page,
   lab: Lab,
   prediction: PredictionQuestion,
   before: StageRun | null,
 ): StageRun => {
-  const { run: declaredRun } = prediction
-  const canReuseRun = before?.session.ended && areShallowEqual(before.session.commands, declaredRun.commands)
-  const run = canReuseRun ? before : createPredictionRun(lab, prediction, page.showsBackgroundTraffic)
-  const finished = stageRunWithSession(run, run.session.advanceTo(declaredRun.untilUs))
-  return pauseStageRunIfPlaying(stageRunWithSession(finished, seekToCondition(finished.session, page.jumpToCondition)))
+  const run = isRunOf(prediction, before) ? before : createPredictionRun(lab, prediction, page.showsBackgroundTraffic)
+  const session = seekToCondition(run.session, page.jumpToCondition) ?? run.session.advanceTo(prediction.run.untilUs)
+  const { showsBackgroundTraffic } = page
+  return withDirection(stageRunWithSession({ ...run, showsBackgroundTraffic }, session), PLAIN_DIRECTION)
+}
+
+/** The run beside an answer: the prediction's, at its decisive moment unless the answer asks for another picture. */
+export const createAnswerRun = (
+  lesson: Lesson,
+  page: Page,
+  lab: Lab,
+  prediction: PredictionQuestion,
+  before: StageRun | null,
+): StageRun => {
+  const pages = predictionPagesOf(lesson, page)
+  if (!pages?.sharesPicture) return createFinishedPredictionRun(page, lab, prediction, before)
+  const direction = predictionDirectionOf(pages, lab, prediction)
+  const run =
+    isRunOf(prediction, before) && isAtFinalMoment(before)
+      ? before
+      : jumpToStop(
+          showResult(withDirection(createPredictionRun(lab, prediction, page.showsBackgroundTraffic), direction)),
+        )
+  const forecast = currentForecastOf(run)
+  const isAtItsMoment = page.jumpToCondition === null || (forecast !== null && namedMomentOf(forecast) !== null)
+  return isAtItsMoment ? run : createFinishedPredictionRun(page, lab, prediction, run)
 }

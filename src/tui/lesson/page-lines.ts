@@ -3,43 +3,52 @@ import { type Line, line } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { proseLines } from '../prose/prose-lines.ts'
 import { questionLines } from '../quiz/question-lines.ts'
-import type { Layout, Size } from '../screen/layout.ts'
+import type { Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
-import { predictionFeedbackLines, taskLines } from './task.ts'
+import { answerLines } from './prediction-lines.ts'
+import { solvedPuzzleLines, taskLines } from './task.ts'
 
-const puzzleExplanationLines = (why: PuzzleExplanation, { columns, rows }: Size): readonly Line[] => {
-  const paragraph = (label: string, text: string): Line[] =>
-    wrapToWidth([...line(label, 'title'), ...line(text)], columns)
-  const paragraphs = [
-    paragraph('Why it works: ', why.works),
-    paragraph('The trap: ', why.tempting),
-    paragraph('In production: ', why.production),
-  ]
-  const spaced = joinWithBlankRows(paragraphs)
-  return spaced.length <= rows ? spaced : paragraphs.flat()
-}
+const explanationParagraphs = (why: PuzzleExplanation, columns: number): readonly (readonly Line[])[] =>
+  [
+    ['Why it works: ', why.works],
+    ['The trap: ', why.tempting],
+    ['In production: ', why.production],
+  ].map(([label = '', text = '']) => wrapToWidth([...line(label, 'title'), ...line(text)], columns))
 
 /**
- * A page's title, text and task. A question replaces the last two, and a puzzle's explanation replaces all three. An
- * answered question and an explanation adapt to `layout.rows`; other pages are as tall as their words.
+ * A page's title, text and task. An answered question, a prediction's answer and a puzzle's explanation adapt to
+ * `layout.rows`; other pages are as tall as their words.
  */
 export const pageLines = (state: LessonState, layout: Layout, theme: Theme): readonly Line[] => {
   const { task } = state
   const columns = wrapWidthOf(layout.proseColumns, theme)
-  if (task.kind === 'puzzle' && task.isShowingExplanation && task.puzzle.explanation !== null)
-    return puzzleExplanationLines(task.puzzle.explanation, { columns, rows: layout.rows })
+  if (task.kind === 'answer') return answerLines(state, task, { columns, rows: layout.rows }, theme).lines
   if (task.kind === 'questions' && task.quiz !== null)
     return joinWithBlankRows([
       [line(`Question ${task.quiz.questionIndex + 1} of ${task.quiz.questions.length}`, 'title')],
       questionLines(task.quiz, { ...layout, rows: layout.rows - 2 }, theme),
     ])
-  const { title, blocks } = currentPageOf(state)
-  return joinWithBlankRows([
-    wrapToWidth(line(title, 'title'), columns),
-    task.kind === 'answer' ? predictionFeedbackLines(task, columns, theme) : [],
-    proseLines(blocks, columns, theme.screenReader),
-    taskLines(state, columns, theme, !layout.isSideBySide),
-  ])
+  const page = currentPageOf(state)
+  const title = wrapToWidth(line(page.title, 'title'), columns)
+  const prose = proseLines(page.blocks, columns, theme.screenReader)
+  if (task.kind !== 'puzzle' || task.phase !== 'explained' || task.puzzle.explanation === null) {
+    const withTask = (isTight: boolean): readonly Line[] =>
+      joinWithBlankRows([title, prose, taskLines(state, { columns, isTight }, theme)])
+    const roomy = withTask(false)
+    return roomy.length <= layout.rows ? roomy : withTask(true)
+  }
+  const why = explanationParagraphs(task.puzzle.explanation, columns)
+  const [goal = [], ...steps] = solvedPuzzleLines(task.puzzle, columns, theme)
+  const ticked = [goal, ...steps].flat()
+  const forms = [
+    [title, prose, ticked, ...why],
+    [title, ticked, ...why],
+    [ticked, ...why],
+    [ticked, why.flat()],
+    [goal, why.flat()],
+    why,
+  ]
+  return forms.map(joinWithBlankRows).find(form => form.length <= layout.rows) ?? why.flat()
 }

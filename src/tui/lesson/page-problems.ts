@@ -1,19 +1,21 @@
 import { foldProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
+import type { PageStop } from '../../course/lesson/page-stops.ts'
 import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
+import { parseCondition } from '../../lab/language/condition-text.ts'
+import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
 import { startQuiz } from '../quiz/quiz-state.ts'
-import { layoutOf, PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
+import { layoutOf, PAGE_TERMINAL_SIZE, paneLayoutOf } from '../screen/layout.ts'
 import { nodesWithOverlongCardText } from '../stage/stage.ts'
 import type { StageRun } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 import { findStageProblems } from './check-stage.ts'
+import { finalRunsOf } from './final-runs.ts'
 import { fullWidthPageFitErrors } from './full-width-page.ts'
-import { initialLessonStateAt, type LessonState } from './lesson-state.ts'
+import { currentPageOf, initialLessonStateAt, type LessonState } from './lesson-state.ts'
 import { pageLines } from './page-lines.ts'
-import { isSolutionPlayableByHand } from './play-solution.ts'
-import { createPuzzleRun, type PuzzleTaskState, withScenarioResults } from './puzzle-state.ts'
 
 /**
  * A problem with a page, such as text that does not fit. `problem` is a message that tells the lesson's author what to
@@ -27,13 +29,14 @@ export interface PageProblem {
 }
 
 const layout = layoutOf(PAGE_TERMINAL_SIZE)
+const PANE_ROWS = paneLayoutOf(PAGE_TERMINAL_SIZE).rows
 const theme = createTheme({ colour: false, unicode: true, screenReader: false })
 
 /**
  * Finds the authoring mistakes that show only when a lesson's pages are drawn and played in a terminal of 80x24:
  * - content that is cut off
  * - `[words](stage:NAME)` links with nothing to highlight
- * - a puzzle whose run plays too fast for a person to press the solution's keys in time
+ * - a stop that never comes
  */
 export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem[] => {
   // Test the worst case for height: the page after a prediction quotes the learner's answer, so assume the longest.
@@ -48,7 +51,7 @@ export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem
     if (page.skipped) return []
     if (isFullWidthPage(page)) return fullWidthPageFitErrors(page).map(problem => ({ page, problem }))
     const rows = Math.max(...statesToMeasure(state).map(countProseRows))
-    const tooTallMessage = `this page needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words, or move some below "### More"`
+    const tooTallMessage = `this page needs ${rows} rows in a terminal of 80x24, and there are ${PANE_ROWS}; use fewer words, or move some below "### More"`
     const cards = overfullCards(state, page).flatMap(({ id, text, room }) => {
       const isRepeat = seenCardIds.has(id) || seenTexts.has(text)
       seenCardIds.add(id)
@@ -56,36 +59,44 @@ export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem
       if (isRepeat) return []
       return `the card of ${id} has room for ${room} characters, and "${text}" has more; shorten it with "cards" or "words" in the lab`
     })
-    return [
-      ...(rows > layout.rows ? [tooTallMessage] : []),
-      ...cards,
-      ...explanationFitErrors(state),
-      ...paceErrors(state),
-    ]
+    return [...(rows > PANE_ROWS ? [tooTallMessage] : []), ...cards, ...explanationFitErrors(state)]
       .map(problem => ({
         page,
         problem,
       }))
-      .concat(findStageProblems(state).map(error => ({ page, ...error })))
+      .concat(
+        stopErrors(state),
+        findStageProblems(state).map(error => ({ page, ...error })),
+      )
   })
 }
 
 const explanationFitErrors = (state: LessonState): readonly string[] => {
   const { task } = state
   if (task.kind !== 'puzzle' || task.puzzle.explanation === null) return []
-  const rows = countProseRows({ ...state, task: { ...task, isShowingExplanation: true } })
+  const rows = countProseRows({ ...state, task: { ...task, phase: 'explained' } })
   if (rows <= layout.rows) return []
   return [
     `"why" in puzzle.yaml needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words`,
   ]
 }
 
-const paceErrors = (state: LessonState): readonly string[] =>
-  state.task.kind === 'puzzle' && state.task.puzzle.kind === 'break' && !isSolutionPlayableByHand(state, state.task)
-    ? [
-        'at the pace of the screen the solution fails for somebody who is half a second late; time its keys earlier, or widen their windows',
-      ]
-    : []
+/** A stop that comes in none of the page's runs would never show its sentence. */
+const stopErrors = (state: LessonState): readonly PageProblem[] => {
+  const page = currentPageOf(state)
+  if (page.stops === undefined) return []
+  const runs = state.task.kind === 'answer' ? [state.run] : finalRunsOf(state)
+  const isScripted = state.controls.moves.length + state.controls.switches.length === 0
+  const comes = ({ when }: PageStop): boolean =>
+    runs.some(({ session }) => replayUntilCondition(session, parseCondition(when, session.lab.names), session.nowUs))
+  return (isScripted ? page.stops : [])
+    .filter(stop => !comes(stop))
+    .map(({ when, line }) => ({
+      page,
+      line,
+      problem: `"${when}" never holds in this page's run; correct the stop, or remove it`,
+    }))
+}
 
 /** The cards on the map that are too narrow for their text. A page of questions shows no map, so it has none. */
 const overfullCards = ({ run, task }: LessonState, { showList }: Page): ReturnType<typeof nodesWithOverlongCardText> =>
@@ -105,25 +116,10 @@ const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progr
   )
 
 /**
- * Makes up a state in which the page's puzzle is solved, to check that the page still fits then. Once solved, a "break
- * it" puzzle shows a best score (any number will do here), and a "make it hold" puzzle shows a scenario's measurements.
- */
-const afterSolving = (state: LessonState, task: PuzzleTaskState): LessonState => {
-  if (task.puzzle.kind === 'break') return { ...state, task: { ...task, fewestMoves: 2 } }
-  const { settings } = task.puzzle.solution
-  const testedTask = withScenarioResults(task, settings)
-  const start = createPuzzleRun(testedTask, settings, false)
-  const session = start.session.advanceTo(testedTask.scenarioResults[testedTask.scenarioIndex]?.run.nowUs ?? 0)
-  return { ...state, task: testedTask, run: { ...start, session } }
-}
-
-/**
- * The states in which a page's prose must fit the terminal. A puzzle has two: unsolved and solved. A page of questions
- * has one for each question.
+ * The states in which a page's prose must fit the terminal. A page of questions has one for each question.
  */
 const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   const { task } = state
-  if (task.kind === 'puzzle') return [state, afterSolving(state, task)]
   if (task.kind !== 'questions') return [state]
   return (task.quiz?.questions ?? []).map(question => ({
     ...state,

@@ -1,19 +1,62 @@
 import type { Page } from '../../course/lesson/page.ts'
+import { textWithStops } from '../../course/lesson/page-text.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
-import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { storyLinesOfScheduledCommands } from '../../lab/story/narrate-run.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForShowList } from '../stage/logs.ts'
-import { drawStage, storyViewOf } from '../stage/stage.ts'
+import { currentForecastOf, isAtFinalMoment, isComputing } from '../stage/playback.ts'
+import { drawStage, type StageOptions, storyViewOf } from '../stage/stage.ts'
+import type { DrawableRun, StageRun } from '../stage/stage-run.ts'
+import type { StoryView } from '../stage/story-rows.ts'
 import { showListForStageMode } from '../stage/tab-cycle.ts'
 import type { Theme } from '../theme.ts'
-import { type LessonState, predictionCommandsAfterSetup } from './lesson-state.ts'
+import { currentPageOf, type LessonState, predictionCommandsAfterSetup } from './lesson-state.ts'
+import { pictureShowListOf } from './prediction-page.ts'
+import { isSameSetting } from './tries.ts'
 
-/**
- * Draws the run of a lesson's page, with the sections that the page asks for. While the page waits for a prediction,
- * the story lists the commands that are about to run. `storyTitle` replaces the heading of an ordinary story.
- */
+/** The run in the picture. The old one stays until a switch's result is known, so that the picture does not blink. */
+export const shownRunOf = ({ run, replacedRun }: LessonState): StageRun =>
+  replacedRun !== null && run.showsResult && isComputing(run) ? replacedRun : run
+
+/** The line at which a prediction's right answer became true, once the run has stopped. */
+const decidingLineOf = ({ run }: LessonState): Pick<StoryView, 'deciding'> => {
+  const since = currentForecastOf(run)?.truth?.since
+  if (since === undefined || run.direction.at !== null || !isAtFinalMoment(run)) return {}
+  const deciding = run.story.findLastIndex(({ index }) => index === since.count - 1)
+  return deciding < 0 ? {} : { deciding }
+}
+
+const storyOf = (state: LessonState, run: DrawableRun, page: Page): StoryView => {
+  const { task, lab } = state
+  // A page that shows `logs` opens with the run finished, and asks the learner to work out the answer from them.
+  if (task.kind !== 'predict' || task.hasRunStarted || page.showList.includes('logs'))
+    return { ...storyViewOf(run), ...decidingLineOf(state) }
+  const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
+  const title = lines.length === 0 ? 'what happens next?' : 'what will happen'
+  return { ...storyViewOf(run, title), lines, current: -1, isPreview: true }
+}
+
+export const pageStageOptions = (
+  state: LessonState,
+  run: DrawableRun,
+  theme: Theme,
+  page = currentPageOf(state),
+): StageOptions & Required<Pick<StageOptions, 'showList' | 'story'>> => {
+  const { stageMode, tries, controls, lesson } = state
+  const showList = showListForStageMode(stageMode, pictureShowListOf(lesson, page))
+  const isOther = ({ settings }: (typeof tries)[number]): boolean =>
+    !isSameSetting(controls.switches, settings, run.session.initialSettings)
+  const lastTry = tries.findLast(isOther)?.session
+  return {
+    showList,
+    story: { ...storyForShowList(showList, storyOf(state, run, page), run.session, theme), nowUs: null },
+    highlightedNames: proseLinkTargetsOf(textWithStops(page), 'highlight'),
+    ...(lastTry && { lastTry }),
+  }
+}
+
+/** Draws a page's run without its controls, for a preview. `storyTitle` replaces the heading of an ordinary story. */
 export const drawPageRun = (
   state: LessonState,
   page: Page,
@@ -21,31 +64,9 @@ export const drawPageRun = (
   theme: Theme,
   storyTitle?: string,
 ): readonly Line[] => {
-  const { task, run, lab } = state
   if (page.showList.length === 0) return []
-  const showList = showListForStageMode(state.stageMode, page.showList)
-  const highlighted = proseLinkTargetsOf(page.blocks, 'highlight')
-  // List the upcoming commands while the page waits for a prediction. Pages that show `logs` are the exception: they
-  // open with the run already finished, and ask the learner to work out the answer from the logs.
-  const listsUpcomingCommands = task.kind === 'predict' && !task.hasRunStarted && !page.showList.includes('logs')
-  if (!listsUpcomingCommands) {
-    const story = storyForShowList(showList, storyViewOf(run, storyTitle), run.session, theme)
-    return drawStage(run, layout, theme, { story, showList, highlightedNames: highlighted })
-  }
-  const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
-  // Switch to the map and the story, so that the learner can read what they are asked to predict. Never replace a
-  // diagram that the page's author has chosen.
-  const hasDiagram = showList.includes('lanes') || namesInShowList(showList, 'panel').length > 0
-  const showsMapAndStory = lines.length > 0 && !hasDiagram
-  const story = {
-    ...storyViewOf(run, lines.length === 0 ? 'what happens next?' : 'what will happen'),
-    lines,
-    current: -1,
-    isPreview: true,
-  }
-  return drawStage(run, layout, theme, {
-    story,
-    showList: showsMapAndStory ? showListForStageMode('map', showList) : showList,
-    highlightedNames: highlighted,
-  })
+  const options = pageStageOptions(state, state.run, theme, page)
+  const { story } = options
+  const title = story.title === 'what happened' ? (storyTitle ?? story.title) : story.title
+  return drawStage(state.run, layout, theme, { ...options, story: { ...story, title } })
 }

@@ -1,25 +1,42 @@
 import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
+import { inlinesOfBlock, proseLinkTargetsOf } from '../../course/lesson/prose.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../screen/layout.ts'
 import { drawPanelHeading } from '../stage/story-rows.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
+import { currentPageOf, type LessonState } from './lesson-state.ts'
+
+/** Whether a text explains its term, as in "A quorum is a majority" or "which is called a retry". */
+const defines = ({ blocks }: Page, id: string): boolean =>
+  blocks.flatMap(inlinesOfBlock).some(inlines =>
+    inlines.some(({ term }, index) => {
+      const [before = '', after = ''] = [inlines[index - 1]?.text, inlines[index + 1]?.text]
+      return (
+        term === id && (/(called|is|are|[:,])( an?| the| its)? $/.test(before) || /^(:| is| are| \w+s\b)/.test(after))
+      )
+    }),
+  )
 
 /**
- * Defines as many of the terms that the page links to as fit in `rows`. A page with a prediction or questions gets no
- * definitions, because one could give away the answer.
+ * Defines the terms that the lesson first uses on this page without explaining them, as many as fit in `rows`. A
+ * prediction or a question gets no definitions, because one could give away the answer.
  */
 export const glossaryLines = (
-  page: Page,
+  state: LessonState,
   glossary: readonly GlossaryEntry[],
   { columns, rows }: Size,
   theme: Theme,
 ): Line[] => {
+  const page = currentPageOf(state)
   if (theme.screenReader || page.task.kind === 'predict' || page.task.kind === 'questions') return []
-  const entries = proseLinkTargetsOf(page.blocks).flatMap(id => glossary.find(entry => entry.id === id) ?? [])
+  const earlierPages = state.lesson.pages.slice(0, state.page).filter(({ skipped }) => !skipped)
+  const known = proseLinkTargetsOf(earlierPages.flatMap(({ blocks }) => blocks))
+  const entries = proseLinkTargetsOf(page.blocks)
+    .filter(id => !known.includes(id) && !defines(page, id))
+    .flatMap(id => glossary.find(entry => entry.id === id) ?? [])
   const lines: Line[] = []
   for (const { term, says } of entries) {
     const entry = wrapText([...line(sanitizeLine(term), 'accent'), ...line(`: ${sanitizeLine(says)}`, 'dim')], columns)

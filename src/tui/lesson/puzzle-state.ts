@@ -1,11 +1,10 @@
 import type { LessonProgress } from '../../course/learner/progress.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Puzzle } from '../../lab/definition/tasks.ts'
-import type { Condition } from '../../lab/language/condition.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { puzzleTimeLimitUs, runDefinitionForScenario } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, type GoalAttemptResult } from '../../lab/tasks/unreachable-goal.ts'
-import { createStageRun, type StageRun } from '../stage/stage-run.ts'
+import { createStageRun, type StageRun, withDirection } from '../stage/stage-run.ts'
 
 /**
  * The `PageTaskState` of a puzzle's page. There are two kinds of puzzle:
@@ -26,12 +25,12 @@ export interface PuzzleTaskState {
   readonly isShowingSolution: boolean
   /** Whether the learner has had the solution shown, on this visit or an earlier one. */
   readonly hasSeenSolution: boolean
-  readonly isShowingExplanation: boolean
-  /**
-   * Playback pauses when this condition holds, to show the moment that illustrates why the solution works. It pauses
-   * only once, and this is then null. Also null if the author names no such moment.
-   */
-  readonly pauseCondition: Condition | null
+  /** A solved puzzle first keeps its page and its ticks. Enter then shows why the solution works. */
+  readonly phase: 'open' | 'solved' | 'explained'
+  /** Set while the scenarios are simulated. `requestedIndex` is the one that the learner has asked to watch. */
+  readonly testing: { readonly requestedIndex: number | null } | null
+  /** Whether `scenarioResults` are on the screen, which they are once a scenario has been played to its end. */
+  readonly isJudged: boolean
   /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
   readonly scenarioResults: readonly GoalAttemptResult[]
   /** The index of the test scenario that is on the stage. It stays 0 in a "break it" puzzle, which has no scenarios. */
@@ -41,8 +40,9 @@ export interface PuzzleTaskState {
 /** The fields of a `PuzzleTaskState` that are reset whenever the learner starts a new attempt. */
 export const NEW_ATTEMPT_FIELDS = {
   isShowingSolution: false,
-  isShowingExplanation: false,
-  pauseCondition: null,
+  phase: 'open',
+  testing: null,
+  isJudged: false,
   scenarioResults: [],
   scenarioIndex: 0,
 } as const
@@ -64,48 +64,26 @@ export const initialPuzzleTaskState = (lab: Lab, { puzzleMoves, tipsOpened }: Le
   }
 }
 
-/**
- * Creates the run for the stage, at its start. If the puzzle tests the learner's knob settings against scenarios, this
- * is the current scenario's run. Otherwise it is a fresh run for the learner to break.
- */
+/** The run for the stage, at its start: the current scenario, or a fresh run for the learner to break. */
 export const createPuzzleRun = (
   { lab, puzzle, scenarioIndex }: PuzzleTaskState,
   settings: KnobSettings,
-  showBackgroundTraffic: boolean,
+  { direction, showsBackgroundTraffic }: Pick<StageRun, 'direction' | 'showsBackgroundTraffic'>,
 ): StageRun => {
   const scenario = puzzle.scenarios[scenarioIndex]
-  return createStageRun(
-    lab,
-    scenario ? runDefinitionForScenario(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
-    showBackgroundTraffic,
-  )
+  const goals = [scenario?.goal ?? puzzle]
+  const inputs = scenario ? runDefinitionForScenario(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) }
+  const run = createStageRun(scenario ? { ...lab, goals } : lab, inputs, showsBackgroundTraffic)
+  return withDirection(run, { ...direction, goals })
 }
 
-/**
- * Simulates all of the puzzle's test scenarios with these knob settings, and returns the task with their results. Its
- * `scenarioIndex`, the scenario to show, becomes the first that fails. If all pass, it becomes the scenario that the
- * puzzle's explanation refers to, or else the last.
- */
-export const withScenarioResults = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
-  const scenarioResults = task.puzzle.scenarios.map(scenario =>
-    attemptGoal(task.lab, scenario.goal, runDefinitionForScenario(scenario, settings)),
-  )
-  const failedIndex = scenarioResults.findIndex(({ isReached }) => !isReached)
-  return {
-    ...task,
-    scenarioResults,
-    scenarioIndex:
-      failedIndex < 0 ? (task.puzzle.explanation?.scenarioIndex ?? scenarioResults.length - 1) : failedIndex,
-  }
-}
+export const isTesting = ({ testing }: PuzzleTaskState): boolean => testing !== null
 
-/**
- * Whether playback has reached the point at which the current scenario passes or fails. Scenarios are simulated in
- * advance to find that point, and the result is false until they have been.
- */
-export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTaskState, { session }: StageRun): boolean => {
-  const precomputedRun = scenarioResults[scenarioIndex]?.run
-  if (precomputedRun === undefined) return false
-  // If the scenario runs to its time limit, wait for that limit, which may come long after the last event.
-  return precomputedRun.ended ? session.ended : session.eventCount >= precomputedRun.eventCount
+/** Simulates the first scenario that has no result yet. */
+export const withNextResult = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
+  const { lab, puzzle, scenarioResults } = task
+  const scenario = puzzle.scenarios[scenarioResults.length]
+  if (scenario === undefined) return task
+  const result = attemptGoal(lab, scenario.goal, runDefinitionForScenario(scenario, settings))
+  return { ...task, scenarioResults: [...scenarioResults, result] }
 }

@@ -1,12 +1,10 @@
 import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
-import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { adviceForGoal, type GoalAdvice } from '../../lab/tasks/advice.ts'
-import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 
 /**
@@ -73,7 +71,7 @@ const serialiseCommands = (commands: readonly ScheduledCommand[]): string =>
  * `goal.wrongAttempts`, by knob settings and commands but not by timing. Null if none matches, or if several do,
  * because it is then unclear which explanation applies.
  */
-const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => {
+export const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => {
   const { lab, initialSettings: settings, commands } = session
   const [knownMistake, ...others] = goal.wrongAttempts.filter(attempt => {
     const attemptSettings = settingsForEveryKnob(lab, attempt.settings)
@@ -89,58 +87,6 @@ const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => 
   const hasAvoidedDeadEnd =
     commands.length > 1 && !rulesOutGoal(session) && rulesOutGoal(attemptGoal(lab, goal, knownMistake).run)
   return hasAvoidedDeadEnd ? null : knownMistake.because
-}
-
-/**
- * Key presses at most this far apart in simulated time count as simultaneous. It is not 0, because each press advances
- * the clock by 1 µs even while the run is paused. The value is a rough choice.
- */
-const SIMULTANEOUS_US = 100
-
-/**
- * The advice for a learner whose only mistake is not to have waited. They have the right knob settings and have just
- * pressed the solution's keys in order. But the solution lets simulated time pass between two of the keys, and they did
- * not, for example because the run was paused. Null in any other case.
- */
-export const explainKeysPressedTooSoon = ({ solution }: Goal, { commands, settings }: LabSession): string | null => {
-  if (Object.entries(solution.settings).some(([knob, value]) => settings[knob] !== value)) return null
-  const wanted = timedKeyPressesIn(solution.commands)
-  const pressed = timedKeyPressesIn(commands).slice(-wanted.length)
-  if (wanted.length < 2 || wanted.some(({ key }, index) => pressed[index]?.key !== key)) return null
-  const waitsBefore = (keys: typeof wanted, index: number): boolean =>
-    (keys[index]?.atUs ?? 0) - (keys[index - 1]?.atUs ?? Number.POSITIVE_INFINITY) > SIMULTANEOUS_US
-  return wanted.some((_, index) => waitsBefore(wanted, index) && !waitsBefore(pressed, index))
-    ? 'Those are the right moves, but they came at the same moment. Let time run (space) between them.'
-    : null
-}
-
-/**
- * Returns a notice that tells the learner what went wrong, if that is known, and what to try next. The notice is shown
- * when playback stops short of the goal, or when the goal becomes unreachable. `offeredKeys` are the lab's keyboard
- * keys that work on this page.
- */
-export const unreachedGoalNotice = (goal: Goal, session: LabSession, offeredKeys: readonly string[]): string => {
-  const whyUnreachable = whyGoalIsUnreachable(goal, session)
-  const reason = explainWrongAttempt(goal, session) ?? explainKeysPressedTooSoon(goal, session) ?? whyUnreachable
-  const advice = adviceForGoal(goal, session, offeredKeys)
-  const needsOnlyWatching = timedKeyPressesIn(goal.solution.commands).length === 0
-  // Do not suggest another knob setting before the learner has had a chance to try the current settings.
-  const hasTriedSettings = reason !== null || session.commands.length > 0 || needsOnlyWatching
-  const needsKnobThatRestarts =
-    advice?.do === 'set-knob' && session.lab.knobs.some(knob => knob.key === advice.key && restartsRunWhenPressed(knob))
-  // Leave out the usual "Press ! to start again", because changing the knob restarts the run anyway.
-  if (hasTriedSettings && needsKnobThatRestarts)
-    return `${reason ?? 'Not there yet.'} Try another setting, or press t for a tip.`
-  if (reason !== null) {
-    // Offer a restart if the goal is out of reach, or if the learner has done something that a restart would undo.
-    const mayRestartHelp = whyUnreachable !== null || session.canUndo
-    return `${reason} ${mayRestartHelp ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
-  }
-  // There is no specific mistake to report, so only prompt the learner to act. Do not insist on a restart, because the
-  // goal may still be reachable.
-  return advice?.do === 'restart'
-    ? 'Not there yet. Keep going, press ! to start again, or t for a tip.'
-    : 'Your turn. Press t if you want a tip.'
 }
 
 /**

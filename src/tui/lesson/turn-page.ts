@@ -22,8 +22,8 @@ export interface PageTurnResult extends ScreenTransition<LessonState> {
  * predictions without simulating their runs. Returns no event unless this page reveals the answer to a prediction that
  * the learner made, and the correct option is not yet recorded.
  */
-const correctOptionEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
-  if (task.kind !== 'answer') return []
+export const correctOptionEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
+  if ((task.kind !== 'answer' && task.kind !== 'predict') || task.correctIndex === null) return []
   const { id, options } = task.prediction
   const saved = lessonProgress(progress, lesson.id).predictions.get(id)
   const correctOptionId = options[task.correctIndex]?.id
@@ -72,6 +72,8 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   if (direction === 1 && jumpTarget === null && isLastPage(state))
     return { state, events: [read, ...finish], goesForwardFromLastPage: true }
   let to = jumpTarget ?? state.page + direction
+  // An answer and its question are one page, unless the learner goes back to answer a question that they skipped.
+  if (direction === -1 && state.task.kind === 'answer' && state.task.chosenIndex !== null && to > 0) to -= 1
   while (lesson.pages[to]?.skipped) to += direction
   if (to < 0) return { state, goesBackFromFirstPage: true }
   // Carry the current run over only when moving forward. Otherwise an earlier page would show events that the lesson

@@ -20,7 +20,7 @@ export const withNoBreakSpaces = (text: string): string =>
   text.replace(/(?<=\d) (?=%|(?:s|ms|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
 
 /** Converts parsed prose into styled text that is safe to print. */
-const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
+export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
   inlines.map(({ text, style, colour }) => ({
     text: withNoBreakSpaces(sanitizeLine(text)),
     // Draw a `stage:` link, which refers to something shown on the stage, in the same `colour` as its target.

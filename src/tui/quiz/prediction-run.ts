@@ -1,44 +1,22 @@
-import { editState } from '../edit-state.ts'
-import { currentPageOf, withTaskChanges } from '../lesson/lesson-state.ts'
-import { createPredictionRun } from '../lesson/opening-run.ts'
-import { playStageRun, stageRunWithSession, tickStageRun } from '../stage/stage-run.ts'
+import { startPredictionRun } from '../lesson/prediction-keys.ts'
+import { isAtFinalMoment, jumpToStop, tickStageRun } from '../stage/playback.ts'
+import type { StageRun } from '../stage/stage-run.ts'
 import type { TopicQuizState } from './topic-quiz.ts'
 
-/**
- * Starts playing the run whose outcome the quiz question asked the learner to predict. Does nothing for other kinds of
- * question.
- */
-export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState => {
-  // The run is kept in a temporary `LessonState`, because the quiz draws runs with the lesson screen's code.
-  const { predictionLessonState } = state
-  if (predictionLessonState?.task.kind !== 'predict') return state
-  const run = playStageRun(
-    createPredictionRun(
-      predictionLessonState.lab,
-      predictionLessonState.task.prediction,
-      currentPageOf(predictionLessonState).showsBackgroundTraffic,
-    ),
-  )
-  return {
-    ...state,
-    predictionLessonState: withTaskChanges({ ...predictionLessonState, run }, predictionLessonState.task, {
-      hasRunStarted: true,
-    }),
-  }
+/** Plays the run that the question is about. Does nothing unless the question is a prediction. */
+export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState =>
+  state.predictionLessonState === undefined
+    ? state
+    : { ...state, predictionLessonState: startPredictionRun(state.predictionLessonState) }
+
+const withRun = (state: TopicQuizState, change: (run: StageRun) => StageRun): TopicQuizState => {
+  const { predictionLessonState: page } = state
+  if (page === undefined) return state
+  const run = change(page.run)
+  return { ...state, predictionLessonState: { ...page, run, hasSeenEnd: page.hasSeenEnd || isAtFinalMoment(run) } }
 }
 
-/**
- * Advances the prediction's run. Playback pauses by itself once there is nothing more to see, which may be before the
- * run's end. The run then jumps to its end, because the prediction is about the final state.
- */
-export const tickQuizPredictionRun = (state: TopicQuizState, elapsedMs: number): TopicQuizState => {
-  const { predictionLessonState } = state
-  if (predictionLessonState?.task.kind !== 'predict' || !predictionLessonState.run.playing) return state
-  const next = tickStageRun(predictionLessonState.run, elapsedMs)
-  const run = next.playing
-    ? next
-    : stageRunWithSession(next, next.session.advanceTo(predictionLessonState.task.prediction.run.untilUs))
-  return editState(state, draft => {
-    if (draft.predictionLessonState) draft.predictionLessonState.run = run
-  })
-}
+export const tickQuizPredictionRun = (state: TopicQuizState, elapsedMs: number): TopicQuizState =>
+  withRun(state, run => tickStageRun(run, elapsedMs))
+
+export const finishQuizPredictionRun = (state: TopicQuizState): TopicQuizState => withRun(state, jumpToStop)

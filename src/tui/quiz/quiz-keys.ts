@@ -5,7 +5,7 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { isKeyBoundInAnswerInput, onAnswerInputKey } from './answer-input.ts'
-import { playQuizPredictionRun } from './prediction-run.ts'
+import { finishQuizPredictionRun, playQuizPredictionRun } from './prediction-run.ts'
 import {
   countQuestionAttempts,
   currentQuizQuestion,
@@ -119,6 +119,7 @@ export const onTopicQuizKey = (
   }
   if (id === 'space') return { state: playQuizPredictionRun(state) }
   if (action !== 'next') return { state }
+  if (state.predictionLessonState?.run.playing) return { state: finishQuizPredictionRun(state) }
   // If a simulation is on screen, close the simulation and stay on this question. Otherwise the learner would never see
   // the answer's explanations, which the simulation hides.
   const isShowingRun = state.predictionLessonState !== undefined

@@ -2,8 +2,7 @@ import type { ReactNode } from 'react'
 import { QUESTIONS_PER_ROUND } from '../../course/quiz/quiz-topic.ts'
 import { whereQuestionIsTaught } from '../../course/quiz/scores.ts'
 import { describeReviewStatus } from '../../course/review/due.ts'
-import { drawLessonStage } from '../lesson/lesson-screen.tsx'
-import { currentPageOf } from '../lesson/lesson-state.ts'
+import { drawPageStage } from '../lesson/page-stage.ts'
 import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { SPACED_REVIEW_TOPIC } from '../review/review.ts'
@@ -102,7 +101,9 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
   if (isQuestionLoading)
     return <Screen {...common} prose={<StyledText style="dim">Preparing the run.</StyledText>} keys={[]} />
   const proseColumns = predictionLessonState ? layout.proseColumns : questionProseWidth(quiz, layout)
-  const prose = questionLines(quiz, { ...layout, proseColumns }, theme, predictionLessonState !== undefined)
+  // The options get their marks only when the run has shown which is right.
+  const shownQuiz = predictionLessonState?.hasSeenEnd === false ? { ...quiz, feedback: null } : quiz
+  const prose = questionLines(shownQuiz, { ...layout, proseColumns }, theme, predictionLessonState !== undefined)
   return (
     <Screen
       {...common}
@@ -115,14 +116,10 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
       }
       stage={
         predictionLessonState
-          ? drawLessonStage(predictionLessonState, currentPageOf(predictionLessonState), size, theme)
+          ? drawPageStage(predictionLessonState, layout, theme)
           : drawQuestionStage(quiz, layout, theme)
       }
-      keys={
-        predictionLessonState && quiz.feedback
-          ? [{ key: 'space', label: 'play the run again' }]
-          : questionKeyHints(quiz)
-      }
+      keys={predictionLessonState && quiz.feedback ? [{ key: 'space', label: 'play' }] : questionKeyHints(quiz)}
     />
   )
 }

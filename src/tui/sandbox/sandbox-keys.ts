@@ -11,17 +11,17 @@ import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, stageStartColumn } from '../screen/layout.ts'
 import { stageTopRow } from '../screen/screen.tsx'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { applyRunControlAction, onLabKey, playAfterLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
+import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
 import { drawStage, hitTestStage } from '../stage/stage.ts'
-import { pauseStageRunIfPlaying, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import { pauseStageRun, type StageRun, stageRunWithSession, withDirection } from '../stage/stage-run.ts'
 import type { SandboxSearchMode } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
-  countWaitingCommandsFromKeyPresses,
   currentCommandMenuPage,
   NORMAL_SANDBOX_MODE,
   originalRunOf,
+  SANDBOX_DIRECTION,
   type SandboxState,
   selectableItems,
   selectableItemsByLetter,
@@ -48,16 +48,11 @@ const validSelection = (selection: SelectableMapItem | null, run: StageRun): Sel
     ? selection
     : null
 
-/**
- * Presses one of the lab's keyboard keys. If the key schedules a command for later, such as a restart after a crash,
- * playback starts too, so that the command gets to run.
- */
+/** A key takes over from a demo that is still playing, at the moment that is on the screen. */
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
-  const pressed = onLabKey(state.run, letter)
-  const hasScheduledCommand =
-    countWaitingCommandsFromKeyPresses(pressed.run) > countWaitingCommandsFromKeyPresses(state.run)
-  const run = hasScheduledCommand ? playAfterLabKey(pressed.run) : pressed.run
-  return applyRunAfterKeyPress(state, { ...pressed, run })
+  const run = state.run.direction === SANDBOX_DIRECTION ? state.run : withDirection(state.run, SANDBOX_DIRECTION)
+  const pressed = onLabKey(run, letter)
+  return pressed.run === run && pressed.notice === undefined ? { state } : applyRunAfterKeyPress(state, pressed)
 }
 
 /** Selects the next or previous item in the list of all machines, messages and links, wrapping around at its ends. */
@@ -108,7 +103,7 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
     divergence === null
       ? 'It makes no difference so far.'
       : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
-  const run = pauseStageRunIfPlaying({ ...original, session: without, story: without.story })
+  const run = pauseStageRun({ ...original, session: without, story: without.story })
   const notice = `Without "${describeCommandOrKeyPress(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
   return change(state, { selection: null, counterfactual: { index, original }, run }, notice)
 }
@@ -191,7 +186,7 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
 }
 
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
-  const paused: SandboxState = { ...state, run: pauseStageRunIfPlaying(state.run) }
+  const paused: SandboxState = { ...state, run: pauseStageRun(state.run) }
   if (action === 'next') return moveSelection(paused, 1)
   if (action === 'select-by-letter') return change(paused, { mode: { kind: 'selecting-by-letter' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.run.session) })
@@ -251,5 +246,5 @@ export const onSandboxClick = (
   // Skip links, because only nodes and messages have an id to compare with `clickedId`.
   const selection =
     selectableItems(state.run).find(candidate => candidate.type !== 'link' && idOf(candidate) === clickedId) ?? null
-  return { ...state, selection, menuPage: 0, run: pauseStageRunIfPlaying(state.run) }
+  return { ...state, selection, menuPage: 0, run: pauseStageRun(state.run) }
 }

@@ -8,6 +8,7 @@ import type { Size } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
+import { canPause } from '../stage/lab-keys.ts'
 import { drawStage, storyViewOf, useDrawableRun } from '../stage/stage.ts'
 import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { StoryView } from '../stage/story-rows.ts'
@@ -68,7 +69,7 @@ const commonKeyHintsOf = (state: SandboxState, context: ScreenContext): readonly
     ...(keysControlRun
       ? [
           { key: 'enter', label: 'choose' },
-          { key: 'space', label: run.playing ? 'stop' : 'run' },
+          { key: 'space', label: run.playing && canPause(run) ? 'pause' : 'play' },
           { key: '← →', label: 'step' },
           { key: 'u', label: 'undo' },
         ]

@@ -4,15 +4,14 @@ import type { RunInputs } from '../../lab/run/run-state.ts'
 import { type CommandMenuItem, commandMenuItemsFor, type SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { keyActionOf } from '../keymap.ts'
+import { type Direction, PLAIN_DIRECTION } from '../stage/direction.ts'
+import { isAtFinalMoment, playStageRun, tickStageRun } from '../stage/playback.ts'
 import {
   createStageRun,
   type DrawableRun,
-  pauseStageRun,
-  playStageRun,
   type StageRun,
   stageRunWithSession,
-  tickStageRun,
-  tickStageRunWithoutAutoPause,
+  withDirection,
 } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
 import type { SandboxSearchMode } from './finding-search.ts'
@@ -72,6 +71,8 @@ export interface SandboxState {
   readonly demo?: SandboxDemo
 }
 
+export const SANDBOX_DIRECTION: Direction = { ...PLAIN_DIRECTION, moves: 'at-once', isEndless: true }
+
 const advanceToTime = (run: StageRun, atUs: number | null): StageRun =>
   atUs === null ? run : stageRunWithSession(run, run.session.advanceTo(atUs))
 
@@ -80,7 +81,7 @@ export const initialSandboxState = (lab: Lab, inputs: RunInputs, atUs: number | 
   labId: lab.id,
   // A restart replays `run.script`. Leave it empty, so that a learner who opens somebody else's run code can
   // restart the lab without that person's commands.
-  run: { ...advanceToTime(createStageRun(lab, inputs), atUs), script: [] },
+  run: { ...advanceToTime(createStageRun(lab, inputs), atUs), script: [], direction: SANDBOX_DIRECTION },
   selection: null,
   menuPage: 0,
   mode: NORMAL_SANDBOX_MODE,
@@ -93,12 +94,13 @@ export const initialSandboxState = (lab: Lab, inputs: RunInputs, atUs: number | 
 /** A sandbox that opens with a demo already playing. `inputs` define the demo's run. */
 export const initialSandboxStateForDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const state = initialSandboxState(lab, inputs)
-  return { ...state, demo, run: playStageRun(state.run) }
+  const goals = lab.goals.filter(({ id }) => id === demo.stopAtGoal)
+  return {
+    ...state,
+    demo,
+    run: playStageRun(withDirection(state.run, { ...PLAIN_DIRECTION, goals, showsWholeRun: true })),
+  }
 }
-
-/** Counts the commands that were scheduled by a lab key and have not run yet. One key press can schedule several. */
-export const countWaitingCommandsFromKeyPresses = ({ session }: StageRun): number =>
-  session.commandLog.filter(({ isScheduledByKeyPress, state }) => isScheduledByKeyPress && state === 'waiting').length
 
 /** A sandbox with one of the failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
 export const initialSandboxStateForGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs): SandboxState => {
@@ -111,32 +113,10 @@ export const initialSandboxStateForGallery = (demo: GalleryDemo, lab: Lab, input
   return { ...state, run: { ...state.run, script: inputs.commands ?? [] } }
 }
 
-/** Cancels the automatic speed-up of playback, which grows with `watchedMs`. */
-const withoutSpeedup = (run: Extract<StageRun, { playing: true }>): StageRun => ({ ...run, watchedMs: 0 })
-
-/**
- * Advances a demo (a ready-made run) by `elapsedMs` of real time. Playback normally gets faster the longer it runs, but
- * a demo stays at normal speed until its key moment, so that the learner does not miss that moment.
- */
-const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: number): StageRun => {
-  const run = tickStageRun(before, elapsedMs)
-  if (!before.playing) return run
-  if (stopAtGoal === undefined) {
-    const hasDelayedCommands = countWaitingCommandsFromKeyPresses(run) > 0
-    if (!hasDelayedCommands || run.session.ended) return run
-    // Keep playing until the delayed commands, such as a restart after a crash, have run. If `tickStageRun` paused
-    // because nothing was happening, redo the tick without the pause.
-    return withoutSpeedup(run.playing ? run : tickStageRunWithoutAutoPause(before, elapsedMs))
-  }
-  const hasLearnerActed = before.session.canUndo
-  if (!run.playing || hasLearnerActed || stopAtGoal in before.session.goals) return run
-  return stopAtGoal in run.session.goals ? pauseStageRun(run) : withoutSpeedup(run)
-}
-
-/** Advances the sandbox's playback by `elapsedMs` of real time. */
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
-  const { demo, run } = state
-  return { ...state, run: demo === undefined ? tickStageRun(run, elapsedMs) : tickDemo(demo, run, elapsedMs) }
+  const run = tickStageRun(state.run, elapsedMs)
+  const isDemoOver = !run.playing && run.direction !== SANDBOX_DIRECTION && isAtFinalMoment(run)
+  return { ...state, run: isDemoOver ? withDirection(run, SANDBOX_DIRECTION) : run }
 }
 
 /**

@@ -99,3 +99,6 @@ export const layoutOf = ({ columns, rows, isProjected }: Viewport): Layout => {
     isTall: rows >= MIN_TALL_ROWS,
   }
 }
+
+/** The layout of a screen whose footer has a single row of keys, such as a lesson's page. */
+export const paneLayoutOf = (size: Viewport): Layout => ({ ...layoutOf(size), rows: layoutOf(size).rows + 1 })

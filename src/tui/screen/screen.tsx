@@ -1,4 +1,4 @@
-import { Box } from 'ink'
+import { Box, Text } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import { type Line, paintLines, plainText } from '../line.ts'
 import { StyledText } from '../prose/styled-text.tsx'
@@ -13,6 +13,8 @@ interface ScreenProps {
   readonly title: string
   /** A progress indicator, shown at the right end of the title row. */
   readonly indicator?: ReactNode
+  /** A few words after the title, such as the time of a run whose stage has no room for a time bar. */
+  readonly status?: string
   /**
    * The content of the prose pane. If it is a function, it is called with the number of rows that the footer leaves
    * free.
@@ -124,7 +126,10 @@ export const Screen = (props: ScreenProps): ReactNode => {
   return (
     <Box flexDirection="column" width={size.columns} height={size.rows}>
       <Box height={1} paddingX={1} justifyContent="space-between">
-        <StyledText style="title">{title}</StyledText>
+        <Text wrap="truncate">
+          <StyledText style="title">{title}</StyledText>
+          {props.status === undefined ? null : <StyledText style="dim">{`   ${props.status}`}</StyledText>}
+        </Text>
         <Box flexShrink={0}>{indicator}</Box>
       </Box>
       <Box height={paneTopRow - TITLE_ROWS} />
@@ -136,7 +141,11 @@ export const Screen = (props: ScreenProps): ReactNode => {
         flexDirection={theme.screenReader ? 'column' : 'row'}
       >
         {fullWidthLines === undefined ? null : (
-          <PaintedRows rows={painted} width={edgeToEdge ? size.columns : size.columns - 2} height={layout.rows} />
+          <PaintedRows
+            rows={painted}
+            width={edgeToEdge ? size.columns : size.columns - 2}
+            height={Math.max(rows, layout.rows)}
+          />
         )}
         {showsProse ? (
           // Only vertical overflow is hidden, so that a long row, such as a menu entry with progress marks, can extend

@@ -6,16 +6,10 @@ import { alignLeftAndRight, blankLine, line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForShowList } from '../stage/logs.ts'
+import { isComputing, playStageRun, tickStageRun } from '../stage/playback.ts'
 import { isStillPicturePanel } from '../stage/requested-sections.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
-import {
-  createStageRun,
-  pauseStageRun,
-  playStageRun,
-  type StageRun,
-  stageRunWithSession,
-  tickStageRunWithoutAutoPause,
-} from '../stage/stage-run.ts'
+import { createStageRun, type StageRun } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 
 /**
@@ -42,9 +36,6 @@ const layout: Layout = {
 /** How long the last frame stays before a screencast ends or loops. */
 export const LAST_FRAME_HOLD_MS = 3000
 const FRAME_MS = 100
-/** A screencast plays at normal speed for this long, and then gets gradually faster. */
-const NORMAL_SPEED_MS = 20_000
-const MAX_DURATION_MS = 40_000
 
 const defaultShowList = (lab: Lab): readonly ShowEntry[] => {
   const first = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
@@ -52,14 +43,13 @@ const defaultShowList = (lab: Lab): readonly ShowEntry[] => {
 }
 
 /**
- * Plays a run until the simulated time `untilUs`, and returns the frames. Once the screencast is `MAX_DURATION_MS`
- * long, it skips to the end. The stage shows `pageShowList`. If that list is empty, the stage shows the story and the
+ * Plays a run as the tutor does, and returns the frames.
+ * The stage shows `pageShowList`. If that list is empty, the stage shows the story and the
  * first of the lab's panels that changes with the run, or the map if none does.
  */
 export const recordScreencast = (
   lab: Lab,
   inputs: RunInputs,
-  untilUs: number,
   pageShowList: readonly ShowEntry[],
 ): readonly ScreencastFrame[] => {
   const showList = pageShowList.length > 0 ? pageShowList : defaultShowList(lab)
@@ -77,15 +67,10 @@ export const recordScreencast = (
   }
   const frames: ScreencastFrame[] = []
   let run = playStageRun(createStageRun(lab, inputs))
-  let atMs = 0
-  for (; run.session.nowUs < untilUs && atMs < MAX_DURATION_MS; atMs += FRAME_MS) {
-    // Playback speeds up with the time already played (`watchedMs`), so hold that at 0 for the first `NORMAL_SPEED_MS`.
-    run = { ...run, watchedMs: Math.max(0, atMs - NORMAL_SPEED_MS) }
-    frames.push({ atMs, rows: rowsOf(run) })
-    run = tickStageRunWithoutAutoPause(run, FRAME_MS)
-  }
-  const last = stageRunWithSession(run, run.session.advanceTo(untilUs))
-  return [...frames, { atMs, rows: rowsOf(pauseStageRun(last)) }]
+  while (isComputing(run)) run = tickStageRun(run, 0)
+  for (; run.playing; run = tickStageRun(run, FRAME_MS))
+    frames.push({ atMs: frames.length * FRAME_MS, rows: rowsOf(run) })
+  return [...frames, { atMs: frames.length * FRAME_MS, rows: rowsOf(run) }]
 }
 
 /** Formats frames as an asciinema recording (asciicast v2): a header line, then a line for each piece of output. */

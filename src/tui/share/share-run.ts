@@ -68,7 +68,7 @@ export const exportRunForSharing = (
       `See for yourself: netsplit lab '${formatRunCode({ ...lab, id: publicLabId(lab.id) }, parsedCode)}'\n`,
     ].join('\n')
   }
-  const frames = recordScreencast(lab, inputs, run.story.at(-1)?.atUs ?? 0, showList)
+  const frames = recordScreencast(lab, inputs, showList)
   if (format === 'cast') return toAsciicast(frames, title)
   return `${toAnimatedSvg(
     frames.map(({ atMs, rows }) => ({ atMs, rows: rowsToSvg(rows) })),

@@ -1,18 +1,28 @@
-import type { Lab } from '../../lab/definition/lab.ts'
+import type { Knob, Lab } from '../../lab/definition/lab.ts'
 import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
 import type { Command } from '../../lab/language/command.ts'
 import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
+import { repeatMoves } from '../../lab/session/repeat-moves.ts'
+import type { LabSession } from '../../lab/session/session.ts'
 import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
 import type { KeyAction } from '../keymap.ts'
-import { applyPlaybackAction } from './playback.ts'
+import { startForecast } from './forecast.ts'
 import {
-  hasUpcomingActivity,
-  labPlaybackDriver,
-  pauseStageRun,
+  isAtFinalMoment,
+  isSteady,
+  jumpToStop,
+  letTimePass,
   playStageRun,
+  replayStageRun,
+  showResult,
+} from './playback.ts'
+import {
+  pauseStageRun,
   restartStageRun,
   type StageRun,
   stageRunWithSession,
+  stepStoryLine,
+  stepToVisibleEvent,
 } from './stage-run.ts'
 
 /** The result of handling a key that acts on a run. */
@@ -22,38 +32,88 @@ export interface RunAfterKeyPress {
   readonly notice?: string
 }
 
-const withRestartNotice = (run: StageRun, message: string): RunAfterKeyPress => ({
-  run,
-  notice: hasUpcomingActivity(run) ? `${message} Press space to run it.` : message,
+const MAX_CHECKPOINTS = 12
+
+const withCheckpoint = (run: StageRun): StageRun => {
+  const { session, checkpoints, direction } = run
+  if (direction.goals.length === 0 || checkpoints.at(-1) === session) return run
+  const earlier = checkpoints.filter(({ nowUs }) => nowUs <= session.nowUs)
+  return { ...run, checkpoints: [...earlier.slice(1 - MAX_CHECKPOINTS), session] }
+}
+
+/** Returns to an earlier state of the run, and forgets what came after it. */
+export const rewindTo = (run: StageRun, session: LabSession): StageRun => ({
+  ...stageRunWithSession({ ...pauseStageRun(run), story: [] }, session),
+  showsResult: false,
+  linedUp: Math.max(0, run.linedUp - (run.session.moves.length - session.moves.length)),
+  checkpoints: run.checkpoints.filter(({ nowUs }) => nowUs < session.nowUs),
 })
+
+/** Whether space pauses a playing run. Where there are moves it jumps instead, so that no run depends on timing. */
+export const canPause = (run: StageRun): boolean => run.direction.moves === null || isSteady(run)
+
+const onSpace = (run: StageRun): StageRun => {
+  if (run.playing) return canPause(run) ? pauseStageRun(run) : jumpToStop(run)
+  const isDecided = run.direction.moves === null || run.forecast?.end !== 'horizon' || run.showsResult
+  if (!run.session.ended && !isAtFinalMoment(run)) return playStageRun(withCheckpoint(run))
+  return isDecided || run.session.ended ? replayStageRun(run) : letTimePass(withCheckpoint(run))
+}
+
+/** Undoes the latest move, and returns to the moment before it. */
+const undo = (run: StageRun): RunAfterKeyPress => {
+  const move = run.session.moves.at(-1)
+  if (move === undefined) return { run, notice: 'There is nothing to undo.' }
+  const us = Math.max(run.setupEndUs, Math.min(run.session.nowUs, move.atUs - 1))
+  return { run: rewindTo(run, run.session.undo().seek({ us })) }
+}
+
+/** Starts the run after a move, or lines the move up. */
+const afterMove = (before: StageRun, session: LabSession): StageRun => {
+  const run = { ...stageRunWithSession(withCheckpoint(before), session), showsResult: false }
+  const forecast = startForecast(session, run.direction, run.showsBackgroundTraffic, before.session)
+  if (forecast.end !== null) return { ...pauseStageRun(run), forecast, linedUp: 0 }
+  return run.direction.moves === 'at-once'
+    ? playStageRun({ ...run, forecast })
+    : { ...run, forecast, linedUp: run.linedUp + 1 }
+}
+
+const redo = (run: StageRun): RunAfterKeyPress => {
+  // Redo is `U`, so the learner may have meant `u`, which is undo.
+  if (!run.session.canRedo) return { run, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
+  const session = run.session.redo()
+  return { run: afterMove(pauseStageRun(run), session.seek({ us: session.moves.at(-1)!.atUs })) }
+}
 
 /**
  * Handles an action that means the same in every lab: play or pause, the arrows, undo, redo, restart, and
  * showing or hiding background traffic. Any other action changes nothing. A lab's own letters go to `onLabKey`.
  */
 export const applyRunControlAction = (run: StageRun, action: KeyAction): RunAfterKeyPress => {
-  const { session } = run
-  if (action === 'toggle-playback' && session.ended)
-    return { run, notice: 'This run is over. Step back with ←, or start it again with !.' }
+  const stepping = { ...run, showsResult: false, linedUp: 0 }
   switch (action) {
+    case 'toggle-playback':
+      return { run: onSpace(run) }
+    case 'left':
+    case 'right':
+      return { run: stepToVisibleEvent(stepping, action === 'left' ? -1 : 1) }
+    case 'up':
+    case 'down':
+      return { run: stepStoryLine(stepping, action === 'up' ? -1 : 1) }
     case 'undo':
-      return session.canUndo
-        ? { run: pauseStageRun(stageRunWithSession(run, session.undo())) }
-        : { run, notice: 'There is nothing to undo.' }
+      return undo(run)
     case 'redo':
-      // Redo is `U`, so the learner may have meant `u`, which is undo.
-      return session.canRedo
-        ? { run: pauseStageRun(stageRunWithSession(run, session.redo())) }
-        : { run, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
+      return redo(run)
     case 'restart':
-      return withRestartNotice(restartStageRun(run, session.settings), 'The run starts again with the same settings.')
-    case 'toggle-verbose':
+      return { run: restartStageRun(run, run.session.settings), notice: 'The run starts again with the same settings.' }
+    case 'toggle-verbose': {
+      const toggled = { ...pauseStageRun(run), showsBackgroundTraffic: !run.showsBackgroundTraffic }
       return {
-        run: { ...run, showsBackgroundTraffic: !run.showsBackgroundTraffic },
+        run: run.playing ? playStageRun(toggled) : toggled,
         notice: run.showsBackgroundTraffic ? 'Background messages are hidden.' : 'Background messages are shown.',
       }
+    }
     default:
-      return { run: applyPlaybackAction(labPlaybackDriver, run, action) ?? run }
+      return { run }
   }
 }
 
@@ -61,40 +121,28 @@ export const applyRunControlAction = (run: StageRun, action: KeyAction): RunAfte
 export const isKnobCommand = (lab: Lab, command: Command): boolean =>
   command.verb === 'set' || (command.verb === 'key' && lab.knobs.some(({ key }) => key === command.key))
 
-const RESTART_NOTICE = 'The run starts again with this setting.'
-
-/**
- * Sets a knob to its next value and restarts the run. This is needed for knobs that cannot change mid-run, such as
- * those that add nodes, and for knobs that the lab marks with `forcesRestartOnKeyPress`.
- */
-const cycleKnobAndRestart = (run: StageRun, name: string): RunAfterKeyPress => {
-  const { session } = run
-  const knob = session.lab.knobs.find(candidate => candidate.name === name)
-  const next = knob && nextKnobValue(knob, session.settings[name])
-  if (next === undefined) return { run }
-  const fresh = restartStageRun(run, { ...session.settings, [name]: next })
-  if (!session.canUndo) return withRestartNotice(fresh, RESTART_NOTICE)
-  return { run: fresh, notice: 'A new setting needs a new run, so make your moves again, then press space.' }
+/** Restarts the run with a knob at its next or previous value. */
+export const restartWithTurnedKnob = (run: StageRun, knob: Knob, direction: 1 | -1): StageRun => {
+  const { initialSettings } = run.session
+  const value = nextKnobValue(knob, initialSettings[knob.name], direction) ?? knob.initial
+  return restartStageRun(run, { ...initialSettings, [knob.name]: value })
 }
 
-/**
- * Starts playback after the learner has pressed one of the lab's keys, such as a key that crashes a node.
- *
- * The learner may not expect playback to start by itself, and may press space next in order to start it. Space would
- * normally pause the run, so it is treated as "play" for the first 1.5 s (`SPACE_KEEPS_PLAYING_MS`).
- */
-export const playAfterLabKey = (run: StageRun): StageRun => ({ ...playStageRun(run), wasJustStartedByLabKey: true })
+/** Turns a switch, repeats the learner's moves under the new setting, and shows how that run ends. */
+export const turnSwitch = (run: StageRun, knob: Knob, direction: 1 | -1): StageRun => {
+  const fresh = restartWithTurnedKnob(run, knob, direction)
+  const hasMoved = run.session.moves.length > 0
+  if (isSteady(fresh)) return run.playing ? playStageRun(fresh) : fresh
+  // The result would only take away the moment for the first move.
+  if (run.direction.moves !== null && !hasMoved) return fresh
+  return showResult(stageRunWithSession(fresh, repeatMoves(run.session, fresh.session)))
+}
 
-/**
- * Handles a letter key that the lab defines, by changing the letter's knob or running the letter's commands. A knob
- * that needs a fresh run, such as a knob that adds nodes, also restarts the run. An unbound letter changes nothing.
- */
-export const onLabKey = (run: StageRun, letter: string): RunAfterKeyPress => {
+/** Makes a move at the run's next stop, so that the run is the same however quickly the key was pressed. */
+export const makeMove = (playing: StageRun, letter: string): RunAfterKeyPress => {
+  const run = jumpToStop(playing)
   const { session } = run
-  const knob = session.lab.knobs.find(candidate => candidate.key === letter)
-  if (knob !== undefined && restartsRunWhenPressed(knob)) return cycleKnobAndRestart(run, knob.name)
   const binding = session.lab.keys.find(candidate => candidate.letter === letter)
-  if (knob === undefined && binding === undefined) return { run }
   if (binding !== undefined && !isLabKeyUsable(binding, session.lab, [...session.servers, ...session.clients]))
     return { run, notice: `"${binding.label}" only works with other switch settings.` }
   // Advance the clock by 1 µs first. Otherwise the checkers would treat the letter's commands as concurrent with the
@@ -102,10 +150,15 @@ export const onLabKey = (run: StageRun, letter: string): RunAfterKeyPress => {
   const nextSession = session.advanceTo(session.nowUs + 1).press(letter)
   const issuedCommand = nextSession.commands.at(-1)
   const logEntry = nextSession.commandLog.find(({ command }) => command === issuedCommand)
-  const updatedRun = stageRunWithSession(run, nextSession)
-  const isPausedByLearner = !run.playing && !run.autoPaused
-  const nextRun = isPausedByLearner ? updatedRun : playAfterLabKey(updatedRun)
   return logEntry?.state === 'skipped' && logEntry.why !== null
-    ? { run: nextRun, notice: `Nothing happened: ${logEntry.why.replace(/\.$/, '')}.` }
-    : { run: nextRun }
+    ? { run, notice: `Nothing happened: ${logEntry.why.replace(/\.$/, '')}.` }
+    : { run: afterMove(run, nextSession) }
+}
+
+/** Handles a letter that the lab defines. A knob that cannot change during a run is a switch; all else is a move. */
+export const onLabKey = (run: StageRun, letter: string): RunAfterKeyPress => {
+  const { keys, knobs } = run.session.lab
+  const knob = knobs.find(({ key }) => key === letter)
+  if (knob !== undefined && restartsRunWhenPressed(knob)) return { run: turnSwitch(run, knob, 1) }
+  return knob !== undefined || keys.some(key => key.letter === letter) ? makeMove(run, letter) : { run }
 }

@@ -31,9 +31,14 @@ interface HeightRequest<P extends Panel> extends Required<HeightRange> {
   height: number
 }
 
-const heightRequestOf = <P extends Panel>(panel: P, width: number): HeightRequest<P> => {
+export const resolvedHeightRange = (panel: Panel, width: number): Required<HeightRange> => {
   const { min, max, ideal = Math.min(max, DEFAULT_ROWS) } = panel.heightRange(width)
-  return { panel, min, ideal: Math.max(min, ideal), max, height: min }
+  return { min, ideal: Math.max(min, ideal), max }
+}
+
+const heightRequestOf = <P extends Panel>(panel: P, width: number): HeightRequest<P> => {
+  const range = resolvedHeightRange(panel, width)
+  return { panel, ...range, height: range.min }
 }
 
 const byPriority = ({ panel: a }: HeightRequest<Panel>, { panel: b }: HeightRequest<Panel>): number =>

@@ -36,7 +36,7 @@ export interface StageContext {
   readonly highlightedNames: readonly string[]
   /** What the learner has selected on the map, and the letters that they can type to select something else. */
   readonly selectionState?: MapSelectionState
-  /** Whether to fill spare rows with sections that the page did not ask for (default: `layout.isTall`). */
+  /** Whether to fill spare rows with the map and the story, if the page did not ask for them. */
   readonly fillsSpareRows?: boolean
   /** The minimum height of the story panel, in rows. Other panels shrink to make room for it. */
   readonly minStoryRows?: number
@@ -139,7 +139,7 @@ const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection
  * reader.
  */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
-  const { showList, run, layout, fillsSpareRows = layout.isTall } = context
+  const { showList, run, fillsSpareRows } = context
   // Add nothing if the page shows only static diagrams. Otherwise the map and the story would show a run that is left
   // over from an earlier page.
   if (!hasLiveContent(showList, run.session.lab)) return []

@@ -1,85 +1,50 @@
-import { isAwaitingReply, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
-import type { RunView } from '../../lab/run/run-view.ts'
 import { LabSession } from '../../lab/session/session.ts'
-import { isBackgroundTraffic, isEventVisibleOnMap } from '../../lab/story/background-traffic.ts'
+import { isEventVisibleOnMap } from '../../lab/story/background-traffic.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import {
-  type ActivePlayback,
-  hasStoryStalledAtTopSpeed,
-  type PausedPlayback,
-  type Playback,
-  type PlaybackDriver,
-  type PlaybackTickOptions,
-  pausePlayback,
-  startPlayback,
-  tickPlayback,
-  tickPlaybackWithoutAutoPause,
-} from './playback.ts'
+import { type Direction, PLAIN_DIRECTION } from './direction.ts'
+import type { Forecast } from './forecast.ts'
+import type { Schedule } from './schedule.ts'
 
-/** A `StageRun` without its playback state: the simulation, and what the stage needs to show it. */
-interface StageRunData {
+/** The part of a `StageRun` that is needed to draw it. */
+export interface DrawableRun {
   /** When the learner starts watching, in simulated time. Earlier events are set-up, and are left out of the story. */
   readonly setupEndUs: number
   /** The simulation, at the moment that is on the screen. */
   readonly session: LabSession
-  /** The commands that are scheduled whenever the run starts or restarts, such as those of a page's demonstration. */
-  readonly script: readonly ScheduledCommand[]
   readonly showsBackgroundTraffic: boolean
-  /**
-   * The story as far as the learner has seen it. After a step back, it still includes the lines about later events,
-   * which are dimmed.
-   */
+  /** The story as far as the learner has seen it. After a step back it still has the later lines, which are dimmed. */
   readonly story: readonly StoryLine[]
+  readonly playing: boolean
 }
 
-/** A run of a lab on the stage, whether playing or paused. */
-export type StageRun = Playback<StageRunData>
+/** A run of a lab on the stage. `playback.ts` plays it, and `lab-keys.ts` applies the learner's moves and switches. */
+export interface StageRun extends DrawableRun {
+  /** The commands that are scheduled whenever the run starts or restarts, such as those of a page's demonstration. */
+  readonly script: readonly ScheduledCommand[]
+  readonly direction: Direction
+  /** May be out of date; read it with `currentForecastOf`. */
+  readonly forecast: Forecast | null
+  /** The way to the next stop. Null while the run is paused or its forecast is being computed. */
+  readonly schedule: Schedule | null
+  readonly playedMs: number
+  /** Whether the run goes straight to its end, as after a change of a switch, so that space plays it from the start. */
+  readonly showsResult: boolean
+  /** The waits that playback has skipped. */
+  readonly skipped: readonly { readonly fromUs: number; readonly toUs: number }[]
+  /** How many of the latest moves wait for space. */
+  readonly linedUp: number
+  /** The earlier moments at which the learner had to decide, oldest first. */
+  readonly checkpoints: readonly LabSession[]
+}
 
-/**
- * The part of a `StageRun` that is needed to draw it. It has none of playback's timers, which change with every frame
- * and would force a redraw each time. It has no `script` either, which only a restart needs.
- */
-export type DrawableRun = Omit<StageRunData, 'script'> & { readonly playing: boolean }
-
-const withoutPlaybackState = ({
-  session,
-  script,
-  showsBackgroundTraffic,
-  story,
-  setupEndUs,
-}: StageRunData): StageRunData => ({
-  session,
-  script,
-  showsBackgroundTraffic,
-  story,
-  setupEndUs,
-})
-
-/** Starts or resumes playback of the run at the initial speed. */
-export const playStageRun = (run: StageRunData): ActivePlayback<StageRunData> => startPlayback(labPlaybackDriver, run)
-
-/**
- * Pauses the run as if the learner had pressed space. The run stays paused until playback is explicitly started again.
- */
-export const pauseStageRun = (run: StageRunData): PausedPlayback<StageRunData> => pausePlayback(labPlaybackDriver, run)
-
-/**
- * Pauses the run if it is playing.
- *
- * Use this instead of `pauseStageRun` if the run may already have paused automatically. `pauseStageRun` would turn the
- * automatic pause into a manual pause, and pressing one of the lab's keys would then no longer resume playback.
- */
-export const pauseStageRunIfPlaying = (run: StageRun): PausedPlayback<StageRunData> =>
-  run.playing ? pauseStageRun(run) : run
-
-/** Whether playback paused by itself because there was nothing more to see. */
-export const isAutoPaused = (run: StageRun): boolean => !run.playing && run.autoPaused
+export const pauseStageRun = (run: StageRun): StageRun =>
+  run.playing ? { ...run, playing: false, schedule: null, playedMs: 0 } : run
 
 /**
  * The simulated time at which a lab's set-up, such as the first leader election, ends. The run opens at this time, so
@@ -90,6 +55,27 @@ export const setupEndUsOf = (lab: Lab): number => lab.openAtMs * 1000
 const storyAfterSetup = ({ story }: LabSession, setupEndUs: number): readonly StoryLine[] =>
   setupEndUs === 0 ? story : story.filter(({ atUs }) => atUs > setupEndUs)
 
+const AT_REST = {
+  playing: false,
+  forecast: null,
+  schedule: null,
+  playedMs: 0,
+  showsResult: false,
+  linedUp: 0,
+  checkpoints: [],
+} as const
+
+/** The run, paused where it is, for a page or a screen that plays it for a purpose of its own. */
+export const withDirection = (run: StageRun, direction: Direction): StageRun => ({ ...run, ...AT_REST, direction })
+
+const openSession = (
+  start: LabSession,
+  fields: Pick<StageRun, 'script' | 'showsBackgroundTraffic' | 'setupEndUs' | 'direction'>,
+): StageRun => {
+  const session = start.advanceTo(fields.setupEndUs)
+  return { ...fields, ...AT_REST, skipped: [], session, story: storyAfterSetup(session, fields.setupEndUs) }
+}
+
 /**
  * Opens a lab on the stage. The run is simulated up to `setupEndUs`, where the learner starts watching, and is paused
  * there. `inputs.commands` are scheduled now, and again whenever `restartStageRun` restarts the run.
@@ -99,151 +85,32 @@ export const createStageRun = (
   inputs: RunInputs = {},
   showsBackgroundTraffic = false,
   setupEndUs = setupEndUsOf(lab),
-): StageRun => openSession(LabSession.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
+): StageRun =>
+  openSession(LabSession.create(lab, inputs), {
+    script: inputs.commands ?? [],
+    showsBackgroundTraffic,
+    setupEndUs,
+    direction: PLAIN_DIRECTION,
+  })
 
-/**
- * Restarts the run from the beginning, and pauses at the end of the lab's set-up (`setupEndUs`). The commands that the
- * run was created with (`script`) are scheduled again, and any commands that the learner added are dropped.
- *
- * `settings` supplies the values of the knobs that the learner can change.
- */
-export const restartStageRun = (
-  { session, script, showsBackgroundTraffic, setupEndUs }: StageRun,
-  settings: KnobSettings,
-): StageRun => {
+/** Restarts the run with its `script` and without the learner's moves, and pauses at the end of the lab's set-up. */
+export const restartStageRun = (run: StageRun, settings: KnobSettings): StageRun => {
+  const { session, script } = run
   // Carry over only the knobs that the learner can change with a key. The script changes the other knobs, so their
   // latest values must not apply from the start of the new run.
   const learnerSettings = session.lab.knobs.filter(({ key }) => key !== null).map(({ name }) => [name, settings[name]])
-  return openSession(
-    session.reset({ settings: Object.fromEntries(learnerSettings), commands: script }),
-    script,
-    showsBackgroundTraffic,
-    setupEndUs,
-  )
-}
-
-const openSession = (
-  start: LabSession,
-  script: StageRun['script'],
-  showsBackgroundTraffic: boolean,
-  setupEndUs: number,
-): StageRun => {
-  const session = start.advanceTo(setupEndUs)
-  return pauseStageRun({
-    session,
-    script,
-    showsBackgroundTraffic,
-    setupEndUs,
-    story: storyAfterSetup(session, setupEndUs),
-  })
+  return openSession(session.reset({ settings: Object.fromEntries(learnerSettings), commands: script }), run)
 }
 
 /**
  * A copy of the run with a new `session`, and the story of that session. If the session was merely rewound, the run
  * keeps its old story, so that the stage can show the later lines dimmed.
  */
-export const stageRunWithSession = <R extends StageRunData>(run: R, session: LabSession): R => {
+export const stageRunWithSession = (run: StageRun, session: LabSession): StageRun => {
   const story = storyAfterSetup(session, run.setupEndUs)
   const isRewound = run.story.length > story.length && areShallowEqual(run.session.commands, session.commands)
   return { ...run, session, story: isRewound || areShallowEqual(run.story, story) ? run.story : story }
 }
-
-/** The maximum number of events in one tick, so that a busy lab never delays keyboard input. */
-const MAX_EVENTS_PER_TICK = 400
-
-/** Whether any of the session's clients keeps sending requests by itself. */
-const hasWorkload = ({ lab, clients }: LabSession): boolean =>
-  lab.workloads.some(load => load.clients.some(client => clients.includes(client)))
-
-/**
- * The fixed pace for a lab with a workload, in simulated microseconds per real second. Other labs get 0, meaning no
- * fixed pace. Slowing down for each message would not suit a workload, which always has a message in flight.
- */
-const workloadPaceUsPerS = (session: LabSession): number => (hasWorkload(session) ? session.lab.paceMsPerS * 1000 : 0)
-
-const visibleMessageLatenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonly number[] =>
-  session.messagesInFlight.flatMap(({ message, arrivesUs }) =>
-    arrivesUs === null || arrivesUs <= session.nowUs || (!showsBackgroundTraffic && isBackgroundTraffic(message.info))
-      ? []
-      : [arrivesUs - message.sentUs],
-  )
-
-/** Playback pauses by itself once it has played this long with nothing to see, unless a client awaits a reply. */
-const AUTO_PAUSE_MS = 2500
-
-/**
- * How long playback continues with nothing to see before it pauses, if a scheduled command has yet to run. There is
- * still a limit, because the command may be waiting for a condition that never becomes true.
- */
-const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
-
-/**
- * Whether nothing worth watching will happen until the learner acts. Simulated time should then stop, or cache entries
- * and the like would expire while the learner reads.
- */
-const isWaitingForLearner = ({ session, quietMs }: ActivePlayback<StageRunData>): boolean => {
-  const waiting = session.commandLog.filter(({ state }) => state === 'waiting')
-  const timed = waiting.filter(({ command }) => command.when.type === 'at')
-  const hasTimedKeyPress = timed.some(({ command }) => command.do.verb === 'key')
-  const hasTimedEffectOfKeyPress = timed.some(({ isScheduledByKeyPress }) => isScheduledByKeyPress)
-  if (hasTimedKeyPress || hasTimedEffectOfKeyPress) return false
-  const isWaiting = waiting.length > 0
-  // A paused client is waiting for the learner to resume it, not for a reply.
-  const awaitsReply = (op: Operation): boolean => isAwaitingReply(op) && session.status(op.client) !== 'paused'
-  return (
-    session.isIdle ||
-    (quietMs > (isWaiting ? AUTO_PAUSE_WITH_PENDING_MS : AUTO_PAUSE_MS) && !session.history.some(awaitsReply))
-  )
-}
-
-/**
- * Whether the run has client activity or commands still to come, even if the learner does nothing. Used to decide
- * whether to suggest playing the run after a restart.
- */
-export const hasUpcomingActivity = ({ session }: StageRun): boolean =>
-  hasWorkload(session) ||
-  session.history.some(isAwaitingReply) ||
-  session.commandLog.some(({ state }) => state === 'waiting')
-
-/** A predicate that is checked after each event. Once it holds, the run advances no further in this tick. */
-type TickEndCondition = (run: RunView) => boolean
-
-const advance = (
-  run: StageRunData,
-  { simulatedUs, isFastForwarding }: PlaybackTickOptions,
-  shouldEndTick?: TickEndCondition,
-): ReturnType<PlaybackDriver<StageRunData>['advance']> => {
-  const { session, showsBackgroundTraffic } = run
-  const next = session.advanceTo(session.nowUs + simulatedUs, {
-    events: MAX_EVENTS_PER_TICK,
-    isAt: (event, runView) =>
-      (isFastForwarding && isEventVisibleOnMap(event, showsBackgroundTraffic)) || (shouldEndTick?.(runView) ?? false),
-  })
-  const isAtVisibleEvent =
-    next.event !== session.event && next.event !== null && isEventVisibleOnMap(next.event, showsBackgroundTraffic)
-  return { run: stageRunWithSession(run, next), isAtVisibleEvent }
-}
-
-/**
- * Advances a playing run by `elapsedMs` of real time. Unlike `tickStageRun`, it plays on if nothing is left to show.
- */
-export const tickStageRunWithoutAutoPause = (
-  run: ActivePlayback<StageRunData>,
-  elapsedMs: number,
-): ActivePlayback<StageRunData> => tickPlaybackWithoutAutoPause(labPlaybackDriver, run, elapsedMs)
-
-/**
- * Advances a playing run by `elapsedMs` of real time, and pauses it once there is nothing more to see.
- *
- * `shouldEndTick` is checked after each event. If it holds, this call simulates no further, so that the caller can
- * react at that very event.
- */
-export const tickStageRun = (run: StageRun, elapsedMs: number, shouldEndTick?: TickEndCondition): StageRun =>
-  tickPlayback<StageRunData>(
-    { ...labPlaybackDriver, advance: (current, options) => advance(current, options, shouldEndTick) },
-    run,
-    elapsedMs,
-  )
 
 /** The session just after an event, before any later command has run. */
 const seekPastEvent = (session: LabSession, eventIndex: number): LabSession => {
@@ -260,14 +127,14 @@ const MAX_EVENTS_PER_ARROW_PRESS = 5000
  * The session at the next event that shows on the map, or at the run's end. Null if the search gives up first, as it
  * does when only hidden heartbeats are left.
  */
-const sessionAtNextVisibleEvent = ({ session, showsBackgroundTraffic }: StageRunData): LabSession | null => {
+const sessionAtNextVisibleEvent = ({ session, showsBackgroundTraffic }: StageRun): LabSession | null => {
   const isVisible = (event: TraceEvent): boolean => isEventVisibleOnMap(event, showsBackgroundTraffic)
   const next = session.advanceTo(Number.POSITIVE_INFINITY, { events: MAX_EVENTS_PER_ARROW_PRESS, isAt: isVisible })
   return next.ended || (next.event !== null && isVisible(next.event)) ? next : null
 }
 
 /** The session at the previous event that shows on the map or has a story line, or else at the run's start. */
-const sessionAtPreviousVisibleEvent = ({ session, showsBackgroundTraffic }: StageRunData): LabSession => {
+const sessionAtPreviousVisibleEvent = ({ session, showsBackgroundTraffic }: StageRun): LabSession => {
   const eventsOnMap = session.trace.filter(event => isEventVisibleOnMap(event, showsBackgroundTraffic))
   const eventIndexes = new Set([...eventsOnMap, ...session.story].map(({ index }) => index))
   // The latest of these events is on the screen now. Go to the one before it.
@@ -279,7 +146,7 @@ const sessionAtPreviousVisibleEvent = ({ session, showsBackgroundTraffic }: Stag
  * Moves the run to the next (1) or previous (-1) event that the stage shows, and pauses. Stays in place if there is no
  * such event within reach.
  */
-export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageRun => {
+export const stepToVisibleEvent = (run: StageRun, direction: 1 | -1): StageRun => {
   const session = direction === 1 ? sessionAtNextVisibleEvent(run) : sessionAtPreviousVisibleEvent(run)
   return pauseStageRun(session === null ? run : stageRunWithSession(run, session))
 }
@@ -294,7 +161,7 @@ export const currentStoryLineIndex = ({ story, session }: Pick<StageRun, 'story'
   })
 
 /** Moves the run to the next or previous story line, skipping other lines about the current event. */
-const stepStoryLine = (run: StageRunData, direction: 1 | -1): StageRunData => {
+export const stepStoryLine = (run: StageRun, direction: 1 | -1): StageRun => {
   const { story } = run
   const currentEventIndex = story[currentStoryLineIndex(run)]?.index ?? -1
   const line =
@@ -302,17 +169,4 @@ const stepStoryLine = (run: StageRunData, direction: 1 | -1): StageRunData => {
       ? story.find(({ index }) => index > currentEventIndex)
       : story.findLast(({ index }) => index < currentEventIndex)
   return line === undefined ? run : pauseStageRun(stageRunWithSession(run, seekPastEvent(run.session, line.index)))
-}
-
-/** Lets the generic playback functions play a live simulation. */
-export const labPlaybackDriver: PlaybackDriver<StageRunData> = {
-  withoutPlaybackState,
-  storyLineCount: ({ story }) => story.length,
-  showsBackgroundTraffic: ({ showsBackgroundTraffic }) => showsBackgroundTraffic,
-  fixedPaceUsPerS: ({ session }) => workloadPaceUsPerS(session),
-  latenciesUs: visibleMessageLatenciesUs,
-  advance,
-  shouldAutoPause: run => run.session.ended || isWaitingForLearner(run) || hasStoryStalledAtTopSpeed(run),
-  stepEvent: stepToVisibleEvent,
-  stepStoryLine,
 }

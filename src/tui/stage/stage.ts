@@ -12,7 +12,13 @@ import { createStagePanels, type PanelWithSection, type StageContext } from './s
 import { currentStoryLineIndex, type DrawableRun, type StageRun } from './stage-run.ts'
 import type { StoryView } from './story-rows.ts'
 
-const drawableRunOf = ({ session, story, playing, showsBackgroundTraffic, setupEndUs }: StageRun): DrawableRun => ({
+export const drawableRunOf = ({
+  session,
+  story,
+  playing,
+  showsBackgroundTraffic,
+  setupEndUs,
+}: StageRun): DrawableRun => ({
   session,
   story,
   playing,
@@ -47,7 +53,7 @@ export const storyViewOf = (run: DrawableRun, title = 'what happened'): StoryVie
  */
 export type StageOptions = Partial<Omit<StageContext, 'run' | 'layout'>>
 
-const stageContextOf = (run: DrawableRun, layout: Layout, options: StageOptions): StageContext => ({
+export const stageContextOf = (run: DrawableRun, layout: Layout, options: StageOptions): StageContext => ({
   run,
   layout,
   story: storyViewOf(run),

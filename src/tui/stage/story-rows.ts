@@ -10,8 +10,10 @@ export interface StoryView {
   readonly lines: readonly StoryLine[]
   /** The index of the last line that has happened by `nowUs`, or -1 if none has. Later lines are dimmed. */
   readonly current: number
-  /** The simulated time, which the heading shows as `1.03 s`. */
-  readonly nowUs: number
+  /** The line that decided the run, which is marked in place of the current one. */
+  readonly deciding?: number
+  /** The simulated time, which the heading shows as `1.03 s`. Null if a time bar shows it instead. */
+  readonly nowUs: number | null
   readonly playing: boolean
   /** Whether `lines` lists the commands of a run that has not started, as on a prediction page (default false). */
   readonly isPreview?: boolean
@@ -28,30 +30,34 @@ export const drawPanelHeading = (title: string, rightText: string, width: number
 
 /** The story's heading, with the simulated time and whether the run is playing. */
 export const storyHeading = (view: StoryView, width: number, theme: Theme): Line => {
+  if (view.nowUs === null) return drawPanelHeading(view.title, '', width, theme)
   const seconds = formatUsAsSeconds(view.nowUs)
   const state = view.playing ? theme.glyph.playing : theme.glyph.paused
   return drawPanelHeading(view.title, `${seconds} s ${state}`, width, theme)
 }
 
+type StoryPosition = Pick<StoryView, 'current' | 'deciding'>
+
 const MIN_TIME_COLUMNS = 5
 
-const styleOf = (storyLine: StoryLine, index: number, current: number): Style =>
+const styleOf = (storyLine: StoryLine, index: number, { current, deciding = current }: StoryPosition): Style =>
   index > current || storyLine.kind === 'aside'
     ? 'dim'
-    : index === current || storyLine.kind === 'finding'
+    : index === deciding || storyLine.kind === 'finding'
       ? 'strong'
       : 'plain'
 
 const rowsOf = (
   storyLine: StoryLine,
   index: number,
-  current: number,
+  position: StoryPosition,
   timeColumns: number,
   width: number,
   theme: Theme,
 ): readonly Line[] => {
-  const style = styleOf(storyLine, index, current)
-  const mark = index === current ? theme.glyph.now : ' '
+  const { current, deciding = current } = position
+  const style = styleOf(storyLine, index, position)
+  const mark = index === deciding ? theme.glyph.now : ' '
   const findingMark: Line =
     storyLine.kind === 'finding'
       ? [{ text: `${theme.glyph.note} `, style: index > current ? 'dim' : storyLine.good ? 'ok' : 'bad' }]
@@ -77,18 +83,19 @@ interface StoryRow {
  * rewind, the lines after the current one get up to a third of the height, or more if there are few before it.
  */
 export const storyRows = (
-  view: Pick<StoryView, 'lines' | 'current'>,
+  view: Pick<StoryView, 'lines'> & StoryPosition,
   width: number,
   height: number,
   theme: Theme,
 ): readonly StoryRow[] => {
   // Lay out only the story lines near the current line, because a long run has hundreds. Each line takes at least one
   // row, so lines further away cannot be visible. `view.current` is -1 if no line has happened yet.
-  const first = Math.max(0, view.current - height)
-  const near = view.lines.slice(first, Math.max(0, view.current) + height + 2)
+  const { current, deciding = current } = view
+  const first = Math.max(0, deciding - height)
+  const near = view.lines.slice(first, Math.max(0, deciding) + height + 2)
   const timeColumns = Math.max(MIN_TIME_COLUMNS, formatUsAsSeconds(Math.max(0, ...near.map(({ atUs }) => atUs))).length)
   const rows = near.flatMap((storyLine, at) =>
-    rowsOf(storyLine, first + at, view.current, timeColumns, width, theme).map(
+    rowsOf(storyLine, first + at, view, timeColumns, width, theme).map(
       (text, row): StoryRow & { readonly index: number } => ({
         text,
         storyLine: row === 0 ? storyLine : null,
@@ -96,8 +103,11 @@ export const storyRows = (
       }),
     ),
   )
-  const last = rows.findLastIndex(row => row.index <= Math.max(0, view.current))
-  const below = Math.min(rows.length - 1 - last, Math.floor(height / 3))
+  const last = rows.findLastIndex(row => row.index <= Math.max(0, deciding))
+  const below = Math.min(
+    rows.length - 1 - last,
+    deciding < current ? height - rows.filter(row => row.index === deciding).length : Math.floor(height / 3),
+  )
   const end = Math.max(height, last + 1 + below)
   const shown = rows.slice(Math.max(0, end - height), end)
   // Drop any wrapped story line that the top or bottom edge would cut in two. A row whose `storyLine` is null continues

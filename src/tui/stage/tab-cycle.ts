@@ -10,8 +10,9 @@ import { hasLiveContent, isExtraSection, requestedSections } from './requested-s
  * - `default`: the panels that the lesson's page, or the sandbox, asks for.
  * - `map`: the map and the story, even if the page asks for a diagram or chart.
  * - `timeline`: the story with a sequence diagram beside it. "Timeline" is what the footer calls this pair.
+ * - `tries`: a lesson's switches and its table of tries, if the page has no room for the table.
  */
-export type StageMode = 'default' | 'map' | 'timeline'
+export type StageMode = 'default' | 'map' | 'timeline' | 'tries'
 
 /** Where the next press of `tab` leads, and what the footer calls that place. */
 export interface TabDestination {
@@ -73,7 +74,7 @@ export const tabHints = (
 
 /** The `show:` entries to draw in `stageMode`: the page's own `showList`, the timeline, or the map with the story. */
 export const showListForStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
-  if (stageMode === 'default') return showList
+  if (stageMode === 'default' || stageMode === 'tries') return showList
   // The stage draws a lone `story` entry as the full timeline: the story with a sequence diagram beside it.
   if (stageMode === 'timeline') return ['story']
   const cardTextEntries = showList.filter(entry => entry.startsWith('cards='))

@@ -1,7 +1,8 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import type { OptionFeedback } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
-import { firstOpenGoal, type LessonScreenTransition, onEnterKeyInLesson } from '../lesson/lesson-keys.ts'
+import { firstOpenGoal } from '../lesson/goal-keys.ts'
+import { type LessonScreenTransition, onEnterKeyInLesson } from '../lesson/lesson-keys.ts'
 import { currentPageOf, type LessonState, type PageTaskState } from '../lesson/lesson-state.ts'
 import { describeGoalAdvice, type PlaybackPhrases } from '../lesson/tips.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
@@ -32,7 +33,7 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
   // Wait until the run is paused before advising the instructor which key to press to reach the goal.
   // `describeGoalAdvice` simulates several runs, which is too slow to repeat on every frame of playback.
-  if (run.playing) return 'Space stops the run and shows the next key.'
+  if (run.playing) return 'Enter jumps to the next stop.'
   const advice = describeGoalAdvice(goal, run.session, currentPageOf(state).offeredKeys, INSTRUCTOR_WORDING)
   return `Next: ${advice ?? 'Press t for a tip.'}`
 }

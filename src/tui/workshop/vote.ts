@@ -1,12 +1,13 @@
 import { lessonProgress } from '../../course/learner/progress.ts'
 import type { PressedKey } from '../keymap.ts'
-import { answerPrediction, type LessonScreenTransition, startPredictionRun } from '../lesson/lesson-keys.ts'
+import type { LessonScreenTransition } from '../lesson/lesson-keys.ts'
 import {
   type LessonState,
   type PageTaskState,
   savedPredictionOptionIndex,
   withTaskChanges,
 } from '../lesson/lesson-state.ts'
+import { answerPrediction, startPredictionRun } from '../lesson/prediction-keys.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { WorkshopFooter, WorkshopRole } from './workshop.ts'
 

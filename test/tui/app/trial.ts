@@ -14,6 +14,7 @@ import {
   type AppScreen,
   createAppModel,
   currentScreen,
+  isScreenComputing,
   isScreenPlaying,
 } from '../../../src/tui/app/model.ts'
 import { effectToOpenRoutePage } from '../../../src/tui/app/route-transitions.ts'
@@ -21,7 +22,7 @@ import { updateApp } from '../../../src/tui/app/update.ts'
 import type { LessonState } from '../../../src/tui/lesson/lesson-state.ts'
 import type { SandboxState } from '../../../src/tui/sandbox/sandbox-state.ts'
 import type { AppEffect } from '../../../src/tui/screen/effect.ts'
-import type { Size } from '../../../src/tui/screen/layout.ts'
+import { layoutOf, type Size } from '../../../src/tui/screen/layout.ts'
 import { createTheme, type Theme } from '../../../src/tui/theme.ts'
 import { loadQuestion, loadTrackRecap } from '../../../src/tutor/load-question.ts'
 import { screenText } from './screen-text.ts'
@@ -64,6 +65,7 @@ export class Trial {
     const [next, effects] = updateApp(this.model, message)
     this.model = next
     for (const effect of effects) this.#perform(effect)
+    while (message.type !== 'tick' && isScreenComputing(this.model)) this.send({ type: 'tick', elapsedMs: 0 })
     return this
   }
 
@@ -83,6 +85,21 @@ export class Trial {
     for (let ticks = 0; ticks < 3000 && isScreenPlaying(this.model) && !until(); ticks++)
       this.send({ type: 'tick', elapsedMs: 66 })
     return this
+  }
+
+  /** Forgets what was saved after the first `count` events, for a test that has tried something out. */
+  forgetEventsSince(count: number): void {
+    this.events.length = count
+    this.#events = this.#events.slice(0, count)
+  }
+
+  /** The words of the screen as one text, whatever their line breaks: the left pane, then the notice. */
+  get words(): string {
+    const { size, terminalSize } = this.model
+    const left = ((terminalSize.columns - size.columns) >> 1) + layoutOf(size).proseColumns + 2
+    const rows = this.rows.filter(row => row.trim() !== '')
+    const pane = rows.slice(1, -1).map(row => row.slice(0, left))
+    return [...pane, '|', ...rows.slice(-3, -1)].join(' ').replace(/\s+/g, ' ')
   }
 
   openLesson(id: string, page?: number): this {

@@ -5,7 +5,7 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
 import { leftOf, missing, overfull, saidBy } from './on-screen.ts'
-import { solvePuzzle } from './solve-puzzle.ts'
+import { solveByKeys } from './solve-by-keys.ts'
 
 // Every page fits beside its stage: nothing that the words mention is cut, hidden or scrolled away.
 
@@ -45,7 +45,7 @@ describe.each(LESSONS)('$id', ({ id, course }) => {
         }
       if (task.kind === 'puzzle') {
         for (const tip of task.puzzle.tips) expect(leftOf(trial.press('t').rows, 120)).toContain(tip)
-        expect(solvePuzzle(trial).model.notice).toMatch(/^Solved/)
+        expect(solveByKeys(trial).model.notice).toMatch(/^Solved/)
         inEverySize(() => missing(trial, saidBy(trial)))
       }
       if (task.kind === 'predict') trial.press('1 enter')

@@ -7,7 +7,7 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
 import { editedCourse } from './edited-course.ts'
-import { solvePuzzle } from './solve-puzzle.ts'
+import { solveByKeys } from './solve-by-keys.ts'
 
 const SHOP = 'start/one-click'
 const trialCourse = readCourse('test/trial-course')
@@ -20,15 +20,15 @@ const saved = trial => trial.model.progress.lessons.get(trial.lesson.lesson.id)
 describe('break it', () => {
   it('counts moves against the best known solution, and keeps the fewest', () => {
     const trial = shop().press('k space').play()
-    expect(solvePuzzle(trial).model.notice).toMatch(/^Solved in 4 moves. It can be done in 3/)
-    expect(solvePuzzle(trial.press('!')).model.notice).toMatch(/^Solved in 3 moves. That matches/)
+    expect(solveByKeys(trial).model.notice).toMatch(/^Solved in 4 moves. It can be done in 3/)
+    expect(solveByKeys(trial.press('!')).model.notice).toMatch(/^Solved in 3 moves. That matches/)
     expect(text(trial.press('! k space').play())).toMatch(/Moves: 1.*best known: 3.*your best: 3/s)
-    expect(solvePuzzle(trial).model.notice).toMatch(/^Solved in 4 moves/)
+    expect(solveByKeys(trial).model.notice).toMatch(/^Solved in 4 moves/)
     expect(saved(trial).puzzleMoves).toBe(3)
   })
 
   it('saves a run code that replays the solution', () => {
-    const { code } = solvePuzzle(shop()).events.at(-1)
+    const { code } = solveByKeys(shop()).events.at(-1)
     const { session } = new Trial(bundledCourse).openRun(code).sandbox.run
     expect(session.lab.hash()).toBe(loadLabByName(bundledCourse, `${SHOP}/puzzle`).hash())
     expect(session.findingsOf('duplicate-applied')).toHaveLength(1)
@@ -77,7 +77,7 @@ it.each([shop, days])('watching the solution is not solving (%#)', open => {
   const trial = open().press('t t t t').play()
   expect(trial.model.notice).toMatch(/^That was the solution/)
   expect(saved(trial.press('space').play().press('! space').play()).puzzleMoves).toBeNull()
-  expect(saved(solvePuzzle(trial.press('!'))).puzzleMoves).not.toBeNull()
+  expect(saved(solveByKeys(trial.press('!'))).puzzleMoves).not.toBeNull()
 })
 
 it('a lesson finishes without its puzzle, which then waits on the home screen', () => {
@@ -85,7 +85,7 @@ it('a lesson finishes without its puzzle, which then waits on the home screen', 
   expect(saved(trial).status).toBe('finished')
   expect(trial.press('enter').model.notice).toMatch(/skip the puzzle/)
   expect(text(trial.press('escape'))).toContain('Puzzles: 0 of 1 solved')
-  solvePuzzle(trial.choose('puzzles').choose(SHOP))
+  solveByKeys(trial.choose('puzzles').choose(SHOP))
   expect(text(trial.press('enter'))).toContain('Your best is 3 moves')
   expect(text(trial.press('escape'))).toMatch(/Puzzles: 1 of 1 solved.*★/s)
 })
@@ -99,5 +99,5 @@ it('counts a single move in the singular', () => {
   wrong: [{ do: s@0, because: The reply is only late. }]
 `
   const course = readCourse(editedCourse({ 'puzzle.yaml': yaml => yaml.slice(0, yaml.indexOf('puzzle:')) + puzzle }))
-  expect(solvePuzzle(new Trial(course).openLesson('trial/again', 3)).model.notice).toMatch(/^Solved in 1 move\. /)
+  expect(solveByKeys(new Trial(course).openLesson('trial/again', 3)).model.notice).toMatch(/^Solved in 1 move\. /)
 })

@@ -8,15 +8,15 @@ import type { Goal } from '../../../lab/definition/tasks.ts'
 import type { LabSession } from '../../../lab/session/session.ts'
 import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
-import { onLabKey } from '../../../tui/stage/lab-keys.ts'
+import { PLAIN_DIRECTION } from '../../../tui/stage/direction.ts'
+import { makeMove, restartWithTurnedKnob } from '../../../tui/stage/lab-keys.ts'
+import { jumpToStop, showResult } from '../../../tui/stage/playback.ts'
 import {
   createStageRun,
-  pauseStageRun,
-  playStageRun,
   restartStageRun,
   type StageRun,
   stageRunWithSession,
-  tickStageRun,
+  withDirection,
 } from '../../../tui/stage/stage-run.ts'
 
 /** A run that `netsplit notes --full` plays and draws, in place of the one that a learner would make in the tutor. */
@@ -28,18 +28,9 @@ export interface IllustrationRun {
 
 const LET_TIME_RUN_PHRASE = 'let time run'
 
-const FRAME_MS = 200
-/**
- * The most animation frames that `playUntil` computes. Playback stops when the lab goes idle, so without this limit a
- * lab under constant load could play forever.
- */
-const MAX_FRAMES = 150
-
 const playUntil = (from: StageRun, untilUs: number): StageRun => {
-  let run: StageRun = playStageRun(from)
-  for (let frame = 0; frame < MAX_FRAMES && run.playing && run.session.nowUs < untilUs; frame++)
-    run = tickStageRun(run, FRAME_MS, ({ nowUs }) => nowUs >= untilUs)
-  return pauseStageRun(run)
+  const { session } = jumpToStop(showResult(from))
+  return stageRunWithSession(from, session.nowUs > untilUs ? from.session.advanceTo(untilUs) : session)
 }
 
 interface KeyPress {
@@ -135,17 +126,19 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
 
 const pressKeys = (keys: readonly string[], from: StageRun): IllustrationRun => {
   const presses: KeyPress[] = []
-  let run = from
+  let run = withDirection(from, { ...PLAIN_DIRECTION, moves: 'lined-up' })
   // Skip any final presses of the space key, which plays the run. The run is played to its end after the loop anyway.
   const keysBeforeFinalPlay = keys.slice(0, keys.findLastIndex(key => key !== 'space') + 1)
   for (const key of keysBeforeFinalPlay) {
     const { lab, nowUs, settings } = run.session
+    const knob = lab.knobs.find(candidate => candidate.key === key)
     // Space plays the run. Stop halfway to the end, so that the remaining keys have time to take effect.
     if (key === 'space') run = playUntil(run, (nowUs + lab.untilUs) / 2)
     // Treat u (undo) as a restart, because the page may ask the learner to press u repeatedly, while `keys` has only
     // one u.
     else if (key === 'u') run = restartStageRun(run, settings)
-    else run = onLabKey(run, key).run
+    else if (knob !== undefined && restartsRunWhenPressed(knob)) run = restartWithTurnedKnob(run, knob, 1)
+    else run = makeMove(run, key).run
     presses.push({ letter: key, atUs: nowUs })
   }
   run = playUntil(run, Number.POSITIVE_INFINITY)

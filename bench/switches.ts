@@ -1,0 +1,112 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { allLessons } from '../src/course/catalogue/course.ts'
+import { openCompiledCourse } from '../src/course/loading/load.ts'
+import { currentPageOf } from '../src/tui/lesson/lesson-state.ts'
+import { startTerminal } from '../test/e2e/terminal.ts'
+import { environmentIn } from '../test/support/environment.ts'
+import { Trial } from '../test/tui/app/trial.ts'
+
+/** The result in multiples of `node -e 0`, and the key in ms, as in `bench frame`. */
+const LIMITS = { median: 1.5, p90: 5, keyMedianMs: 5, keyP99Ms: 16 } as const
+const SIZE = { columns: 120, rows: 40 } as const
+const OPEN_MS = 200
+const RIGHT = '\x1b[C'
+
+const quantile = (values: readonly number[], share: number): number =>
+  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))] ?? Number.NaN
+
+const bareNodeMs = (): number => {
+  const startMs = performance.now()
+  spawnSync(process.execPath, ['-e', '0'], { env: environmentIn(tmpdir()) })
+  return performance.now() - startMs
+}
+
+interface Target {
+  readonly lesson: string
+  readonly page: number
+  readonly title: string
+  /** The rows of the stage once the first switch has been changed. */
+  readonly result: readonly string[]
+}
+
+const STAGE_COLUMN = 46
+const stageOf = (rows: readonly string[]): string[] => rows.slice(5, -6).map(row => row.slice(STAGE_COLUMN).trimEnd())
+
+const targetsOf = (names: readonly string[]): readonly Target[] => {
+  const course = openCompiledCourse('dist/content')
+  const lessons = allLessons(course.index).filter(
+    ({ id }) => names.length === 0 || names.some(name => id.includes(name)),
+  )
+  return lessons.flatMap(({ id }) =>
+    course.lesson(id).pages.flatMap(({ offeredKeys }, index) => {
+      const trial = offeredKeys.length > 0 ? new Trial(course, SIZE).openLesson(id, index + 1) : null
+      if (trial === null || trial.lesson.controls.switches.length === 0) return []
+      const { number, title } = currentPageOf(trial.lesson)
+      return { lesson: id, page: number, title, result: stageOf(trial.press('right').rows) }
+    }),
+  )
+}
+
+const measure = async ({ lesson, page, title, result }: Target, home: string) => {
+  const args = ['learn', lesson, '--page', `${page}`, '--fresh']
+  const terminal = startTerminal({ cols: SIZE.columns, rows: SIZE.rows, home, args })
+  try {
+    await terminal.runUntil(title)
+    await pause(OPEN_MS)
+    const chosenRow = (): string | undefined => /❯.*/.exec(terminal.screen())?.[0]
+    const before = chosenRow()
+    const startMs = performance.now()
+    terminal.send(RIGHT)
+    await terminal.runUntil(() => chosenRow() !== before)
+    const keyMs = performance.now() - startMs
+    const rows = (): string[] => Array.from({ length: SIZE.rows }, (_, y) => terminal.line(y))
+    await terminal.runUntil(() => `${stageOf(rows())}` === `${result}`)
+    return { name: `${lesson}:${page}`, keyMs, resultMs: performance.now() - startMs }
+  } finally {
+    terminal.send('\x03')
+    await terminal.exited
+  }
+}
+
+/**
+ * `npm run bench switches [LESSON...]`: opens every page with switches in a new process at 120x40, changes the first
+ * switch 200 ms later, and times the key and its result. The terminal that reads along takes its part of the times.
+ */
+export const main = async (names: readonly string[]): Promise<void> => {
+  const targets = targetsOf(names)
+  const home = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
+  const bare: number[] = []
+  const times: Awaited<ReturnType<typeof measure>>[] = []
+  // The first start makes the code cache.
+  for (const target of [...targets.slice(0, 1), ...targets]) {
+    bare.push(bareNodeMs())
+    times.push(await measure(target, home))
+  }
+  times.shift()
+  rmSync(home, { recursive: true, force: true })
+  const nodeMs = quantile(bare, 0.5)
+  const [results, keys] = [times.map(({ resultMs }) => resultMs / nodeMs), times.map(({ keyMs }) => keyMs)]
+  const figures = [
+    ['result, median', quantile(results, 0.5), LIMITS.median, 'x node'],
+    ['result, 90th percentile', quantile(results, 0.9), LIMITS.p90, 'x node'],
+    ['key, median', quantile(keys, 0.5), LIMITS.keyMedianMs, 'ms'],
+    ['key, 99th percentile', quantile(keys, 0.99), LIMITS.keyP99Ms, 'ms'],
+  ] as const
+  const slowest = times.toSorted((a, b) => b.resultMs - a.resultMs).slice(0, 12)
+  const rows = [
+    `${times.length} pages; node -e 0 takes ${nodeMs.toFixed(0)} ms`,
+    ...figures.map(
+      ([name, value, limit, unit]) =>
+        `${name.padEnd(26)}${value.toFixed(2).padStart(7)} ${unit}  ${value <= limit ? 'within' : 'OVER'} ${limit}`,
+    ),
+    ...slowest.map(
+      ({ name, keyMs, resultMs }) => `  ${name.padEnd(40)}key ${keyMs.toFixed(0)} ms, result ${resultMs.toFixed(0)} ms`,
+    ),
+  ]
+  process.stdout.write(`${rows.join('\n')}\n`)
+  process.exitCode = figures.every(([, value, limit]) => value <= limit) ? 0 : 1
+}

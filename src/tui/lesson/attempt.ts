@@ -1,0 +1,26 @@
+import type { KnobSettings } from '../../lab/language/knob-text.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+
+/** What the screen says about an attempt, under the goal. */
+export interface Verdict {
+  /** `lost` means that the learner has to go back or change a switch, and `open` that they can carry on. */
+  readonly kind: 'solved' | 'lost' | 'open'
+  readonly text: string
+}
+
+interface Cell {
+  readonly holds: boolean
+  readonly text: string
+}
+
+/** One setting of a page's switches, and what came of it. */
+export interface Try {
+  readonly settings: KnobSettings
+  /** 0 for the first setting that was tried. */
+  readonly order: number
+  readonly isReached: boolean
+  /** One for each column of the table. */
+  readonly cells: readonly Cell[]
+  /** The finished run, which charts draw faintly. Only the latest tries keep theirs. */
+  readonly session: LabSession | null
+}

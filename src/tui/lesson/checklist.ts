@@ -1,0 +1,39 @@
+import { blankLine, type Line, line, lineWidth } from '../line.ts'
+import { withNoBreakSpaces } from '../prose/prose-lines.ts'
+import type { Theme } from '../theme.ts'
+import { stringWidth } from '../width.ts'
+import { indentLines, wrapAfterPrefix } from '../wrap-text.ts'
+
+/** A check mark if a condition holds, a cross if it fails, or a circle while it is undecided. */
+export const conditionMark = (holds: boolean | undefined, { glyph }: Theme): Line => {
+  if (holds === undefined) return line(`${glyph.open} `)
+  return holds ? line(`${glyph.ok} `, 'ok') : line(`${glyph.bad} `, 'bad')
+}
+
+export const inSeconds = (text: string): string =>
+  text.replace(/\b(\d{4,}) ms\b/g, (_, ms) => `${Number((Number(ms) / 1000).toFixed(2))} s`)
+
+export interface TaskRoom {
+  readonly columns: number
+  /** Whether the page has no rows to keep free for numbers that come later. */
+  readonly isTight: boolean
+}
+
+interface Step {
+  readonly description: string
+  readonly progressTemplate: string | null
+  readonly progressText: string | null
+}
+
+/** One step of a goal. Its number has its place from the start, so that the rows below hold still. */
+export const stepLines = (mark: Line, step: Step, { columns, isTight }: TaskRoom): readonly Line[] => {
+  const { description, progressTemplate, progressText } = step
+  const rows = indentLines(wrapAfterPrefix(mark, line(withNoBreakSpaces(description)), columns - 2), 2)
+  if (progressTemplate === null) return rows
+  const last = rows.at(-1) ?? []
+  const text = progressText && inSeconds(progressText)
+  const width = Math.max(stringWidth(text ?? ''), stringWidth(progressTemplate.replace(/\{.*?\}/g, '000')))
+  if (lineWidth(last) + 2 + width <= columns) return text ? rows.with(-1, [...last, ...line(`: ${text}`, 'dim')]) : rows
+  if (text) return [...rows, ...wrapAfterPrefix(line('    '), line(text, 'dim'), columns)]
+  return isTight ? rows : [...rows, blankLine]
+}

@@ -1,0 +1,130 @@
+import { formatCount } from '../../kernel/plural.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
+import type { Knob } from '../../lab/definition/lab.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { type Line, line, lineWidth, truncateLine } from '../line.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import { currentForecastOf, isComputing } from '../stage/playback.ts'
+import { frameAt } from '../stage/schedule.ts'
+import type { StageRun } from '../stage/stage-run.ts'
+import { finalMomentOf } from '../stage/stops.ts'
+import type { Theme } from '../theme.ts'
+import { stringWidth } from '../width.ts'
+import type { LessonState } from './lesson-state.ts'
+
+const cursor = (isChosen: boolean, { glyph }: Theme): Line => line(isChosen ? `${glyph.pointer} ` : '  ', 'accent')
+
+const valuesOf = ({ name, values }: Knob, { settings }: LabSession): Line =>
+  values.map(value => {
+    const label = sanitizeLine(value.label)
+    return value.name === settings[name]
+      ? { text: `[${label}]`, style: 'selected' }
+      : { text: ` ${label} `, style: 'dim' }
+  })
+
+const knobRow = (knob: Knob, session: LabSession, labelColumns: number, columns: number, theme: Theme): Line => {
+  const label = sanitizeLine(knob.label)
+  const current = sanitizeLine(knob.values.find(({ name }) => name === session.settings[knob.name])?.label ?? '')
+  const start = (padding: number): Line => [
+    ...line(`${knob.key} `, 'key'),
+    ...line(label + ' '.repeat(Math.max(0, padding - stringWidth(label)) + 1)),
+  ]
+  if (theme.screenReader) {
+    const others = knob.values.map(value => sanitizeLine(value.label)).filter(value => value !== current)
+    return line(`${knob.key} ${label}: ${current} (or ${others.join(' / ')})`)
+  }
+  const only: Line = [...line('‹ ', 'dim'), ...line(current, 'selected'), ...line(' ›', 'dim')]
+  const longest = 4 + Math.max(...knob.values.map(value => stringWidth(value.label)))
+  const all = valuesOf(knob, session)
+  const fitting = [labelColumns, 0].find(padding => lineWidth(start(padding)) + lineWidth(all) <= columns)
+  if (fitting !== undefined) return [...start(fitting), ...all]
+  return truncateLine([...start(labelColumns + 3 + longest <= columns ? labelColumns : 0), ...only], columns, theme)
+}
+
+/** Whether a press of the key still waits for its condition, as "lose the next answer" does. */
+const isArmed = ({ commandLog }: LabSession, letter: string): boolean =>
+  commandLog.some(({ parentId, state, command }) => {
+    const press = state === 'waiting' && command.when.type === 'when' && commandLog.find(({ id }) => id === parentId)
+    return press && press.command.do.verb === 'key' && press.command.do.key === letter
+  })
+
+const packRows = (items: readonly Line[], columns: number): readonly Line[] => {
+  const rows: Line[] = []
+  for (const item of items) {
+    const joined = [...(rows.at(-1) ?? []), ...line('   '), ...item]
+    if (rows.length > 0 && lineWidth(joined) <= columns) rows[rows.length - 1] = joined
+    else rows.push(item)
+  }
+  return rows
+}
+
+/** A row for each switch and each move. With `isPacked`, moves share rows. */
+export const drawControls = (state: LessonState, columns: number, isPacked: boolean, theme: Theme): readonly Line[] => {
+  const { controls, chosenRow, run } = state
+  const { session } = run
+  const { lab } = session
+  const width = columns - 2
+  const labelColumns = Math.max(0, ...controls.switches.map(({ label }) => stringWidth(label)))
+  const moves = controls.moves.map((letter): Line => {
+    const knob = lab.knobs.find(({ key }) => key === letter)
+    if (knob !== undefined) return knobRow(knob, session, labelColumns, width, theme)
+    const label = sanitizeLine(lab.keys.find(key => key.letter === letter)?.label ?? '')
+    const isWaiting = isArmed(session, letter)
+    const row = [...line(`${letter} `, 'key'), ...line(label, isWaiting ? 'selected' : 'plain')]
+    const withState = [...row, ...line('  waiting', 'dim')]
+    return isWaiting && !isPacked && lineWidth(withState) <= width ? withState : truncateLine(row, width, theme)
+  })
+  return [
+    ...controls.switches.map((knob, index) => [
+      ...cursor(index === chosenRow, theme),
+      ...knobRow(knob, session, labelColumns, width, theme),
+    ]),
+    ...(isPacked ? packRows(moves, width) : moves).map(row => [...cursor(false, theme), ...row]),
+  ]
+}
+
+/** What time is doing, in a few words. */
+export const describeTime = ({ run, verdict, task }: LessonState): string => {
+  const { playing, schedule, playedMs, linedUp, direction, showsResult } = run
+  if (isComputing(run)) return showsResult ? '' : 'playing'
+  if (playing) return schedule !== null && frameAt(schedule, playedMs).skips ? 'skipping ahead' : 'playing'
+  if (linedUp > 0) return `${formatCount(linedUp, 'move')} lined up`
+  const isOver = verdict?.kind === 'lost' || (run.forecast?.end === 'reached' && isAtEnd(run))
+  return direction.moves !== null && !isOver && !(task.kind === 'puzzle' && task.phase !== 'open') ? 'your move' : ''
+}
+
+const endUsOf = (run: StageRun): number => {
+  const forecast = currentForecastOf(run)
+  const finalUs = forecast?.end ? (finalMomentOf(forecast)?.us ?? 0) : 0
+  return Math.max(run.session.nowUs, finalUs, run.story.at(-1)?.atUs ?? 0)
+}
+
+const isAtEnd = (run: StageRun): boolean => run.session.nowUs >= endUsOf(run)
+
+const MAX_BAR_COLUMNS = 32
+/** Room for "  time ", the seconds and "2 moves lined up". */
+const TEXT_COLUMNS = 33
+
+/** The last row of the controls. The stretches that playback has skipped are dashed. */
+export const drawTimeBar = (state: LessonState, columns: number, theme: Theme): Line => {
+  const { run, controls, chosenRow } = state
+  const { session, setupEndUs, skipped } = run
+  const { glyph } = theme
+  const seconds = `${formatUsAsSeconds(session.nowUs)} s`
+  if (theme.screenReader) return line(run.playing ? 'playing' : `time ${seconds} ${describeTime(state)}`)
+  const cells = Math.min(MAX_BAR_COLUMNS, columns - TEXT_COLUMNS)
+  const cellUs = Math.max(endUsOf(run) - setupEndUs, 1000) / (cells - 1)
+  const position = Math.max(0, Math.round((session.nowUs - setupEndUs) / cellUs))
+  const past = Array.from({ length: position }, (_, cell) => {
+    const us = setupEndUs + (cell + 0.5) * cellUs
+    return skipped.some(({ fromUs, toUs }) => fromUs <= us && us < toUs) ? glyph.dashed : glyph.heavy
+  })
+  return [
+    ...cursor(controls.switches.length > 0 && chosenRow === controls.switches.length, theme),
+    ...line('time ', 'dim'),
+    ...line(past.join('') + glyph.event),
+    ...line(glyph.horizontal.repeat(cells - 1 - position), 'dim'),
+    ...line(` ${seconds}  `),
+    ...line(describeTime(state), run.playing ? 'dim' : 'strong'),
+  ]
+}

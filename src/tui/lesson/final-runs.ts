@@ -1,0 +1,24 @@
+import { createStageRun, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import { sessionWithGoalSolved } from './expected-run.ts'
+import type { LessonState } from './lesson-state.ts'
+import { createPuzzleRun } from './puzzle-state.ts'
+
+/** Some runs never end, so a page without a task is played for at most this long. */
+const MAX_PLAYED_US = 30e6
+
+const advanceRunTo = (run: StageRun, untilUs: number): StageRun =>
+  stageRunWithSession(run, run.session.advanceTo(untilUs))
+
+/** The runs with which a page can end: its prediction, the solutions of its goals or puzzle, or else its own run. */
+export const finalRunsOf = ({ task, lab, run }: LessonState): readonly StageRun[] => {
+  const fresh = { ...run, story: [] }
+  if (task.kind === 'goal') return task.goals.map(goal => stageRunWithSession(fresh, sessionWithGoalSolved(lab, goal)))
+  if (task.kind === 'predict')
+    return [advanceRunTo(createStageRun(lab, task.prediction.run), task.prediction.run.untilUs)]
+  if (task.kind === 'answer') return []
+  if (task.kind !== 'puzzle') return [advanceRunTo(run, Math.min(lab.untilUs, run.session.nowUs + MAX_PLAYED_US))]
+  if (task.puzzle.kind === 'break') return [stageRunWithSession(fresh, sessionWithGoalSolved(task.lab, task.puzzle))]
+  return task.puzzle.scenarios.map(({ run: { untilUs } }, scenarioIndex) =>
+    advanceRunTo(createPuzzleRun({ ...task, scenarioIndex }, task.puzzle.solution.settings, run), untilUs),
+  )
+}

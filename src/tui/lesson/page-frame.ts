@@ -1,0 +1,84 @@
+import { blankLine, type Line, plainText } from '../line.ts'
+import { memoizeLast } from '../memoize-last.ts'
+import { joinWithBlankRows } from '../prose/line-blocks.ts'
+import { questionProseWidth } from '../quiz/question-lines.ts'
+import type { ScreenContext } from '../screen/context.ts'
+import { type Layout, layoutOf, paneLayoutOf, type Viewport } from '../screen/layout.ts'
+import type { Theme } from '../theme.ts'
+import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
+import { currentPageOf, type LessonState } from './lesson-state.ts'
+import { pageLines } from './page-lines.ts'
+import { pageMessageOf } from './page-message.ts'
+import { planStage, type StagePlan } from './page-stage.ts'
+import { glossaryLines } from './page-terms.ts'
+import { answerLines } from './prediction-lines.ts'
+
+/** A verdict of 150 characters at 80x24, and the blank row above it. */
+const VERDICT_ROWS = 6
+
+const isCrowded = memoizeLast(
+  (state: LessonState, size: Viewport, theme: Theme): boolean => {
+    const layout = paneLayoutOf(size)
+    const hasVerdicts = state.task.kind === 'goal' || state.task.kind === 'puzzle'
+    return hasVerdicts && pageLines(state, layout, theme).length + VERDICT_ROWS > layout.rows
+  },
+  ([a, sizeA], [b, sizeB]) => currentPageOf(a) === currentPageOf(b) && sizeA === sizeB,
+)
+
+/**
+ * The room for the stage. If the words leave no room for a verdict, that takes two rows above the footer, and the stage
+ * leaves them free from the start.
+ */
+export const stageLayoutOf = (state: LessonState, { size, theme }: ScreenContext): Layout => {
+  const short = layoutOf(size)
+  const wantsShort = !short.isSideBySide || isCrowded(state, size, theme)
+  const tall = paneLayoutOf(size)
+  if (!short.isSideBySide || planStage(state, tall).controls === 'footer') return short
+  return wantsShort && planStage(state, short).controls !== 'footer' ? short : tall
+}
+
+export const stagePlanOf = (state: LessonState, context: ScreenContext): StagePlan =>
+  planStage(state, stageLayoutOf(state, context))
+
+export interface PageWords {
+  readonly columns: number
+  readonly lines: readonly Line[]
+  /** What belongs below the task but has no room there, or is hidden by the stage. */
+  readonly overflow: string | null
+}
+
+/** The left pane, with `rows` rows: the page's text, its task, what it says about the run, and definitions of terms. */
+export const pageWordsOf = (state: LessonState, context: ScreenContext, rows: number): PageWords => {
+  const { size, theme, focus, glossary } = context
+  const { task } = state
+  const base = { ...layoutOf(size), rows }
+  const columns = task.kind === 'questions' && task.quiz ? questionProseWidth(task.quiz, base) : base.proseColumns
+  const width = wrapWidthOf(columns, theme)
+  const words = pageLines(state, { ...base, proseColumns: columns }, theme)
+  const message = task.kind === 'puzzle' && task.phase === 'explained' ? null : pageMessageOf(state, theme)
+  const withMessage = joinWithBlankRows([words, message === null ? [] : wrapToWidth(message, width)])
+  const isHidden = !base.isSideBySide && focus === 'stage' && !theme.screenReader
+  const fits = theme.screenReader || (withMessage.length <= rows && !isHidden)
+  const lines = fits ? withMessage : words
+  const hidesRightOption =
+    task.kind === 'answer' && !answerLines(state, task, { columns: width, rows }, theme).showsRightOption
+  const overflow = [
+    ...(hidesRightOption
+      ? [`The right answer: ${task.prediction.options[task.correctIndex]?.say.replace(/\.?$/, '.')}`]
+      : []),
+    ...(fits || message === null ? [] : [plainText(message).replaceAll('\n', '  ')]),
+  ]
+  const overflowRows = wrapToWidth(overflow.join(' '), size.columns - 2).length
+  // A notice of two rows covers the pane's last row.
+  if (overflowRows > 1 && lines.length === rows && rows === paneLayoutOf(size).rows)
+    return pageWordsOf(state, context, rows - 1)
+  // Definitions stand at the bottom, where a verdict does not move them.
+  const room = rows - Math.max(lines.length, words.length + (task.kind === 'read' ? 0 : VERDICT_ROWS)) - 1
+  const terms = base.isTall ? glossaryLines(state, glossary, { columns, rows: room }, theme) : []
+  const padding = Array.from({ length: terms.length === 0 ? 0 : rows - lines.length - terms.length }, () => blankLine)
+  return {
+    columns,
+    lines: [...lines, ...padding, ...terms],
+    overflow: overflow.length === 0 ? null : overflow.join(' '),
+  }
+}

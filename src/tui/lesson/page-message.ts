@@ -1,0 +1,69 @@
+import { inlinesOfBlock } from '../../course/lesson/prose.ts'
+import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
+import { describeCommandOrKeyPress } from '../../lab/story/describe-command.ts'
+import { type Line, line } from '../line.ts'
+import { inlinesToSpans, withNoBreakSpaces } from '../prose/prose-lines.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import { momentOf } from '../stage/forecast.ts'
+import { currentForecastOf, isAtFinalMoment } from '../stage/playback.ts'
+import { latestPageStop } from '../stage/stops.ts'
+import type { Theme } from '../theme.ts'
+import { conditionMark } from './checklist.ts'
+import { currentPageOf, type LessonState } from './lesson-state.ts'
+import { feedbackOnAnswer } from './prediction-lines.ts'
+import { predictionPagesOf, stopsOfPrediction } from './prediction-page.ts'
+
+const textLine = (text: string): Line => line(withNoBreakSpaces(sanitizeLine(text)))
+
+const linedUpMoves = ({ run: { session, linedUp } }: LessonState): Line | null =>
+  linedUp === 0
+    ? null
+    : [
+        ...session.moves
+          .slice(-linedUp)
+          .flatMap(({ command }, index) => [
+            ...line(`${index + 1}.\u00a0`, 'dim'),
+            ...line(
+              `${sanitizeLine(labKeyBindingOf(session.lab, command.do)?.label ?? describeCommandOrKeyPress(session.lab, command.do))}\n`,
+            ),
+          ]),
+        ...line('Press '),
+        ...line('space', 'key'),
+        ...line(' to play.'),
+      ]
+
+const stopSentence = (state: LessonState): Line | null => {
+  const { run, lesson, task } = state
+  const page = currentPageOf(state)
+  const forecast = currentForecastOf(run)
+  if (forecast === null || task.kind === 'answer') return null
+  const pages = predictionPagesOf(lesson, page)
+  const stop = (pages === null ? page.stops : stopsOfPrediction(pages))?.[
+    latestPageStop(forecast, momentOf(run.session))
+  ]
+  return stop === undefined ? null : inlinesToSpans(stop.blocks.flatMap(inlinesOfBlock).flat())
+}
+
+const promptAtStop = ({ run }: LessonState): Line | null =>
+  run.direction.moves === null || run.playing || !currentForecastOf(run)?.end || isAtFinalMoment(run)
+    ? null
+    : [...line('Time stands still. Make a move, or press '), ...line('space', 'key'), ...line('.')]
+
+const tipOf = ({ task }: LessonState): Line | null => {
+  const tip = task.kind === 'puzzle' ? task.puzzle.tips[task.tipsShown - 1] : task.kind === 'goal' && task.tipText
+  return tip ? [...line('Tip: ', 'strong'), ...textLine(tip)] : null
+}
+
+/** What a page says about its run right now, below its task. It may have line breaks, and is not wrapped yet. */
+export const pageMessageOf = (state: LessonState, theme: Theme): Line | null => {
+  const { verdict, task } = state
+  const feedback = task.kind === 'predict' || task.kind === 'answer' ? feedbackOnAnswer(state, task) : null
+  if (feedback !== null) return textLine(feedback)
+  if (verdict?.text && verdict.kind !== 'open')
+    return [...(verdict.kind === 'lost' ? conditionMark(false, theme) : []), ...textLine(verdict.text)]
+  const waiting = verdict?.text ? textLine(verdict.text) : null
+  const tip = tipOf(state)
+  const moves = linedUpMoves(state)
+  if (tip !== null && moves !== null) return [...moves.slice(0, -3), ...tip]
+  return moves ?? (verdict?.text === '' ? tip : null) ?? stopSentence(state) ?? tip ?? waiting ?? promptAtStop(state)
+}

@@ -1,0 +1,205 @@
+import type { Page } from '../../course/lesson/page.ts'
+import { sum } from '../../kernel/sum.ts'
+import { blankLine, type Line } from '../line.ts'
+import { areShallowEqual, memoizeLast } from '../memoize-last.ts'
+import type { Layout } from '../screen/layout.ts'
+import { workloadEndUsOf } from '../stage/forecast.ts'
+import type { HeightRange, Panel } from '../stage/panel.ts'
+import { hasLiveContent } from '../stage/requested-sections.ts'
+import { drawPanelStack, resolvedHeightRange } from '../stage/stack.ts'
+import { redrawDependenciesOf, stageContextOf } from '../stage/stage.ts'
+import { createStagePanels, type PanelWithSection } from '../stage/stage-panels.ts'
+import type { DrawableRun, StageRun } from '../stage/stage-run.ts'
+import { MIN_STORY_ROWS, storyPanel } from '../stage/story-panel.ts'
+import { storyRows } from '../stage/story-rows.ts'
+import { createTheme, type Theme } from '../theme.ts'
+import { drawControls, drawTimeBar } from './draw-controls.ts'
+import { finalRunsOf } from './final-runs.ts'
+import { currentPageOf, type LessonState } from './lesson-state.ts'
+import { pageStageOptions, shownRunOf } from './page-run.ts'
+import { columnsOf, drawTries, type TriesTable } from './tries.ts'
+
+/** How a page's stage is divided. It holds for the whole page, so that nothing moves while a run plays. */
+export interface StagePlan {
+  readonly pictureRows: number
+  /** Where the switches and moves are: one a row, moves side by side, or, if the picture needs every row, the footer. */
+  readonly controls: 'rows' | 'packed' | 'footer'
+  /** 0 if the page has no tries, or no room for them. */
+  readonly triesRows: number
+  readonly gap: 0 | 1
+}
+
+const MIN_TRIES_ROWS = 4
+const MAX_TRIES_ROWS = 7
+/** On a large terminal, the picture grows only until the story has this many rows left. */
+const ROOMY_STORY_ROWS = 7
+
+export const triesTableOf = ({ task, controls, tries, run }: LessonState): TriesTable | null => {
+  const goal =
+    task.kind === 'goal' ? (task.goals.find(({ id }) => !task.reached.includes(id)) ?? task.goals.at(-1)) : null
+  const isHold = task.kind === 'puzzle' && task.puzzle.kind === 'hold'
+  if (controls.switches.length === 0 || !(goal || isHold)) return null
+  const headings = goal ? columnsOf(goal).map(({ column, description }) => column ?? description) : ['result']
+  return { headings, switches: controls.switches, tries, settings: run.session.initialSettings }
+}
+
+/** The panels above the controls. A page that shows only a story has that as its picture. */
+const picturesOf = (state: LessonState, run: DrawableRun, layout: Layout): readonly PanelWithSection[] => {
+  const panels = createStagePanels(stageContextOf(run, layout, pageStageOptions(state, run, PLAIN_THEME)), false)
+  return panels.some(({ section }) => section !== 'story')
+    ? panels.filter(({ section }) => section !== 'story')
+    : panels
+}
+
+const PLAIN_THEME = createTheme({ colour: false, unicode: true })
+
+const rangeOf = (panels: readonly Panel[], width: number): Required<HeightRange> => {
+  const ranges = panels.map(panel => ({ ...resolvedHeightRange(panel, width), isOptional: panel.isOptional }))
+  const required = ranges.filter(({ isOptional }) => !isOptional)
+  return {
+    min: sum(required.map(({ min }) => min)),
+    ideal: sum(required.map(({ ideal }) => ideal + 1)) - 1,
+    max: sum(ranges.map(({ max }) => max + 1)) - 1,
+  }
+}
+
+const samples = new WeakMap<Page, readonly StageRun[]>()
+
+/** Runs whose pictures the page must have room for. One with background clients would take too long to simulate. */
+const sampleRunsOf = (state: LessonState): readonly StageRun[] => {
+  const page = currentPageOf(state)
+  const canGrow = page.showList.some(entry => entry.startsWith('panel=')) && workloadEndUsOf(state.run.session) === 0
+  if (!samples.has(page)) samples.set(page, canGrow ? [state.run, ...finalRunsOf(state)] : [])
+  return samples.get(page) ?? []
+}
+
+const sampleRangesOf = memoizeLast(
+  (state: LessonState, layout: Layout): readonly Required<HeightRange>[] =>
+    sampleRunsOf(state).map(run => rangeOf(picturesOf(state, run, layout), layout.stageColumns)),
+  ([a, layoutA], [b, layoutB]) =>
+    currentPageOf(a) === currentPageOf(b) &&
+    a.stageMode === b.stageMode &&
+    areShallowEqual(Object.values(layoutA), Object.values(layoutB)),
+)
+
+const pictureDependencies = (state: LessonState, layout: Layout): readonly unknown[] => [
+  ...redrawDependenciesOf(shownRunOf(state)),
+  currentPageOf(state),
+  state.task,
+  state.stageMode,
+  state.tries,
+  ...Object.values(layout),
+]
+
+const currentPicturesOf = memoizeLast(
+  (state: LessonState, layout: Layout) => {
+    const panels = picturesOf(state, shownRunOf(state), layout)
+    return { panels, range: rangeOf(panels, layout.stageColumns) }
+  },
+  (a, b) => areShallowEqual(pictureDependencies(...a), pictureDependencies(...b)),
+)
+
+export const planStage = (state: LessonState, layout: Layout): StagePlan => {
+  const { rows, stageColumns: columns } = layout
+  const { showList } = pageStageOptions(state, shownRunOf(state), PLAIN_THEME)
+  const { panels, range } = currentPicturesOf(state, layout)
+  const ranges = [range, ...sampleRangesOf(state, layout)]
+  const [min = 0, ideal = 0, max = 0] = (['min', 'ideal', 'max'] as const).map(name =>
+    Math.max(...ranges.map(candidate => candidate[name])),
+  )
+  const isStoryOnly = panels.every(({ section }) => section === 'story')
+  const storyMin = !isStoryOnly && showList.includes('story') ? MIN_STORY_ROWS - 1 : 0
+  const timeRows = Number(hasLiveContent(showList, state.run.session.lab))
+  const controlRows = (isPacked: boolean): number =>
+    drawControls(state, columns, isPacked, PLAIN_THEME).length + timeRows
+  const hasTries = triesTableOf(state) !== null
+  const needsTries =
+    hasTries && state.task.kind === 'goal' && state.task.goals.some(({ parts }) => parts.some(({ column }) => column))
+  const plans = [ideal, min].flatMap(pictureRows =>
+    (layout.isSideBySide ? [false, true] : []).flatMap(isPacked =>
+      (hasTries ? [MIN_TRIES_ROWS, 0] : [0]).flatMap(triesRows =>
+        ([1, 0] as const).map(gap => {
+          const blocks = [controlRows(isPacked), triesRows, storyMin].filter(height => height > 0)
+          const spare = rows - pictureRows - sum(blocks.map(height => height + gap))
+          return { pictureRows, controls: isPacked ? 'packed' : 'rows', triesRows, gap, spare } as const
+        }),
+      ),
+    ),
+  )
+  const fitting = plans.filter(({ spare }) => spare >= 0)
+  const plan =
+    fitting.find(({ triesRows, pictureRows }) => triesRows > 0 && (pictureRows === ideal || needsTries)) ??
+    fitting.find(({ gap, triesRows }) => gap === 1 && triesRows > 0) ??
+    fitting.find(({ gap }) => gap === 1) ??
+    fitting[0]
+  if (plan === undefined) {
+    const pictureRows = Math.max(min, Math.min(ideal, rows - storyMin - 1))
+    return { pictureRows: isStoryOnly ? rows : Math.min(rows, pictureRows), controls: 'footer', triesRows: 0, gap: 0 }
+  }
+  const toIdeal = Math.min(plan.spare, Math.max(0, ideal - plan.pictureRows))
+  const forStory = isStoryOnly ? 0 : ROOMY_STORY_ROWS - storyMin
+  const moreTries =
+    plan.triesRows && Math.max(0, Math.min(MAX_TRIES_ROWS - MIN_TRIES_ROWS, plan.spare - toIdeal - forStory))
+  const toMax = Math.max(0, Math.min(max - ideal, plan.spare - toIdeal - moreTries - forStory))
+  return { ...plan, pictureRows: plan.pictureRows + toIdeal + toMax, triesRows: plan.triesRows + moreTries }
+}
+
+const padded = (lines: readonly Line[], rows: number): readonly Line[] =>
+  Array.from({ length: rows }, (_, row) => lines[row] ?? blankLine)
+
+const drawPictures = memoizeLast(drawPanelStack)
+
+const drawStoryIn = (state: LessonState, columns: number, rows: number, theme: Theme): readonly Line[] => {
+  const { story } = pageStageOptions(state, shownRunOf(state), theme)
+  if (story.lines.length === 0) return []
+  return rows >= MIN_STORY_ROWS - 1
+    ? storyPanel(story, null).draw(columns, rows, theme)
+    : storyRows(story, columns, rows, theme).map(({ text }) => text)
+}
+
+/**
+ * The picture, the switches and moves, the time bar, the tries and, if there is room, the story. A long notice
+ * leaves fewer `visibleRows`, which only the story gives up.
+ */
+export const drawPageStage = (
+  state: LessonState,
+  layout: Layout,
+  theme: Theme,
+  visibleRows = layout.rows,
+): readonly Line[] => {
+  const { rows, stageColumns: columns } = layout
+  const run = shownRunOf(state)
+  const options = pageStageOptions(state, run, theme)
+  if (options.showList.length === 0) return []
+  const table = triesTableOf(state)
+  const isLive = hasLiveContent(options.showList, run.session.lab)
+  const timeBar = isLive ? [drawTimeBar(state, columns, theme)] : []
+  if (theme.screenReader || state.stageMode === 'tries')
+    return [
+      ...(theme.screenReader ? createStagePanels(stageContextOf(run, layout, options), true) : []).flatMap(panel =>
+        panel.describe(theme),
+      ),
+      ...drawControls(state, columns, false, theme),
+      ...timeBar,
+      blankLine,
+      ...(table
+        ? drawTries(
+            table,
+            { columns, rows: rows - state.controls.switches.length - state.controls.moves.length - 2 },
+            theme,
+          )
+        : []),
+    ]
+  const plan = planStage(state, layout)
+  const { panels } = currentPicturesOf(state, layout)
+  const blocks = [
+    padded(drawPictures(panels, columns, plan.pictureRows, theme), plan.pictureRows),
+    plan.controls === 'footer' ? [] : [...drawControls(state, columns, plan.controls === 'packed', theme), ...timeBar],
+    table ? padded(drawTries(table, { columns, rows: plan.triesRows }, theme), plan.triesRows) : [],
+  ].filter(block => block.length > 0)
+  const above = blocks.flatMap((block, index) => (index > 0 && plan.gap ? [blankLine, ...block] : block))
+  const storyRoom = Math.min(rows, visibleRows) - above.length
+  if (!isLive || storyRoom < 1 || panels.some(({ section }) => section === 'story')) return above
+  const gap = rows - above.length > MIN_STORY_ROWS - plan.gap ? [blankLine] : []
+  return [...above, ...gap, ...drawStoryIn(state, columns, storyRoom - gap.length, theme)]
+}

@@ -1,0 +1,81 @@
+import type { Progress } from '../../course/learner/progress.ts'
+import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
+import { CERTAINTY_FAIRLY_SURE } from '../../course/quiz/grade.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
+import { currentForecastOf, isAtFinalMoment, playStageRun } from '../stage/playback.ts'
+import { type StageRun, stageRunWithSession, withDirection } from '../stage/stage-run.ts'
+import { namedMomentOf } from '../stage/stops.ts'
+import { currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
+import { createPredictionRun, rightOptionIndexOf } from './opening-run.ts'
+import { fitsBesideItsOptions } from './prediction-lines.ts'
+import { predictionDirectionOf, predictionPagesOf } from './prediction-page.ts'
+import { correctOptionEvents, turnPage } from './turn-page.ts'
+
+/**
+ * Records the learner's answer to the page's prediction. `digit` is the number shown beside the chosen option on the
+ * screen. The run starts later, in `onLessonProgressSaved`, so that the learner cannot see the outcome before the
+ * answer is recorded.
+ *
+ * Pass `voteRound` for a workshop vote, which is a provisional answer. A vote replaces any earlier vote, and does not
+ * start the run.
+ */
+export const answerPrediction = (
+  state: LessonState,
+  digit: number,
+  voteRound?: number,
+): ScreenTransition<LessonState> => {
+  const { task, lesson } = state
+  const isVote = voteRound !== undefined
+  if (task.kind !== 'predict' || (task.chosenIndex !== null && !isVote)) return { state }
+  const chosenIndex = task.order[digit - 1]
+  const option = chosenIndex === undefined ? undefined : task.prediction.options[chosenIndex]
+  if (chosenIndex === undefined || option === undefined) return { state }
+  const event: NewProgressEvent = {
+    kind: 'predicted',
+    lesson: lesson.id,
+    prediction: task.prediction.id,
+    option: option.id,
+    // Fill in a placeholder, because the progress file's format requires this field and we do not ask learners how sure
+    // they are of a prediction. The statistics on certainty ignore `predicted` events.
+    certainty: CERTAINTY_FAIRLY_SURE,
+    ...(isVote && { vote: voteRound }),
+  }
+  const vote = isVote && { isVoting: true, lastVoteRound: voteRound }
+  return { state: withTaskChanges(state, task, { chosenIndex, ...vote }), events: [event] }
+}
+
+/** Plays the run that the page's prediction is about, from the moment that is on the stage. */
+export const startPredictionRun = (state: LessonState): LessonState => {
+  const { task, lab, lesson } = state
+  const page = currentPageOf(state)
+  const pages = predictionPagesOf(lesson, page)
+  if (task.kind !== 'predict' || pages === null) return state
+  const fresh = createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
+  const isPreview = !task.hasRunStarted && !page.showList.includes('logs')
+  const run = isPreview ? stageRunWithSession(fresh, fresh.session.advanceTo(state.run.setupEndUs)) : fresh
+  const directed = withDirection(run, predictionDirectionOf(pages, lab, task.prediction, task.seen))
+  return withTaskChanges({ ...state, run: playStageRun(directed) }, task, { hasRunStarted: true })
+}
+
+/** At the decisive moment, marks the options. The answer's words appear too, if they belong to this picture and fit. */
+export const onPredictionRunChanged = (
+  before: LessonState,
+  run: StageRun,
+  progress: Progress,
+): ScreenTransition<LessonState> => {
+  const { task, lesson, lab } = before
+  const forecast = currentForecastOf(run)
+  if (task.kind !== 'predict' || task.correctIndex !== null || forecast === null || !isAtFinalMoment(run))
+    return { state: { ...before, run } }
+  const state = withTaskChanges({ ...before, run }, task, {
+    correctIndex: rightOptionIndexOf(lab, task.prediction, run),
+  })
+  const { answer, sharesPicture } = predictionPagesOf(lesson, currentPageOf(state)) ?? {}
+  const isAtItsMoment = answer?.jumpToCondition === null || namedMomentOf(forecast) !== null
+  const isOpen = answer !== undefined && !answer.skipped && answer.unlockCode === undefined
+  if (sharesPicture && isAtItsMoment && isOpen) {
+    const turned = turnPage(state, 1, progress)
+    if (fitsBesideItsOptions(turned.state)) return turned
+  }
+  return { state, events: correctOptionEvents(state, progress) }
+}

@@ -1,0 +1,60 @@
+import type { Lesson } from '../../course/lesson/lesson.ts'
+import type { Page, ShowEntry } from '../../course/lesson/page.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
+import { parseCondition } from '../../lab/language/condition-text.ts'
+import { type Direction, PLAIN_DIRECTION } from '../stage/direction.ts'
+import { drawsMessages } from './page-controls.ts'
+
+/** The two sections of `lesson.md` that make one prediction on the screen. */
+export interface PredictionPages {
+  readonly question: Page
+  /** Undefined in a quiz, which asks a prediction by itself. */
+  readonly answer: Page | undefined
+  /** Whether the answer appears beside the question's picture. Otherwise it has a picture of its own. */
+  readonly sharesPicture: boolean
+}
+
+const pictureOf = ({ showList, showsBackgroundTraffic }: Page): string =>
+  `${showList.filter(entry => entry !== 'story').toSorted()} ${showsBackgroundTraffic}`
+
+/** Null unless `page` is a prediction or its answer. */
+export const predictionPagesOf = ({ pages }: Lesson, page: Page): PredictionPages | null => {
+  if (page.task.kind !== 'predict' && page.task.kind !== 'answer') return null
+  const index = pages.indexOf(page) - Number(page.task.kind === 'answer')
+  const [question = page, answer] = [pages[index], pages[index + 1]]
+  return { question, answer, sharesPicture: answer !== undefined && pictureOf(answer) === pictureOf(question) }
+}
+
+/** What a page's stage shows. A question needs the story, which says what is about to happen, unless it has a diagram. */
+export const pictureShowListOf = (lesson: Lesson, page: Page): readonly ShowEntry[] => {
+  const pages = predictionPagesOf(lesson, page)
+  if (pages === null || (page !== pages.question && !pages.sharesPicture)) return page.showList
+  const { showList } = pages.question
+  const hasDiagram = showList.some(entry => ['lanes', 'logs', 'story'].includes(entry) || entry.startsWith('panel='))
+  return hasDiagram ? showList : [...showList, 'story']
+}
+
+export const stopsOfPrediction = ({ question, answer }: PredictionPages): NonNullable<Page['stops']> => [
+  ...(question.stops ?? []),
+  ...(answer?.stops ?? []),
+]
+
+export const predictionDirectionOf = (
+  pages: PredictionPages,
+  lab: Lab,
+  { options }: PredictionQuestion,
+  seen: readonly string[] = [],
+): Direction => {
+  const at = pages.answer?.jumpToCondition ?? null
+  return {
+    ...PLAIN_DIRECTION,
+    stops: stopsOfPrediction(pages).map(({ when }) => parseCondition(when, lab.names)),
+    at: at === null ? null : parseCondition(at, lab.names),
+    truths: options.flatMap(({ rightWhen }) => rightWhen ?? []),
+    // Without `at:`, the words of an answer describe the end of the run.
+    showsWholeRun: pages.sharesPicture,
+    followsMessages: drawsMessages(pages.question),
+    seen,
+  }
+}

@@ -1,0 +1,153 @@
+import type { Knob } from '../../lab/definition/lab.ts'
+import type { Goal, GoalPart } from '../../lab/definition/tasks.ts'
+import type { Condition, ConditionOf } from '../../lab/language/condition.ts'
+import type { KnobSettings } from '../../lab/language/knob-text.ts'
+import { formatMeasureExpression } from '../../lab/language/measure-expression.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { goalPartStates, isGoalReached } from '../../lab/tasks/goal-parts.ts'
+import { fitToWidth, type Line, line, lineWidth } from '../line.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import type { Size } from '../screen/layout.ts'
+import type { Theme } from '../theme.ts'
+import { stringWidth } from '../width.ts'
+import type { Try } from './attempt.ts'
+import { conditionMark, inSeconds } from './checklist.ts'
+
+export const isSameSetting = (switches: readonly Knob[], a: KnobSettings, b: KnobSettings): boolean =>
+  switches.every(({ name }) => a[name] === b[name])
+
+/** The tries, ending with the most recent. A setting that is tried again keeps its row. */
+export const withTry = (tries: readonly Try[], switches: readonly Knob[], next: Omit<Try, 'order'>): readonly Try[] => {
+  const earlier = tries.find(({ settings }) => isSameSetting(switches, settings, next.settings))
+  const others = tries.filter(other => other !== earlier)
+  return [
+    ...others.map((other, index) => (index < others.length - 1 ? { ...other, session: null } : other)),
+    { ...next, order: earlier?.order ?? tries.length },
+  ]
+}
+
+const limitsIn = (condition: Condition): readonly ConditionOf<'measure'>[] =>
+  condition.type === 'measure' ? [condition] : 'of' in condition ? [condition.of].flat().flatMap(limitsIn) : []
+
+const UNITS: Readonly<Record<string, string>> = { latency: ' ms', staleness: ' ms', downtime: ' ms', waiting: ' s' }
+
+const HEADINGS: Readonly<Record<string, string>> = { ok: 'served', fail: 'refused', 'stale-reads': 'stale reads' }
+
+/** A column for a step whose author has named none: its number, under the words of `now` or the measure's name. */
+const asColumn = (part: GoalPart): GoalPart => {
+  const [, value, words] = /^(\$?\{[^{}]*\}(?: ms| s| %)?) ?([^{}]*)$/.exec(part.progressTemplate ?? '') ?? []
+  const limits = limitsIn(part.when)
+  const { measure } = limits.find(({ compare }) => compare === '<=') ?? limits[0] ?? {}
+  if (measure === undefined) return { ...part, column: words || part.description, progressTemplate: value ?? null }
+  const column = words || (measure.fact ?? HEADINGS[measure.name] ?? measure.name)
+  return {
+    ...part,
+    column,
+    progressTemplate: value ?? `{${formatMeasureExpression(measure)}}${UNITS[measure.name] ?? ''}`,
+  }
+}
+
+/** The steps of a goal that the table shows, the most telling first. */
+export const columnsOf = (goal: Goal): readonly GoalPart[] => {
+  const chosen = goal.parts.filter(({ column }) => column !== null)
+  if (chosen.length > 0) return chosen
+  if (goal.parts.length === 0) return [{ ...goal, progressTemplate: null, column: 'goal' }]
+  const rank = ({ progressTemplate }: GoalPart): number => Number(progressTemplate === null)
+  const parts = goal.parts.toSorted((a, b) => rank(a) - rank(b)).map(asColumn)
+  const isAmbiguous = ({ column }: GoalPart): boolean => parts.filter(other => other.column === column).length > 1
+  return parts.map(part => (isAmbiguous(part) ? { ...part, column: part.description } : part))
+}
+
+export const tryOfGoal = (goal: Goal, session: LabSession): Omit<Try, 'order'> => ({
+  settings: session.initialSettings,
+  isReached: isGoalReached(goal, session),
+  cells: goalPartStates({ ...goal, parts: columnsOf(goal) }, session).map(({ holds, progressText }) => ({
+    holds,
+    text: inSeconds(progressText ?? ''),
+  })),
+  session,
+})
+
+/** "doubling, jitter": a value that means little by itself comes with the label of its switch. */
+const describeSetting = (switches: readonly Knob[], settings: KnobSettings, isTerse: boolean): string =>
+  switches
+    .map(({ name, label, values }) => {
+      const value = values.find(candidate => candidate.name === settings[name])?.label ?? ''
+      if (isTerse) return value
+      if (/^(off|no|none)$/.test(value)) return `no ${label}`
+      if (/^(on|yes)$/.test(value)) return label
+      return /^\d+$/.test(value) ? `${label} ${value}` : value
+    })
+    .join(', ')
+
+export interface TriesTable {
+  readonly headings: readonly string[]
+  readonly switches: readonly Knob[]
+  readonly tries: readonly Try[]
+  readonly settings: KnobSettings
+}
+
+const MIN_CELL_COLUMNS = 10
+const MAX_CELL_COLUMNS = 24
+const MIN_SETTING_COLUMNS = 20
+const GAP = 2
+
+/** Cuts a heading at a space, and not between a number and its unit. */
+const shorten = (text: string, columns: number): string =>
+  stringWidth(text) <= columns ? text : text.slice(0, columns + 1).replace(/[,:]?( [\d.]+)? \S*$/, '')
+
+/** The heading, and the most recent tries that fit, in the order in which they were first made. */
+export const drawTries = (table: TriesTable, { columns, rows }: Size, theme: Theme): readonly Line[] => {
+  const { switches, tries, settings } = table
+  const count = Math.max(1, Math.floor((columns - MIN_SETTING_COLUMNS) / (MIN_CELL_COLUMNS + GAP)))
+  const headings = table.headings.slice(0, count).map(sanitizeLine)
+  const longest = (isTerse: boolean): number =>
+    2 +
+    stringWidth(
+      switches
+        .map(knob => {
+          const texts = knob.values.map(({ name }) => describeSetting([knob], { [knob.name]: name }, isTerse))
+          return texts.reduce((a, b) => (stringWidth(b) > stringWidth(a) ? b : a))
+        })
+        .join(', '),
+    )
+  // The widths depend on no try, so that the columns stay where they are.
+  const widthsWithin = (max: number): number[] =>
+    headings.map(heading => GAP + Math.max(MIN_CELL_COLUMNS - 1, Math.min(max, stringWidth(heading))))
+  const totalOf = (widths: readonly number[]): number => widths.reduce((a, b) => a + b, 0)
+  const isTerse = longest(false) + totalOf(widthsWithin(MIN_CELL_COLUMNS)) > columns
+  const room = Math.floor((columns - Math.max(longest(isTerse), 12)) / headings.length) - GAP
+  const widths = widthsWithin(Math.min(MAX_CELL_COLUMNS, room))
+  const first = Math.min(columns - totalOf(widths), Math.max(longest(isTerse), 12))
+  const row = (label: Line, cells: readonly Line[]): Line => [
+    ...(theme.screenReader ? label : fitToWidth(label, first, theme)),
+    ...cells.flatMap((cell, index) => [
+      ...line(' '.repeat(GAP)),
+      ...cell,
+      ...line(' '.repeat(Math.max(0, widths[index]! - GAP - lineWidth(cell)))),
+    ]),
+  ]
+  const body = tries
+    .slice(1 - rows)
+    .toSorted((a, b) => a.order - b.order)
+    .map(({ settings: tried, cells: all, isReached }) => {
+      const isCurrent = isSameSetting(switches, tried, settings)
+      const cells = all.slice(0, headings.length)
+      const label = sanitizeLine(describeSetting(switches, tried, isTerse && !theme.screenReader))
+      // Otherwise a try that failed at a step without a column would look like a success.
+      const failsUnseen = !isReached && cells.every(({ holds }) => holds)
+      const mark = failsUnseen ? conditionMark(false, theme) : line(isCurrent ? `${theme.glyph.now} ` : '  ', 'accent')
+      return row(
+        [...mark, ...line(label, isCurrent ? 'strong' : 'plain')],
+        cells.map(({ holds, text }) => [...conditionMark(holds, theme), ...line(sanitizeLine(text))]),
+      )
+    })
+  const title = tries.length < rows ? 'your tries' : `${tries.length} tries`
+  return [
+    row(
+      line(title, 'dim'),
+      headings.map((heading, index) => line(shorten(heading, widths[index]! - GAP), 'dim')),
+    ),
+    ...body,
+  ]
+}

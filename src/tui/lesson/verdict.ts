@@ -1,0 +1,48 @@
+import type { Goal } from '../../lab/definition/tasks.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { adviceForGoal } from '../../lab/tasks/advice.ts'
+import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
+import { explainNearMiss } from '../../lab/tasks/near-miss.ts'
+import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
+import { rewindTo } from '../stage/lab-keys.ts'
+import { restartStageRun, type StageRun } from '../stage/stage-run.ts'
+import type { Verdict } from './attempt.ts'
+import { currentPageOf, type LessonState } from './lesson-state.ts'
+
+const withSwitchAdvice = (text: string): string => (/\btry\b/i.test(text) ? text : `${text} Try another setting.`)
+
+/** Judges a run that has stopped short of its goal. `mistake` is the author's explanation, if they foresaw this run. */
+export const verdictOnMissedGoal = (state: LessonState, goal: Goal, mistake: string | null): Verdict | null => {
+  const { session } = state.run
+  const { switches, moves } = state.controls
+  const whyUnreachable = whyGoalIsUnreachable(goal, session)
+  const unmet = goalPartStates(goal, session).find(({ holds }) => !holds)
+  const missing = unmet === undefined ? 'Not there yet.' : `Still missing: ${unmet.description}.`
+  if (moves.length === 0) {
+    const text = mistake ?? whyUnreachable ?? missing
+    return { kind: 'lost', text: switches.length > 0 ? withSwitchAdvice(text) : text }
+  }
+  const reason = explainNearMiss(goal, session) ?? mistake ?? whyUnreachable
+  const advice = adviceForGoal(goal, session, currentPageOf(state).offeredKeys)
+  if (advice?.do === 'set-knob' && (reason !== null || session.canUndo))
+    return { kind: whyUnreachable === null ? 'open' : 'lost', text: withSwitchAdvice(reason ?? missing) }
+  if (whyUnreachable !== null || advice?.do === 'restart')
+    return { kind: 'lost', text: `${reason ?? missing} Press u to go back.` }
+  return session.canUndo ? { kind: 'open', text: reason ?? missing } : null
+}
+
+/** Returns to the last moment at which the goal could still be reached, or else to the start. */
+export const goBackToGoal = (state: LessonState, goal: Goal): StageRun => {
+  const { run } = state
+  const isPromising = (session: LabSession): boolean => {
+    if (session === run.session || whyGoalIsUnreachable(goal, session) !== null) return false
+    const advice = adviceForGoal(goal, session, currentPageOf(state).offeredKeys)?.do
+    return (
+      advice === 'press' ||
+      advice === 'wait' ||
+      (advice !== 'restart' && session.moves.length < run.session.moves.length)
+    )
+  }
+  const checkpoint = run.checkpoints.findLast(isPromising)
+  return checkpoint === undefined ? restartStageRun(run, run.session.initialSettings) : rewindTo(run, checkpoint)
+}

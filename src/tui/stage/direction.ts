@@ -1,0 +1,49 @@
+import type { MoveMode } from '../../course/lesson/page-stops.ts'
+import type { Goal } from '../../lab/definition/tasks.ts'
+import type { Condition } from '../../lab/language/condition.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
+import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
+import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
+
+/** What a run is played for, which decides where it stops. */
+export interface Direction {
+  /** Null if the learner makes no moves. Otherwise time also stops wherever a move might be worth making. */
+  readonly moves: MoveMode | null
+  /** The run stops when one of these is reached, or when all the others are out of reach. */
+  readonly goals: readonly Goal[]
+  /** The page's own stops. */
+  readonly stops: readonly Condition[]
+  /** The decisive moment, if the author has named it. */
+  readonly at: Condition | null
+  /** A prediction's options. The run goes on until it has shown which of them is true. */
+  readonly truths: readonly Condition[]
+  /** Whether the whole run is played even if its outcome is certain earlier, because its final numbers are shown. */
+  readonly showsWholeRun: boolean
+  /** Whether background clients keep the run playing until the learner pauses it. */
+  readonly isEndless: boolean
+  readonly followsMessages: boolean
+  /** Sentences that the previous page has shown. */
+  readonly seen: readonly string[]
+}
+
+/** A run that is only watched, until nothing new happens. */
+export const PLAIN_DIRECTION: Direction = {
+  moves: null,
+  goals: [],
+  stops: [],
+  at: null,
+  truths: [],
+  showsWholeRun: false,
+  isEndless: false,
+  followsMessages: true,
+  seen: [],
+}
+
+export const openGoalsOf = ({ goals }: Direction, run: RunView): readonly Goal[] =>
+  goals.filter(goal => !isGoalReached(goal, run))
+
+/** Whether the run has goals left, and can reach none of them. */
+export const isOutOfReach = (direction: Direction, run: RunView): boolean => {
+  const open = openGoalsOf(direction, run)
+  return open.length > 0 && open.every(goal => whyGoalIsUnreachable(goal, run) !== null)
+}

@@ -1,0 +1,145 @@
+import { onlySendsAndSetsTimers } from '../../check/findings/event-skipping.ts'
+import { isAwaitingReply } from '../../kernel/operation.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import type { Condition } from '../../lab/language/condition.ts'
+import { conditionHolds } from '../../lab/run/condition-holds.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { isBackgroundTraffic, isEventVisibleOnMap } from '../../lab/story/background-traffic.ts'
+import { isSettledTrue } from '../../lab/tasks/unreachable-goal.ts'
+import { type Direction, isOutOfReach, openGoalsOf } from './direction.ts'
+import type { Beat, Moment } from './schedule.ts'
+
+/** What will happen in a run if the learner makes no further move. It is simulated in slices, to keep keys quick. */
+export interface Forecast {
+  readonly direction: Direction
+  readonly showsBackgroundTraffic: boolean
+  readonly start: LabSession
+  /** The run as far as it has been simulated. */
+  readonly ahead: LabSession
+  readonly horizonUs: number
+  /** Time passes up to here even if nothing happens. */
+  readonly minUs?: number
+  readonly beats: readonly Beat[]
+  /** When each of the page's stops and each step of a goal is first met. Null for those that were met at the start. */
+  readonly firstMet: ReadonlyMap<Condition, Moment | null>
+  /** Which of the direction's `truths` holds, and when it last became true. */
+  readonly truth: { readonly condition: Condition; readonly since: Moment } | null
+  /** How it ends: a goal is reached or lost, the decisive moment comes, or time runs out. Null until that is known. */
+  readonly end: 'reached' | 'lost' | 'decisive' | 'horizon' | null
+}
+
+const EVENTS_PER_SLICE = 400
+const MAX_EVENTS = 200_000
+/** Time alone can meet a condition, so conditions are also tested this many times on the way to the horizon. */
+const PROBES = 16
+/** How far the horizon can recede while requests are open or commands are due. */
+const MAX_HORIZONS = 4
+
+export const momentOf = ({ nowUs, eventCount }: RunView): Moment => ({ us: nowUs, count: eventCount })
+
+/** The time at which the run's background clients stop sending requests, or 0 if it has none. */
+export const workloadEndUsOf = ({ lab, clients }: RunView): number =>
+  Math.max(0, ...lab.workloads.flatMap(load => (load.clients.some(id => clients.includes(id)) ? load.endUs : [])))
+
+const conditionsToWatch = ({ stops, goals, moves, at }: Direction): readonly Condition[] => [
+  ...stops,
+  ...(moves === null ? [] : goals.flatMap(({ parts }) => parts.map(({ when }) => when))),
+  ...(at === null ? [] : [at]),
+]
+
+const isLost = (direction: Direction, run: RunView): boolean =>
+  isOutOfReach(direction, run) &&
+  (!direction.showsWholeRun ||
+    openGoalsOf(direction, run).every(({ deadEnds }) => deadEnds.some(({ when }) => conditionHolds(when, run))))
+
+/** `before` is the run before the learner's latest move, which may itself have met a stop. */
+export const startForecast = (
+  start: LabSession,
+  direction: Direction,
+  showsBackgroundTraffic: boolean,
+  before = start,
+): Forecast => {
+  const { lab, nowUs, untilUs, moves } = start
+  const lengthUs = Math.max(lab.untilUs, ...direction.goals.map(({ solution }) => solution.untilUs))
+  const isOpenEnded = moves.length > 0 || nowUs > lengthUs / 2
+  const met = conditionsToWatch(direction).filter(condition => conditionHolds(condition, start))
+  const isReached = openGoalsOf(direction, start).length < openGoalsOf(direction, before).length
+  return {
+    direction,
+    showsBackgroundTraffic,
+    start,
+    ahead: start,
+    horizonUs: untilUs ?? Math.max(nowUs, moves.at(-1)?.atUs ?? 0) + lengthUs - (isOpenEnded ? 0 : nowUs),
+    beats: [],
+    firstMet: new Map(met.map(condition => [condition, conditionHolds(condition, before) ? null : momentOf(start)])),
+    truth: null,
+    end: isReached ? 'reached' : isLost(direction, start) && !isLost(direction, before) ? 'lost' : null,
+  }
+}
+
+const isUnfinished = (session: LabSession): boolean =>
+  workloadEndUsOf(session) <= session.nowUs &&
+  (session.history.some(isAwaitingReply) ||
+    session.commandLog.some(({ state, command }) => state === 'waiting' && command.when.type === 'at'))
+
+const sentUsOf = ({ cause, atUs }: TraceEvent, showsBackgroundTraffic: boolean): number =>
+  cause.type === 'deliver' && (showsBackgroundTraffic || !isBackgroundTraffic(cause.message.info))
+    ? cause.message.sentUs
+    : atUs
+
+/** Simulates one more slice. */
+export const extendForecast = (forecast: Forecast): Forecast => {
+  const { direction, showsBackgroundTraffic, start, horizonUs } = forecast
+  const { at, truths, showsWholeRun } = direction
+  const beats = [...forecast.beats]
+  const firstMet = new Map(forecast.firstMet)
+  const watched = conditionsToWatch(direction)
+  const openGoals = openGoalsOf(direction, start)
+  const canBeLost = !isLost(direction, start)
+  let { truth, end } = forecast
+  let entries = forecast.ahead.storyEntries
+
+  const watch = (run: RunView): void => {
+    for (const condition of watched)
+      if (!firstMet.has(condition) && conditionHolds(condition, run)) firstMet.set(condition, momentOf(run))
+  }
+  const judge = (run: RunView): Forecast['end'] => {
+    if (truth === null || !conditionHolds(truth.condition, run)) {
+      const condition = truths.find(candidate => conditionHolds(candidate, run))
+      truth = condition === undefined ? null : { condition, since: momentOf(run) }
+    }
+    if (openGoalsOf(direction, run).length < openGoals.length) return 'reached'
+    if (canBeLost && isLost(direction, run)) return 'lost'
+    if (truths.length === 0) return at !== null && firstMet.get(at) ? 'decisive' : null
+    return at === null && !showsWholeRun && truth !== null && isSettledTrue(truth.condition, run) ? 'decisive' : null
+  }
+  const onEvent = (event: TraceEvent, run: RunView): boolean => {
+    const sentence = run.storyEntries === entries ? null : (run.storyEntries.at(-1)?.template ?? null)
+    const isVisible = sentence !== null || isEventVisibleOnMap(event, showsBackgroundTraffic)
+    entries = run.storyEntries
+    if (isVisible && beats.at(-1)?.count !== run.eventCount)
+      beats.push({ ...momentOf(run), sentence, sentUs: sentUsOf(event, showsBackgroundTraffic) })
+    watch(run)
+    const isRoutine = !isVisible && onlySendsAndSetsTimers(event) && !openGoals.some(({ id }) => id in run.goals)
+    if (!isRoutine) end = judge(run)
+    return end !== null
+  }
+
+  const lengthUs = horizonUs - start.nowUs
+  const probeUs = Math.max(1, Math.ceil(lengthUs / PROBES))
+  const lastUs = start.untilUs ?? start.nowUs + MAX_HORIZONS * lengthUs
+  const lastCount = forecast.ahead.eventCount + EVENTS_PER_SLICE
+  let { ahead } = forecast
+  while (end === null && ahead.eventCount < lastCount) {
+    const probe = Math.floor((ahead.nowUs - start.nowUs) / probeUs) + 1
+    const targetUs = Math.min(lastUs, start.nowUs + probe * probeUs)
+    ahead = ahead.advanceTo(targetUs, { events: lastCount - ahead.eventCount, isAt: onEvent })
+    if (end !== null || (ahead.eventCount >= lastCount && ahead.nowUs <= targetUs && !ahead.ended)) break
+    watch(ahead)
+    const isOver = ahead.ended || ahead.nowUs >= lastUs || (ahead.nowUs >= horizonUs && !isUnfinished(ahead))
+    end = judge(ahead) ?? (isOver ? 'horizon' : null)
+  }
+  if (ahead.eventCount - start.eventCount >= MAX_EVENTS) end ??= 'horizon'
+  return { ...forecast, ahead, beats, firstMet, truth, end }
+}

@@ -1,0 +1,165 @@
+import { sum } from '../../kernel/sum.ts'
+
+/** A point in a run. Several events can share a time, so it also counts the events that have happened. */
+export interface Moment {
+  readonly us: number
+  readonly count: number
+}
+
+/** An event that the learner can see. */
+export interface Beat extends Moment {
+  /** The kind of sentence that the event adds to the story, by which repeats are recognised. */
+  readonly sentence: string | null
+  /** When the message that arrives with this event was sent. Without a message, the time of the event. */
+  readonly sentUs: number
+}
+
+export interface Pacing {
+  /** Whether the picture draws messages, which then need time to travel. */
+  readonly followsMessages: boolean
+  /** Set if clients keep sending requests. Time then passes evenly, at this pace or faster. */
+  readonly steadyUsPerMs?: number
+  /** The learner has already seen this many events of the run. */
+  readonly seenCount?: number
+  readonly maxMs?: number
+}
+
+/** A moment, and the playing time at which it is on the screen. */
+export interface Keyframe extends Moment {
+  readonly ms: number
+  /** Whether the run only waits on the way to this keyframe. */
+  readonly skips: boolean
+}
+
+/** Keyframes in playing order. Between two of them, simulated time passes evenly. */
+export type Schedule = readonly [Keyframe, ...Keyframe[]]
+
+const SENTENCE_MS = 550
+const REPEAT_FACTOR = 0.6
+/** For each of the last two sentences. The margin above 0.8 s and below 1 s allows for a frame. */
+const CLOSING_SENTENCE_MS = 880
+/** A scene in which nothing may be moving. */
+const MAX_STILL_MS = 900
+const MAX_MOVING_SCENE_MS = 1800
+const FLIGHT_MS = 400
+const WAIT_MS = 300
+const MAX_SEEN_MS = 900
+const MAX_STEADY_MS = 2500
+const DEFAULT_MAX_MS = 5500
+
+/** The way from one beat to the next. */
+interface Stretch {
+  readonly to: Moment
+  readonly ms: number
+  readonly skips: boolean
+}
+
+/** The stretches from one sentence to the next. */
+interface Scene {
+  readonly sentence: string | null
+  readonly from: Moment
+  readonly stretches: Stretch[]
+}
+
+export const isBefore = (a: Moment, b: Moment): boolean => a.count < b.count || (a.count === b.count && a.us < b.us)
+
+const stretchesOf = (beats: readonly Beat[], from: Moment, pacing: Pacing): readonly Stretch[] => {
+  const lengthUs = (beats.at(-1)?.us ?? from.us) - from.us
+  const steadyUsPerMs = pacing.steadyUsPerMs && Math.max(pacing.steadyUsPerMs, lengthUs / MAX_STEADY_MS)
+  const stretches: Stretch[] = []
+  let earliestSentUs = Number.POSITIVE_INFINITY
+  for (let index = beats.length - 1; index >= 0; index--) {
+    const to = beats[index]!
+    const startUs = (beats[index - 1] ?? from).us
+    const us = to.us - startUs
+    earliestSentUs = Math.min(earliestSentUs, to.sentUs)
+    if (steadyUsPerMs) {
+      const ms = us / steadyUsPerMs
+      stretches.push({ to, ms: Math.min(ms, WAIT_MS), skips: ms > WAIT_MS })
+    } else if (us > 0 && earliestSentUs <= startUs) {
+      const shareOfFlight = us / (to.us - earliestSentUs)
+      stretches.push({ to, ms: FLIGHT_MS * shareOfFlight, skips: false })
+    } else {
+      const isLong = us > lengthUs / 20
+      stretches.push({ to, ms: isLong ? WAIT_MS : 0, skips: isLong })
+    }
+  }
+  return stretches.reverse()
+}
+
+const scenesOf = (beats: readonly Beat[], from: Moment, pacing: Pacing): readonly Scene[] => {
+  const scenes: Scene[] = [{ sentence: null, from, stretches: [] }]
+  for (const [index, stretch] of stretchesOf(beats, from, pacing).entries()) {
+    const beat = beats[index]!
+    scenes.at(-1)?.stretches.push(stretch)
+    if (beat.sentence !== null && index < beats.length - 1)
+      scenes.push({ sentence: beat.sentence, from: beat, stretches: [] })
+  }
+  return scenes
+}
+
+const travelMsOf = ({ stretches }: Scene): number => sum(stretches.map(({ ms }) => ms))
+
+/** How long each scene lasts: its sentence has to be read, and its messages have to arrive. */
+const durationsOf = (scenes: readonly Scene[], pacing: Pacing): readonly number[] => {
+  const { followsMessages, steadyUsPerMs, seenCount = 0, maxMs = DEFAULT_MAX_MS } = pacing
+  const occurrences = new Map<string | null, number>()
+  const planned = scenes.map((scene, index) => {
+    const repeats = occurrences.get(scene.sentence) ?? 0
+    occurrences.set(scene.sentence, repeats + 1)
+    const isClosing = scene.sentence !== null && index >= scenes.length - 2
+    const factor = isClosing ? 1 : REPEAT_FACTOR ** repeats
+    const readingMs = isClosing ? CLOSING_SENTENCE_MS : scene.sentence === null ? 0 : SENTENCE_MS * factor
+    const isMoving = followsMessages && scene.stretches.every(({ skips }) => !skips)
+    const travelMs = steadyUsPerMs
+      ? travelMsOf(scene)
+      : Math.min(travelMsOf(scene) * factor, isMoving ? MAX_MOVING_SCENE_MS : MAX_STILL_MS)
+    const part = isClosing ? 'closing' : scene.from.count < seenCount ? 'seen' : 'new'
+    return { part, ms: Math.max(readingMs, travelMs) }
+  })
+  const totalMs = (wanted: string): number => sum(planned.flatMap(({ part, ms }) => (part === wanted ? ms : [])))
+  const seenMs = Math.min(totalMs('seen'), MAX_SEEN_MS)
+  const newMs = Math.min(totalMs('new'), Math.max(MAX_STILL_MS, maxMs - seenMs - totalMs('closing')))
+  const scales: Record<string, number> = { closing: 1, seen: seenMs / totalMs('seen'), new: newMs / totalMs('new') }
+  return planned.map(({ part, ms }) => ms && ms * scales[part]!)
+}
+
+/**
+ * Decides when each moment between `from` and `to` is on the screen. Waiting is skipped, repeats get faster, and the
+ * last two sentences get the most time.
+ */
+export const scheduleOf = (allBeats: readonly Beat[], from: Moment, to: Moment, pacing: Pacing): Schedule => {
+  const beats = allBeats.filter(beat => beat.count > from.count && beat.count <= to.count)
+  if (isBefore(beats.at(-1) ?? from, to)) beats.push({ ...to, sentence: null, sentUs: to.us })
+  const scenes = scenesOf(beats, from, pacing)
+  const durations = durationsOf(scenes, pacing)
+  const keyframes: [Keyframe, ...Keyframe[]] = [{ us: from.us, count: from.count, ms: 0, skips: false }]
+  let ms = 0
+  for (const [index, scene] of scenes.entries()) {
+    const [durationMs, travelMs] = [durations[index]!, travelMsOf(scene)]
+    // Messages in flight fill the time for reading in slow motion. Otherwise the picture holds until it has been read.
+    const isInFlight = travelMs > 0 && !pacing.steadyUsPerMs && scene.stretches.every(({ skips }) => !skips)
+    const scale = travelMs && (isInFlight ? durationMs / travelMs : Math.min(1, durationMs / travelMs))
+    ms += Math.max(0, durationMs - travelMs * scale)
+    keyframes.push({ us: scene.from.us, count: scene.from.count, ms, skips: false })
+    for (const { to: next, skips, ms: stretchMs } of scene.stretches) {
+      ms += stretchMs * scale
+      keyframes.push({ us: next.us, count: next.count, ms, skips })
+    }
+  }
+  return keyframes
+}
+
+export const lastKeyframeOf = (schedule: Schedule): Keyframe => schedule.at(-1)!
+
+/**
+ * What is on the screen after playing for `ms`. Between two keyframes, `count` is that of the earlier one: the events
+ * that nobody sees follow from the time.
+ */
+export const frameAt = (schedule: Schedule, ms: number): Keyframe => {
+  const index = schedule.findLastIndex(keyframe => keyframe.ms <= ms)
+  const [before = schedule[0], after] = [schedule[index], schedule[index + 1]]
+  if (after === undefined) return before
+  const us = before.us + Math.floor(((after.us - before.us) * (ms - before.ms)) / (after.ms - before.ms))
+  return { us, count: before.count, ms, skips: after.skips }
+}

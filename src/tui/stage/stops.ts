@@ -1,0 +1,126 @@
+import type { ScheduledCommand } from '../../lab/language/command.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
+import { memoizeLast } from '../memoize-last.ts'
+import { openGoalsOf } from './direction.ts'
+import { type Forecast, momentOf, workloadEndUsOf } from './forecast.ts'
+import { type Beat, isBefore, type Moment } from './schedule.ts'
+
+/** The session at a moment, whether that lies before or after its position. */
+export const seekMoment = (session: LabSession, { us, count }: Moment): LabSession => {
+  const atEvent = session.eventCount === count ? session : session.seek({ eventCount: count })
+  return atEvent.nowUs === us ? atEvent : atEvent.seek({ us })
+}
+
+/** The forecast's beats, in which a finding counts as a sentence. */
+export const beatsOf = memoizeLast(({ beats, ahead }: Forecast): readonly Beat[] => {
+  const byCount = new Map(beats.map(beat => [beat.count, beat]))
+  for (const { kind, index, atUs, text } of ahead.story) {
+    const count = index + 1
+    if (kind === 'finding') byCount.set(count, { us: atUs, count, sentUs: atUs, ...byCount.get(count), sentence: text })
+  }
+  return [...byCount.values()].sort((a, b) => a.count - b.count)
+})
+
+/** A sentence that has come this often is no news, like the elections of a node that is cut off. */
+const MAX_REPEATS = 2
+
+/** The moment after which nothing new happens. Null if nothing happens at all. */
+const restOf = (forecast: Forecast): Moment | null => {
+  const { start, ahead } = forecast
+  const beats = beatsOf(forecast).filter(({ count }) => count > start.eventCount)
+  if (workloadEndUsOf(start) > start.nowUs) return beats.at(-1) ?? null
+  const lastClientLine = ahead.story.findLast(({ kind }) => kind !== 'machine' && kind !== 'lost' && kind !== 'aside')
+  const occurrences = new Map<string, number>()
+  const news = beats.filter(({ sentence, count }) => {
+    if (sentence === null) return false
+    occurrences.set(sentence, (occurrences.get(sentence) ?? 0) + 1)
+    return occurrences.get(sentence)! <= MAX_REPEATS || count <= (lastClientLine?.index ?? 0) + 1
+  })
+  const endsInRepeats = news.at(-1) !== beats.findLast(({ sentence }) => sentence !== null)
+  const rest = (endsInRepeats ? news : beats).at(-1) ?? null
+  // A finding can be made by time alone, after the last event.
+  const isFoundLater = seekMoment(ahead, rest ?? momentOf(start)).findings.length < ahead.findings.length
+  return isFoundLater && !endsInRepeats ? momentOf(ahead) : rest
+}
+
+/** The moment that the author has named with `at:`, unless the evidence for the right answer comes only later. */
+export const namedMomentOf = ({ direction: { at }, firstMet, truth }: Forecast): Moment | null => {
+  const named = (at && firstMet.get(at)) ?? null
+  return named !== null && truth !== null && isBefore(named, truth.since) ? null : named
+}
+
+/** Where the run ends if the learner makes no move. */
+export const finalMomentOf = memoizeLast((forecast: Forecast): Moment | null => {
+  const { end, ahead, direction, firstMet, minUs } = forecast
+  if (end !== 'horizon' || direction.truths.length > 0) return namedMomentOf(forecast) ?? momentOf(ahead)
+  if (ahead.ended && direction.moves === null && direction.goals.length > 0) return momentOf(ahead)
+  const moments = [restOf(forecast), ...firstMet.values()].filter(moment => moment !== null)
+  if (moments.length === 0) return minUs === undefined ? null : momentOf(ahead.seek({ us: minUs }))
+  return moments.reduce((latest, moment) => (isBefore(latest, moment) ? moment : latest))
+})
+
+/** Decisions closer together than this share of the time since the latest move are one decision. */
+const CLOSE_SHARE = 0.1
+
+/** The moments at which a move might be worth making: an answer, a first loss or finding, a tick of the goal. */
+const decisionsOf = ({ start, ahead, direction, firstMet, beats }: Forecast): readonly Moment[] => {
+  const background = start.lab.workloads.flatMap(({ clients }) => clients)
+  const lastAnswerUs = new Map<string, number>()
+  for (const { client, returnedUs, gaveUpUs } of ahead.history) {
+    const us = returnedUs ?? gaveUpUs ?? null
+    if (us !== null && !background.includes(client))
+      lastAnswerUs.set(client, Math.max(us, lastAnswerUs.get(client) ?? 0))
+  }
+  const lines = ahead.story.filter(({ index }) => index >= start.eventCount)
+  const lastMoveUs = start.moves.at(-1)?.atUs ?? start.nowUs
+  const moments = [
+    ...[...lastAnswerUs.values()].map(answerUs => beats.findLast(({ us }) => us === answerUs)),
+    ...(['lost', 'finding'] as const).map(wanted => {
+      const line = lines.find(({ kind }) => kind === wanted)
+      return line && { us: line.atUs, count: line.index + 1 }
+    }),
+    ...direction.goals.flatMap(({ parts }) => parts.map(({ when }) => firstMet.get(when))),
+  ]
+    .filter(moment => moment !== undefined && moment !== null)
+    .filter(({ us }) => us > lastMoveUs)
+    .sort((a, b) => a.count - b.count)
+  return moments.filter(({ us }, index) => {
+    const next = moments[index + 1]
+    return next === undefined || next.us - us > CLOSE_SHARE * (us - lastMoveUs)
+  })
+}
+
+const pageStopsOf = ({ direction, firstMet }: Forecast): readonly (Moment | null)[] =>
+  direction.stops.map(condition => firstMet.get(condition) ?? null)
+
+/** Whether the run is going to reach its goal, or has all the moves of the solution and only has to show its end. */
+const needsNoFurtherMove = ({ end, direction, start }: Forecast): boolean => {
+  const keysIn = (commands: readonly ScheduledCommand[]): readonly string[] =>
+    timedKeyPressesIn(commands).map(({ key }) => key)
+  const made = keysIn(start.commands)
+  const [goal] = openGoalsOf(direction, start)
+  const wanted = keysIn(goal?.solution.commands ?? [])
+  const count = (keys: readonly string[], key: string): number => keys.filter(other => other === key).length
+  return (
+    end === 'reached' ||
+    (start.canUndo && wanted.length > 0 && wanted.every(key => count(made, key) >= count(wanted, key)))
+  )
+}
+
+/** The next moment at which the run waits for a key. Null if nothing more happens by itself. */
+export const nextStopAfter = (forecast: Forecast, now: Moment): Moment | null => {
+  const final = finalMomentOf(forecast)
+  if (final === null || !isBefore(now, final)) return null
+  const offersMoves = forecast.direction.moves !== null && !needsNoFurtherMove(forecast)
+  return [...pageStopsOf(forecast), ...(offersMoves ? decisionsOf(forecast) : [])].reduce<Moment>(
+    (next, stop) => (stop !== null && isBefore(now, stop) && isBefore(stop, next) ? stop : next),
+    final,
+  )
+}
+
+/** The index of the page's stop that the run has passed last, or -1. */
+export const latestPageStop = (forecast: Forecast, now: Moment): number => {
+  const passed = pageStopsOf(forecast).map(stop => (stop === null || isBefore(now, stop) ? null : stop))
+  return passed.findLastIndex(stop => stop !== null && passed.every(other => other === null || !isBefore(stop, other)))
+}
