@@ -26,7 +26,7 @@ export interface OptionDeclaration<Value extends Json> {
    * draws a-b and a-c, and `path` draws a-b and b-c. A `path` that contains the node itself is drawn as written, so
    * `[a, b, c]` draws a-b and b-c whichever of the three nodes sets the option.
    */
-  readonly mapLinks?: 'each' | 'path'
+  readonly mapLinks?: 'each' | 'path' | 'none'
 }
 
 type OptionTable = { readonly [name: string]: OptionDeclaration<Json> }
@@ -205,16 +205,17 @@ export const textListOption = <Text extends string = string>(spec: {
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>
   readonly doc: string
+  readonly mapLinks?: 'none'
 }): OptionDeclaration<NoInfer<Name>> => ({
   ...textOption<Name>(spec),
   extractNodeName: name => name,
-  mapLinks: 'each',
+  mapLinks: spec.mapLinks ?? 'each',
 })
 
 /** Declares an option whose value is a list of nodes or addresses, empty by default. `mapLinks` defaults to `each`. */
 export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly doc: string
-  readonly mapLinks?: 'path'
+  readonly mapLinks?: 'path' | 'none'
 }): OptionDeclaration<readonly NoInfer<Name>[]> => ({
   ...textListOption<Name>(spec),
   extractNodeName: name => name,

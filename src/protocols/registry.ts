@@ -155,13 +155,17 @@ const PROTOCOLS: readonly RegisteredProtocol[] = [
   ),
   fullMesh(entry(crdt, 'server', 'Copies that take every write and can always be merged.', crdtOptions)),
   fullMesh(entry(primaryBackup, 'server', 'A primary that sends its changes to backups.', primaryBackupOptions)),
-  entry(database, 'server', 'Transactions at an isolation level, and copies that follow later.', databaseOptions),
+  fullMesh(
+    entry(database, 'server', 'Transactions at an isolation level, and copies that follow later.', databaseOptions),
+  ),
   entry(databaseClient, 'client', 'Reads, computes and writes in transactions.', databaseClientOptions),
-  entry(
-    byzantineGenerals,
-    'server',
-    'Generals who agree on an order although some of them lie.',
-    byzantineGeneralsOptions,
+  fullMesh(
+    entry(
+      byzantineGenerals,
+      'server',
+      'Generals who agree on an order although some of them lie.',
+      byzantineGeneralsOptions,
+    ),
   ),
   entry(secureClient, 'client', 'A client that can encrypt, sign, and check who answers.', secureClientOptions),
   entry(secureServer, 'server', 'A service with a lock against each attack.', secureServerOptions),

@@ -12,6 +12,8 @@ verdicts: []
 map:
   - "alice       carol"
   - "       bob       "
+cards:
+  phone: ["{keeps}"]
 panels:
   four:
     kind: table

@@ -13,6 +13,8 @@ verdicts: []
 map:
   - "alice       carol"
   - "       bob       "
+cards:
+  phone: ["{keeps}"]
 story:
   asks write: ""
   answered write: ""

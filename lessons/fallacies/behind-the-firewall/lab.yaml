@@ -27,15 +27,15 @@ network: { latencyMs: 80, fifo: true }
 untilMs: 3000
 deadlineMs: 5000
 map:
-  - "alice    orders     login  "
-  - "laptop   program    payroll"
-  - "you      web        refunds"
+  - "             orders        login  "
+  - "laptop       program alice payroll"
+  - "you          web           refunds"
 cards:
   laptop: [yours]
   attacker: ["{holds}"]
   container: [website]
   login: [users]
-  service: ["{orders}", "{payroll}", "{refunds}"]
+  service: ["{orders}{payroll}{refunds}"]
 cardSets:
   locks:
     container: [has key]

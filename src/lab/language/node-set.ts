@@ -100,7 +100,7 @@ export interface NodeSetContext extends NodeNames {
  * The entry `others` selects all servers except `excludedFromOthers` (n1 in `cut(n1|others)`), and resolves to null if
  * `excludedFromOthers` is omitted.
  */
-const resolveStaticEntry = (
+export const resolveStaticEntry = (
   entry: string,
   names: NodeNames,
   excludedFromOthers?: readonly NodeId[],

@@ -24,7 +24,7 @@ import type { MeasureExpression } from '../language/measure-expression.ts'
 import { isStaticNodeSet } from '../language/node-set.ts'
 import type { KindAndOrdinalLookup } from '../language/operation-selector.ts'
 import { storyLinesOfRun } from '../story/narrate-run.ts'
-import type { StoryEntry, StoryLine } from '../story/story.ts'
+import type { Story, StoryEntry, StoryLine } from '../story/story.ts'
 import {
   type ConditionContext,
   createKindAndOrdinalLookup,
@@ -239,6 +239,9 @@ export class RunView implements ConditionContext {
     return tallyOperations(this.history, this.findings)
   }
   /** The run told in sentences, including the findings so far. */
+  get contacts(): Story['contacts'] {
+    return this.run.story.contacts
+  }
   get story(): readonly StoryLine[] {
     this.#cache.story ??= storyLinesOfRun(this.run, this.findings)
     return this.#cache.story

@@ -177,6 +177,11 @@ export class LabSession extends RunView {
     return [...this.run.constants.commands, ...this.moves.map(({ command }) => command)]
   }
 
+  /** The commands that the session was created with. */
+  get scriptedCommands(): readonly ScheduledCommand[] {
+    return this.run.constants.commands
+  }
+
   /**
    * The run code that reproduces this run and its playback position. If that position is past the lab's end time, the
    * reproduced run is extended to reach it.

@@ -11,7 +11,7 @@ import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.t
 import { DEFAULT_SENTENCE_TEMPLATES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
 import { narrateEvent } from './narrate-event.ts'
-import { withNetworkChange } from './network-change.ts'
+import { withNetworkChange, withNewContacts } from './network-change.ts'
 import { formatSentence, toPlaceholderValues } from './sentence.ts'
 import { NO_CUT_LINKS, type Story, type StoryContext, type StoryLine, withActionEntry } from './story.ts'
 import { storyLinesWithFindings } from './story-lines.ts'
@@ -121,7 +121,9 @@ const narrateDelayedFault = (
 export const storyAfterEvent = (run: RunState, event: TraceEvent): Story => {
   const withFaultSentence = narrateDelayedFault(run, event)
   const withAllSentences = narrateEvent(withFaultSentence, event, storyContextOf(run.constants, run.world.history))
-  return withNetworkChange(withAllSentences, event, (from, to) => isLinkCut(run.world, from, to))
+  return withNetworkChange(withNewContacts(withAllSentences, event), event, (from, to) =>
+    isLinkCut(run.world, from, to),
+  )
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../kernel/ids.ts'
+import { messageId, type NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { appendToStoryList, type Story } from './story.ts'
 
@@ -23,4 +23,14 @@ export const withNetworkChange = (
     else cuts.delete(`${from}>${to}`)
   }
   return { ...story, network: appendToStoryList(story.network, { atUs, cuts, statuses }) }
+}
+
+export const withNewContacts = (story: Story, { effects }: TraceEvent): Story => {
+  let { contacts } = story
+  for (const effect of effects) {
+    if (effect.type !== 'sent' && effect.type !== 'lost') continue
+    const { id, from, to } = effect.message
+    if (id === messageId(from, to, 1)) contacts = [...contacts, { from, to }]
+  }
+  return contacts === story.contacts ? story : { ...story, contacts }
 }

@@ -60,9 +60,11 @@ export interface Story {
   readonly relayedReplies: readonly RelayedReply[]
   /** The history of faults, oldest first: a snapshot of the cut links and the node statuses after each change. */
   readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
+  /** Who has sent a message to whom, in the order of the first messages. */
+  readonly contacts: readonly { readonly from: NodeId; readonly to: NodeId }[]
 }
 
-export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [] }
+export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [], contacts: [] }
 
 /** What the story needs to know about a run and its lab to put an event into words. */
 export interface StoryContext {

@@ -56,7 +56,10 @@ export const secureClientOptions = defineOptions({
     default: '',
     doc: 'The name of the service that the client expects at `server`; empty if that name is the address.',
   }),
-  routes: nodeMappingOption({ doc: 'Keys whose requests go to an address other than `server`, as key=address.' }),
+  routes: {
+    ...nodeMappingOption({ doc: 'Keys whose requests go to an address other than `server`, as key=address.' }),
+    mapLinks: 'each' as const,
+  },
   encryption: enumOption(encryptionModes, {
     doc: 'How the client encrypts its requests. `none`: not at all. `box`: each request separately, with the public key of the service and no handshake. `connection`: over a TLS-like connection.',
   }),

@@ -64,7 +64,10 @@ export const secureServerOptions = defineOptions({
     default: false,
     doc: 'A request must be signed by the user that it claims to come from.',
   }),
-  members: nodeListOption<string>({ doc: 'The nodes whose signatures the server trusts; empty for everybody.' }),
+  members: nodeListOption<string>({
+    doc: 'The nodes whose signatures the server trusts; empty for everybody.',
+    mapLinks: 'none',
+  }),
   freshness: enumOption(['none', 'window', 'nonce', 'both'], {
     doc: "How the server detects a replay. `none`: not at all. `window`: the request's timestamp must be within `windowMs` of the server's clock. `nonce`: the request's nonce must be new. `both`: both checks apply.",
   }),
@@ -79,6 +82,7 @@ export const secureServerOptions = defineOptions({
     doc: 'Makes this server a login service, which issues access tokens for the service named here to whoever asks; empty for an ordinary server.',
   }),
   tokensFrom: nodeOption({
+    mapLinks: 'none',
     default: '',
     doc: 'The login service whose access tokens the server requires; empty to require no tokens. Data is stored under the name of its user, so a token for `alice` grants access only to the key `alice`.',
   }),

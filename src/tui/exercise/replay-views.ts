@@ -4,7 +4,7 @@ import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import type { RecordedClusterState } from '../../exercise/run/recording.ts'
 import { takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import type { DirectedCutLink, MapView, MessageOnMap } from '../stage/map-view.ts'
+import type { DirectedCutLink, MapView, MessageOnMap, UncutLink } from '../stage/map-view.ts'
 import { formatLinkDelay } from '../stage/network-of-run.ts'
 import { computeCutMarkers, type SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { exerciseCardLines } from './list-panel.ts'
@@ -112,6 +112,11 @@ export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): 
       ({ spot }) => spot.x === exercise.mapPositions[id]?.x && spot.y === exercise.mapPositions[id]?.y,
     )
   const displayIdOf = (id: string): string => machinesAtSameSpot(id)[0]?.id ?? id
+  const withDisplayIds = (link: UncutLink): UncutLink => ({
+    ...link,
+    from: displayIdOf(link.from),
+    to: displayIdOf(link.to),
+  })
   const isServer = (id: string): boolean => exercise.machines[id]?.client === false
   return {
     cards: participants
@@ -142,9 +147,10 @@ export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): 
       })),
     messages: messagesOf(cursor, displayIdOf),
     cuts: cuts.filter(({ from, to }) => isServer(from) && isServer(to)),
+    wiring: { fixed: usedLinksOf(exercise, replay).map(withDisplayIds), added: [], partitions: [] },
     uncutLinks: usedLinksOf(exercise, replay)
       .filter(link => !cuts.some(cut => connects(cut, link.from, link.to)))
-      .map(link => ({ ...link, from: displayIdOf(link.from), to: displayIdOf(link.to) })),
+      .map(withDisplayIds),
     selectableLinks: [],
     placeNames: [],
   }

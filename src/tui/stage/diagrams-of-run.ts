@@ -4,28 +4,47 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
 import type { CutLinkSet } from '../../lab/story/story.ts'
 import { memoizeLast } from '../memoize-last.ts'
+import type { Partition } from './map-view.ts'
+import { plannedPartitionsOf } from './network-of-run.ts'
 import { computeCutMarkers, type Lane, type SequenceDiagramView } from './sequence-diagram.ts'
 import type { SpaceTimeView } from './space-time-diagram.ts'
 import type { DrawableRun } from './stage-run.ts'
 
 /**
- * Orders the lanes from left to right. The servers go in the middle, and each client goes on the side nearer its home
- * server. A client without one goes on the left.
+ * Orders the lanes from left to right, so that no partition can come between a client and its side. A client is next to
+ * its home server. Clients without one go as far left as the planned partitions allow.
  */
-const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): readonly NodeId[] => {
+const laneOrderOf = (
+  lab: Lab,
+  servers: readonly NodeId[],
+  clients: readonly NodeId[],
+  partitions: readonly Partition[],
+): readonly NodeId[] => {
   // Two clients of a single server go on either side of it, so that their messages do not cross.
   if (servers.length === 1 && clients.length === 2) return clients.toSpliced(1, 0, ...servers)
-  const serverIndexOf = (client: NodeId): number => {
-    const server = lab.nodes.find(({ id }) => id === client)?.homeServer ?? null
-    return server === null ? 0 : servers.indexOf(server)
+  const positionOf = (client: NodeId): number => {
+    const home = servers.findIndex(server =>
+      lab.nodes.some(({ id, homeServer }) => id === client && homeServer === server),
+    )
+    if (home >= 0) return home + (home < Math.max(1, servers.length / 2) ? -0.25 : 0.25)
+    const sides = partitions.flat().filter(side => side.includes(client))
+    return Math.max(0, ...sides.map(side => servers.findIndex(server => side.includes(server)))) - 0.4
   }
-  const atLeft = (client: NodeId): boolean => serverIndexOf(client) < Math.max(1, servers.length / 2)
-  return [...clients.filter(atLeft), ...servers, ...clients.filter(client => !atLeft(client))]
+  const positions = new Map([
+    ...clients.map(id => [id, positionOf(id)] as const),
+    ...servers.map((id, at) => [id, at] as const),
+  ])
+  return [...positions.keys()].sort((a, b) => positions.get(a)! - positions.get(b)!)
 }
 
 const sequenceDiagramOf = memoizeLast(
-  (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): SequenceDiagramView => {
-    const lanes = laneOrderOf(lab, servers, clients).map(
+  (
+    lab: Lab,
+    servers: readonly NodeId[],
+    clients: readonly NodeId[],
+    partitions: readonly Partition[],
+  ): SequenceDiagramView => {
+    const lanes = laneOrderOf(lab, servers, clients, partitions).map(
       (id): Lane => ({ id, name: clients.includes(id) ? formatNodeId(id) : id }),
     )
     const homeServerOf = (id: string): string => lab.nodes.find(node => node.id === id)?.homeServer ?? id
@@ -42,7 +61,7 @@ const sequenceDiagramOf = memoizeLast(
  * arrows, because they are drawn from the story's lines.
  */
 export const sequenceDiagramViewOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
-  sequenceDiagramOf(session.lab, session.servers, session.clients)
+  sequenceDiagramOf(session.lab, session.servers, session.clients, plannedPartitionsOf(session))
 
 /**
  * Builds the space-time (Lamport) diagram of the run so far, for a page with `show: lanes`. The diagram has a vertical

@@ -1,5 +1,5 @@
 import type { LinkEnds, MapView } from './map-view.ts'
-import { connectedGroupsOf, type PartitionWall } from './walls.ts'
+import { crossesWall, type PartitionWall } from './walls.ts'
 
 /** Two nodes (servers or clients) that need a line between them on the map. */
 export interface MapLink extends LinkEnds {
@@ -49,20 +49,6 @@ const findCliques = (ids: readonly string[], pairs: readonly LinkEnds[]): readon
     if (free.includes(first) && clique.length >= MIN_BUS_MACHINES) cliques.push(clique)
   }
   return cliques
-}
-
-/**
- * Whether the links between machine `id` and the rest of `clique` are all cut in the same way: all in both directions,
- * all outgoing, or all incoming.
- */
-const isCutOffFromClique = (id: string, clique: readonly string[], links: readonly MapLink[]): boolean => {
-  const cliqueLinks = links.filter(
-    ({ from, to }) => (from === id && clique.includes(to)) || (to === id && clique.includes(from)),
-  )
-  return (
-    cliqueLinks.every(({ state }) => state === 'cut') ||
-    (['from', 'to'] as const).some(end => cliqueLinks.every(link => link.state === 'cut-one-way' && link[end] === id))
-  )
 }
 
 /**
@@ -119,10 +105,6 @@ export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly 
   // Hide the cuts between nodes that are not talking to each other anyway, because those cuts are clutter. Show them
   // only if the map would otherwise have no sign of the fault.
   const shownCuts = cutsOfUsedLinks.length === 0 && wall === null ? view.cuts : cutsOfUsedLinks
-  const areOnOppositeSides = (a: string, b: string): boolean => {
-    const [sideOfA, sideOfB] = [wall?.sideByNode.get(a), wall?.sideByNode.get(b)]
-    return sideOfA !== undefined && sideOfB !== undefined && sideOfA !== sideOfB
-  }
   const found = new Map<string, MapLink>()
   for (const pair of [...view.uncutLinks, ...shownCuts, ...view.selectableLinks, ...view.messages]) {
     const linkId = undirectedLinkIdOf(pair)
@@ -130,133 +112,80 @@ export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly 
     const [isForwardCut, isBackwardCut] = [cuts.has(`${pair.from} ${pair.to}`), cuts.has(`${pair.to} ${pair.from}`)]
     const [from, to] = isBackwardCut && !isForwardCut ? [pair.to, pair.from] : [pair.from, pair.to]
     let state: MapLink['state'] = 'uncut'
-    if (isForwardCut && isBackwardCut) state = areOnOppositeSides(from, to) ? 'partitioned' : 'cut'
+    if (isForwardCut && isBackwardCut) state = wall !== null && crossesWall(pair, wall) ? 'partitioned' : 'cut'
     else if (isForwardCut || isBackwardCut) state = 'cut-one-way'
-    // Give each link a unique `bundle`, so that the link gets its own line. `bundleAndOrderLinks` later assigns a
-    // shared `bundle` to links whose lines should merge.
     found.set(linkId, { from, to, state, bundle: linkId })
   }
   return [...found.values()]
 }
 
 /** A `partitioned` link has no marker of its own, because the partition's line runs across it. */
-const hasCutMarker = ({ state }: MapLink): boolean => state === 'cut' || state === 'cut-one-way'
+export const hasCutMarker = ({ state }: MapLink): boolean => state === 'cut' || state === 'cut-one-way'
+
+/** Whether a cross on `link` is also true of `other`, where the two run through the same cell. */
+export const canShareCross = (link: MapLink, other: MapLink): boolean =>
+  other.state === link.state &&
+  other.bundle === link.bundle &&
+  (link.state !== 'cut-one-way' || other.from === link.from || other.to === link.to)
 
 /**
- * The map's links, grouped by how they are drawn. A client's home server is the server that the lab file attaches it to
- * (`at`).
+ * Decides which of the map's wires are drawn as one line, and gives those the same `bundle` name. For example, machines
+ * that all have links to each other share one line, called a bus. Earlier wires get the better paths.
  */
-interface LinksByCategory {
-  readonly clientsToHomeServer: MapLink[]
-  readonly clientsBypassingHomeServer: MapLink[]
-  readonly clientsWithoutHomeServer: MapLink[]
-  /** Links among machines that all have links to each other. Such machines share one line, called a bus. */
-  readonly buses: MapLink[]
-  readonly cuts: MapLink[]
-  readonly others: MapLink[]
-}
-
-/**
- * Flattens `categories` into one list, in drawing order. Links that should be drawn as one line get the same `bundle`
- * name. `links` holds the same links as `categories`, ungrouped.
- */
-const flattenAndBundleLinks = (
-  categories: LinksByCategory,
-  links: readonly MapLink[],
-  cliques: readonly (readonly string[])[],
-): readonly MapLink[] => {
-  const { clientsToHomeServer, buses, others, clientsWithoutHomeServer, cuts, clientsBypassingHomeServer } = categories
-  const cutsInCliques = cuts.filter(
-    ({ from, to, state }) => state === 'cut' && cliques.some(clique => clique.includes(from) && clique.includes(to)),
-  )
-  const otherLinks = links.filter(link => !cutsInCliques.includes(link))
-  // If fully connected machines have too many cuts to draw, list those cuts as text, such as `n1 ╳ n4`. Draw the other
-  // links separately, because a shared line would suggest that no link is cut.
-  if (cutsInCliques.length > MAX_CUT_LINES)
-    return [...otherLinks, ...cutsInCliques.map(link => ({ ...link, isCaptionOnly: true }))]
-  return [
-    ...clientsToHomeServer,
-    ...buses,
-    ...bundleTiers(others, MIN_FAN_LINKS),
-    ...bundleTiers(clientsWithoutHomeServer, MIN_FAN_LINKS),
-    ...bundleTiers(cuts, cuts.length > 2 || cliques.length > 0 ? 2 : MIN_FAN_LINKS),
-    ...clientsBypassingHomeServer,
-  ]
-}
-
-/**
- * Returns a function that maps a machine to the id of its bus, or to undefined if the machine is in none of the
- * `cliques`. A bus is a single line on the map that joins the machines of a clique (a fully connected set).
- */
-const createBusFinder = (
-  ids: readonly string[],
-  links: readonly MapLink[],
-  cliques: readonly (readonly string[])[],
-): ((id: string) => string | undefined) => {
-  // Split the machines into groups that are joined by links without a cross (╳). Each group gets its own shared line
-  // (bus).
-  const unmarkedLinkIds = new Set(links.filter(link => !hasCutMarker(link)).map(undirectedLinkIdOf))
-  const parts = connectedGroupsOf(ids, (from, to) => unmarkedLinkIds.has(undirectedLinkIdOf({ from, to })))
-  return id => {
-    const [clique, part] = [cliques, parts].map(groups => groups.findIndex(group => group.includes(id)))
-    return clique === -1 ? undefined : `bus ${clique} ${part}`
-  }
-}
-
-/**
- * Decides which of the map's links are drawn as one line, and gives those links the same `bundle` name. For example,
- * machines that all have links to each other share one line, called a bus.
- *
- * The result is in drawing order. Earlier lines get the better paths, so cut links follow most working links. This
- * keeps unrelated lines from moving when the learner cuts a link.
- */
-export const bundleAndOrderLinks = (links: readonly MapLink[], view: MapView): readonly MapLink[] => {
-  const { cards, clients } = view
+export const bundleWires = ({ cards, clients, wiring }: MapView): Record<'fixed' | 'added', readonly MapLink[]> => {
   const ids = cards.map(({ id }) => id)
-  const homeServerByClient = new Map(
-    clients.flatMap(({ id, homeServer }) => (homeServer === null ? [] : [[id, homeServer]])),
+  const homes = new Map(clients.map(({ id, homeServer }) => [id, homeServer]))
+  const isOnMap = (id: string): boolean => ids.includes(id) || homes.has(id)
+  const seen = new Set<string>()
+  const [fixed = [], added = []] = [wiring.fixed, wiring.added].map(pairs =>
+    pairs.flatMap(({ from, to }): readonly MapLink[] => {
+      const bundle = undirectedLinkIdOf({ from, to })
+      if (from === to || !isOnMap(from) || !isOnMap(to) || seen.has(bundle)) return []
+      seen.add(bundle)
+      return [{ from, to, state: 'uncut', bundle }]
+    }),
   )
-  const cliques = findCliques(ids, links)
-  const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
-  const busOfMachine = createBusFinder(ids, links, cliques)
-  // Treat a client like its `homeServer`, so that the client's links to the other servers reuse the line that the
-  // servers share (their bus).
-  const busOf = (id: string): string | undefined => busOfMachine(homeServerByClient.get(id) ?? id)
-  // Draw the cut links of an isolated machine along the line that its peers share. If n1 is cut off from n2, n3 and n4,
-  // the map then shows one cross on the branch to n1, instead of three cut lines.
-  const busForLinkOfIsolatedMachine = ({ from, to }: MapLink): string | undefined => {
-    if (!isolated.includes(from) && !isolated.includes(to)) return undefined
-    const clique = cliques.find(candidate => candidate.includes(from) && candidate.includes(to))
-    if (clique === undefined) return undefined
-    const connectedMember = [from, to, ...clique].find(id => !isolated.includes(id))
-    return busOf(connectedMember ?? clique[0]!)
+  const cliques = findCliques(ids, fixed)
+  const isWiredTo = (from: string, to: string): boolean =>
+    fixed.some(({ bundle }) => bundle === undirectedLinkIdOf({ from, to }))
+  // A client shares the bus of its home server, or of the machines if it has a wire to each of them.
+  const cliqueOf = (id: string): number =>
+    cliques.findIndex(
+      clique => clique.includes(homes.get(id) ?? id) || (homes.has(id) && clique.every(to => isWiredTo(id, to))),
+    )
+  const busOf = ({ from, to }: MapLink): string | undefined =>
+    cliqueOf(from) >= 0 && cliqueOf(from) === cliqueOf(to) ? `bus ${cliqueOf(from)}` : undefined
+  const isHomeWire = ({ from, to }: MapLink): boolean => homes.get(from) === to || homes.get(to) === from
+  const onBuses = fixed.flatMap(link => {
+    const bundle = isHomeWire(link) ? undefined : busOf(link)
+    return bundle === undefined ? [] : [{ ...link, bundle, isBus: true }]
+  })
+  const rest = fixed.filter(link => !isHomeWire(link) && busOf(link) === undefined)
+  const joinsServers = ({ from, to }: MapLink): boolean => ids.includes(from) && ids.includes(to)
+  const bundleOfAdded = (link: MapLink): string => {
+    const client = [link.from, link.to].find(id => homes.get(id))
+    const homeWire = client && undirectedLinkIdOf({ from: client, to: homes.get(client)! })
+    return busOf(link) ?? homeWire ?? `added ${link.from}`
   }
-  const categories: LinksByCategory = {
-    clientsToHomeServer: [],
-    buses: [],
-    others: [],
-    clientsWithoutHomeServer: [],
-    cuts: [],
-    clientsBypassingHomeServer: [],
+  return {
+    fixed: [
+      ...fixed.filter(isHomeWire),
+      ...onBuses,
+      ...bundleTiers(rest.filter(joinsServers), MIN_FAN_LINKS),
+      ...bundleTiers(
+        rest.filter(link => !joinsServers(link)),
+        MIN_FAN_LINKS,
+      ),
+    ],
+    added: added.map(link => ({ ...link, bundle: bundleOfAdded(link) })),
   }
-  for (const link of links) {
-    const { from, to } = link
-    const bus = busOf(from) === busOf(to) ? busOf(from) : undefined
-    const busOfIsolated = busForLinkOfIsolatedMachine(link)
-    const clientWithHome = [from, to].find(id => homeServerByClient.has(id))
-    if (homeServerByClient.get(from) === to || homeServerByClient.get(to) === from)
-      categories.clientsToHomeServer.push(link)
-    else if (hasCutMarker(link) && busOfIsolated !== undefined)
-      categories.buses.push({ ...link, bundle: busOfIsolated, isBus: true })
-    else if (hasCutMarker(link)) categories.cuts.push(link)
-    else if (clientWithHome !== undefined)
-      categories.clientsBypassingHomeServer.push({
-        ...link,
-        bundle: bus ?? undirectedLinkIdOf({ from: clientWithHome, to: homeServerByClient.get(clientWithHome)! }),
-      })
-    else if (bus !== undefined) categories.buses.push({ ...link, bundle: bus, isBus: true })
-    else if (!ids.includes(from) || !ids.includes(to)) categories.clientsWithoutHomeServer.push(link)
-    else categories.others.push(link)
-  }
-  return flattenAndBundleLinks(categories, links, cliques)
+}
+
+/** Bundles cut links that need lines of their own. If there are too many, they get captions instead. */
+export const bundleCuts = (cuts: readonly MapLink[]): readonly MapLink[] => {
+  const own = cuts.map(link => ({ ...link, bundle: `cut ${undirectedLinkIdOf(link)}` }))
+  const offBuses = own.filter(({ state, isBus }) => state === 'cut' && isBus)
+  if (offBuses.length <= MAX_CUT_LINES)
+    return bundleTiers(own, 2).map(link => ({ ...link, bundle: `cut ${link.bundle}` }))
+  return own.map(link => ({ ...link, isCaptionOnly: offBuses.includes(link) }))
 }

@@ -1,12 +1,20 @@
 import { createKeyedCache, type KeyedCache } from '../keyed-cache.ts'
 import { stringWidth } from '../width.ts'
 import { DOWN, LEFT, RIGHT, UP } from './directions.ts'
-import { type CellBox, expandBox, type Point } from './free-space.ts'
+import { boxesOverlap, type CellBox, expandBox, oneRowBox, type Point } from './free-space.ts'
 import { LINE_ROUTING_COSTS, type LineAnchor, LineRouter } from './line-router.ts'
-import { bundleAndOrderLinks, linksOnMap, type MapLink, undirectedLinkIdOf } from './link-bundles.ts'
+import {
+  bundleCuts,
+  bundleWires,
+  canShareCross,
+  hasCutMarker,
+  linksOnMap,
+  type MapLink,
+  undirectedLinkIdOf,
+} from './link-bundles.ts'
 import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
-import type { PartitionWall } from './walls.ts'
+import { crossesWall, type PartitionWall, plannedWallsOf } from './walls.ts'
 
 export interface PlacedLink extends MapLink {
   /**
@@ -51,7 +59,7 @@ const clientAnchors = ({ x, y, width }: CellBox): readonly LineAnchor[] => [
 
 const createRouter = (
   placement: MapPlacement,
-  wall: PartitionWall | null,
+  walls: readonly PartitionWall[],
   textBoxes: readonly CellBox[],
 ): LineRouter => {
   const names = [...placement.clients.values()].map(box => expandBox(box, 1, 0))
@@ -64,7 +72,7 @@ const createRouter = (
     for (const y of [box.y, box.y + box.height - 1]) router.addPenalty({ ...box, y, height: 1 }, 8, 30)
     for (const x of [box.x, box.x + box.width - 1]) router.addPenalty({ ...box, x, width: 1 }, 30, 8)
   }
-  if (wall) router.addPenalty(wall.box, 100, 100)
+  for (const { box } of walls) router.addPenalty(box, 100, 100)
   return router
 }
 
@@ -75,12 +83,13 @@ const createRouter = (
  */
 const SECOND_ANCHOR_COST = 90
 
-const routeInOrder = (
-  links: readonly MapLink[],
-  view: MapView,
-  placement: MapPlacement,
-  router: LineRouter,
-): PlacedLinks => {
+/** Routes one link after another, each around the earlier ones. */
+interface Wirer {
+  readonly router: LineRouter
+  route(link: MapLink): PlacedLink
+}
+
+const createWirer = (view: MapView, placement: MapPlacement, router: LineRouter): Wirer => {
   const anchors = new Map([
     ...view.cards.map(({ id, name }) => [id, cardAnchors(placement.cards.get(id)!, name)] as const),
     ...[...placement.clients].map(([id, box]) => [id, clientAnchors(box)] as const),
@@ -94,29 +103,33 @@ const routeInOrder = (
         : anchor,
     )
   }
-  const roughLengthOf = ({ from, to }: MapLink): number => {
-    const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
-    // Estimate the length from the distance between the two ends. The weight of 4 for rows is a heuristic, which only
-    // affects the order in which the links are routed.
+  const route = (link: MapLink): PlacedLink => {
+    const { from, to, bundle } = link
+    const path = link.isCaptionOnly ? [] : router.connect(anchorsOf(from, bundle), anchorsOf(to, bundle), bundle)
+    joined.set(`${from} ${bundle}`, path[0]).set(`${to} ${bundle}`, path.at(-1))
+    return { ...link, path }
+  }
+  return { router, route }
+}
+
+/**
+ * Sorts the links of each bundle for routing. Later links join the lines of earlier ones, so a bus starts with its
+ * longest link, the trunk. Links that cross a wall come last, so that each side has a trunk of its own.
+ */
+const inRoutingOrder = (
+  links: readonly MapLink[],
+  { cards, clients }: MapPlacement,
+  walls: readonly PartitionWall[],
+): readonly MapLink[] => {
+  const lengthOf = ({ from, to }: MapLink): number => {
+    const [a, b] = [from, to].map(id => cards.get(id) ?? clients.get(id))
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // The order in which to draw the links of one `bundle`, lowest rank first.
-  const rank = (link: MapLink): number => {
-    // Draw the working links of a shared line (a bus) first, longest first, because later links join the lines already
-    // drawn. The longest link then forms the trunk, and a working link never joins a cut line.
-    if (link.isBus && link.state === 'uncut') return -roughLengthOf(link)
-    return roughLengthOf(link)
-  }
-  const placedLinks = new Map<string, PlacedLink>()
-  for (const bundle of new Set(links.map(link => link.bundle)))
-    for (const link of links.filter(candidate => candidate.bundle === bundle).sort((a, b) => rank(a) - rank(b))) {
-      const path = link.isCaptionOnly
-        ? []
-        : router.connect(anchorsOf(link.from, bundle), anchorsOf(link.to, bundle), bundle)
-      joined.set(`${link.from} ${bundle}`, path[0]).set(`${link.to} ${bundle}`, path.at(-1))
-      placedLinks.set(undirectedLinkIdOf(link), { ...link, path })
-    }
-  return placedLinks
+  const wallCount = (link: MapLink): number => walls.filter(wall => crossesWall(link, wall)).length
+  const rank = (link: MapLink): number => (link.isBus ? -lengthOf(link) : lengthOf(link))
+  return [...new Set(links.map(({ bundle }) => bundle))].flatMap(bundle =>
+    links.filter(link => link.bundle === bundle).sort((a, b) => wallCount(a) - wallCount(b) || rank(a) - rank(b)),
+  )
 }
 
 const MAX_ATTEMPTS = 4
@@ -125,35 +138,61 @@ const MAX_ATTEMPTS = 4
  * Routes the links up to `MAX_ATTEMPTS` times, and keeps the least tangled result. An early line can block a later one,
  * so each retry starts with the links that crossed or overlapped others the most.
  */
-const routeWithRetries = (
-  links: readonly MapLink[],
-  view: MapView,
-  placement: MapPlacement,
-  newRouter: () => LineRouter,
-): PlacedLinks => {
-  const attempts: { readonly placedLinks: PlacedLinks; readonly cost: number }[] = []
+const routeWithRetries = (links: readonly MapLink[], newWirer: () => Wirer) => {
+  const attempts: { readonly placed: readonly PlacedLink[]; readonly wirer: Wirer; readonly cost: number }[] = []
   const promoted = new Set<string>()
   for (let order = links; attempts.length < MAX_ATTEMPTS; ) {
-    const router = newRouter()
-    const placedLinks = routeInOrder(order, view, placement, router)
-    const conflicts = [...router.conflictCostByBundle].sort((a, b) => b[1] - a[1])
+    const wirer = newWirer()
+    const placed = order.map(wirer.route)
+    const conflicts = [...wirer.router.conflictCostByBundle].sort((a, b) => b[1] - a[1])
     const cost = conflicts.reduce((sum, [, conflictCost]) => sum + conflictCost, 0)
-    attempts.push({ placedLinks, cost })
+    attempts.push({ placed, wirer, cost })
     const [worst] = conflicts.find(([bundle]) => !promoted.has(bundle)) ?? []
     // A single crossing is still easy to read, so it is not worth another attempt.
     if (worst === undefined || cost <= LINE_ROUTING_COSTS.crossing) break
     promoted.add(worst)
     order = order.toSorted((a, b) => Number(b.bundle === worst) - Number(a.bundle === worst))
   }
-  return attempts.sort((a, b) => a.cost - b.cost)[0]!.placedLinks
+  return attempts.sort((a, b) => a.cost - b.cost)[0]!
 }
+
+/** Whether a cut link has room for its cross, and a one-way cut for its arrow too, where no other link would share it. */
+const hasRoomForCross = (link: PlacedLink, all: readonly PlacedLink[]): boolean => {
+  const foreign = new Set(
+    all.filter(other => !canShareCross(link, other)).flatMap(({ path }) => path.map(({ x, y }) => `${x} ${y}`)),
+  )
+  const isOwn = link.path.slice(1, -1).map(({ x, y }) => !foreign.has(`${x} ${y}`))
+  return isOwn.some((own, index) => own && (link.state === 'cut' || isOwn[index + 1]))
+}
+
+/** Puts each of `links` on its wire. A link without a wire, or a cut that its wire cannot show, gets a new line. */
+const placeOnWires = (
+  links: readonly MapLink[],
+  wires: readonly PlacedLink[],
+  { route }: Wirer,
+): readonly PlacedLink[] => {
+  const wireById = new Map(wires.map(wire => [undirectedLinkIdOf(wire), wire]))
+  const placed = links.map((link): PlacedLink => {
+    const wire = wireById.get(undirectedLinkIdOf(link))
+    if (wire === undefined) return route(link)
+    const { from, to, state } = link
+    return { ...wire, from, to, state, path: wire.from === from ? wire.path : wire.path.toReversed() }
+  })
+  const crowded = placed.filter(link => hasCutMarker(link) && !hasRoomForCross(link, placed))
+  return [...placed.filter(link => !crowded.includes(link)), ...bundleCuts(crowded).map(route)]
+}
+
+const runsThroughWall = ({ from, to, state, path }: PlacedLink, { box, sideByNode }: PartitionWall): boolean =>
+  state === 'uncut' &&
+  sideByNode.has(from) &&
+  sideByNode.has(to) &&
+  path.some(point => boxesOverlap(box, oneRowBox(point)))
 
 const caches = new WeakMap<MapPlacement, KeyedCache<PlacedLinks>>()
 
 /**
- * Finds the cells of every link's line on the map, avoiding the cards, the clients' names and `textBoxes`. `wall` is
- * the barrier that is drawn for a partition, if any. The result is reused while the `placement` object, the links, the
- * wall and the text boxes stay the same.
+ * Finds the cells of every link's line on the map, avoiding the cards, the clients' names and `textBoxes`. The lines
+ * follow the view's `wiring`, and move only if they could not show the faults otherwise.
  */
 export const layOutLinks = (
   view: MapView,
@@ -162,10 +201,26 @@ export const layOutLinks = (
   textBoxes: readonly CellBox[],
 ): PlacedLinks => {
   const links = linksOnMap(view, wall)
-  const key = JSON.stringify([links, wall?.box, textBoxes])
+  const { fixed, added } = bundleWires(view)
+  const newWirer = (walls: readonly PartitionWall[]): Wirer =>
+    createWirer(view, placement, createRouter(placement, walls, textBoxes))
+  const routeAround = (walls: readonly PartitionWall[]): readonly PlacedLink[] => {
+    const { placed, wirer } = routeWithRetries(inRoutingOrder(fixed, placement, walls), () => newWirer(walls))
+    return placeOnWires(links, [...placed, ...added.map(wirer.route)], wirer)
+  }
   const cache = caches.get(placement) ?? createKeyedCache<PlacedLinks>()
   caches.set(placement, cache)
-  return cache(key, () =>
-    routeWithRetries(bundleAndOrderLinks(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),
-  )
+  return cache(JSON.stringify([links, fixed, added, view.wiring.partitions, wall?.box, textBoxes]), () => {
+    let placed = routeAround(plannedWallsOf(view, placement))
+    if (wall !== null && placed.some(link => runsThroughWall(link, wall))) placed = routeAround([wall])
+    // A bus would suggest that nothing is cut, so beside the captions each remaining link gets a line of its own.
+    const captioned = placed.filter(({ isCaptionOnly }) => isCaptionOnly)
+    if (captioned.length > 0) {
+      const lines = links.filter(
+        link => !captioned.some(other => undirectedLinkIdOf(other) === undirectedLinkIdOf(link)),
+      )
+      placed = [...routeWithRetries(lines, () => newWirer([])).placed, ...captioned]
+    }
+    return new Map(placed.map(link => [undirectedLinkIdOf(link), link]))
+  })
 }

@@ -9,8 +9,8 @@ import {
   SOLID_LINE_GLYPHS,
   VERTICAL_MASK,
 } from './directions.ts'
-import { type CellBox, expandBox, oneRowBox, type Point } from './free-space.ts'
-import { undirectedLinkIdOf } from './link-bundles.ts'
+import { boxesOverlap, type CellBox, expandBox, oneRowBox, type Point } from './free-space.ts'
+import { canShareCross, hasCutMarker, undirectedLinkIdOf } from './link-bundles.ts'
 import type { PlacedLink, PlacedLinks } from './link-paths.ts'
 import type { MapDrawContext } from './map-draw-context.ts'
 
@@ -146,14 +146,15 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: PlacedLink, te
  * cell is suitable. A cross seems to apply to every link through its cell, so cells that a working link passes through
  * are ruled out.
  */
-const findCrossIndex = (context: MapDrawContext, { from, to, state, bundle, path }: PlacedLink): number | undefined => {
+const findCrossIndex = (context: MapDrawContext, link: PlacedLink): number | undefined => {
+  const { state, path } = link
   const isOneWay = state === 'cut-one-way'
-  const canShareCross = (other: PlacedLink): boolean =>
-    other.state === state && other.bundle === bundle && (!isOneWay || other.from === from || other.to === to)
   const linksAt = (index: number): readonly PlacedLink[] =>
     linksThroughCell(context, path[index]!).map(({ placedLink }) => placedLink)
   const canHoldMarker = (index: number): boolean =>
-    index < path.length - 1 && context.space.isFree(oneRowBox(path[index]!)) && linksAt(index).every(canShareCross)
+    index < path.length - 1 &&
+    context.space.isFree(oneRowBox(path[index]!)) &&
+    linksAt(index).every(other => canShareCross(link, other))
   // A one-way cut also needs the next cell, for its arrow.
   const isSuitable = (index: number): boolean => canHoldMarker(index) && (!isOneWay || canHoldMarker(index + 1))
   // Prefer the cell that the most cut links pass through, because a single `╳` there marks them all. Break ties towards
@@ -173,7 +174,7 @@ export const drawCutLinkMarkers = (context: MapDrawContext): void => {
   const marked = new Set<PlacedLink>()
   for (const link of context.placedLinks.values()) {
     const { from, state, path } = link
-    if (state === 'uncut' || state === 'partitioned' || marked.has(link)) continue
+    if (!hasCutMarker(link) || marked.has(link)) continue
     const isOneWay = state === 'cut-one-way'
     const index = findCrossIndex(context, link)
     if (index === undefined) {
@@ -218,12 +219,37 @@ export const drawLinkSelectionMarkers = (context: MapDrawContext): void => {
   }
 }
 
+const touchesBorder = (box: CellBox, { x, y, width, height }: CellBox): boolean =>
+  boxesOverlap(box, { x, y, width, height }) &&
+  (box.x <= x || box.y <= y || box.x + box.width >= x + width || box.y + box.height >= y + height)
+
+const placeDelayLabel = (
+  context: MapDrawContext,
+  link: PlacedLink,
+  points: readonly Point[],
+  lines: readonly string[],
+): CellBox | undefined => {
+  const { space, placement } = context
+  const size = { width: Math.max(...lines.map(text => stringWidth(text))), height: lines.length }
+  const centred = (rowOffset: number): readonly CellBox[] =>
+    points.map(({ x, y }) => ({ x: x - (size.width >> 1), y: y + rowOffset, ...size }))
+  const beside = points.flatMap(({ x, y }) => [x + 2, x - size.width - 1].map(left => ({ x: left, y, ...size })))
+  const isClear = (box: CellBox, ownLink?: PlacedLink): boolean =>
+    space.isFree(expandBox(box, 1, 0)) &&
+    !placement.frames.some(frame => touchesBorder(box, frame.box)) &&
+    lines.every((_, row) => isClearOfLinks(context, { ...expandBox(box, 1, 0), y: box.y + row }, ownLink))
+  return (
+    space.takeFirst([...centred(1), ...centred(-size.height), ...beside], isClear) ??
+    space.takeFirst(centred(0), box => isClear(box, link))
+  )
+}
+
 /**
  * Labels each slow link with its delay, if there is room. To be unambiguous, the label goes beside a part of the line
  * that no link with another delay shares. Merged links with the same delay share a label.
  */
 export const labelLinkDelays = (context: MapDrawContext): void => {
-  const { canvas, view, placedLinks, space } = context
+  const { canvas, view, placedLinks } = context
   const delays = new Map(view.uncutLinks.map(link => [undirectedLinkIdOf(link), link.delay]))
   // Label each delay only once per bundle, because the links of a bundle merge into one line on the map.
   const handledLabelKeys = new Set<string>()
@@ -232,7 +258,6 @@ export const labelLinkDelays = (context: MapDrawContext): void => {
     if (delay === undefined || placedLink === undefined) continue
     const labelKey = `${placedLink.bundle} ${delay}`
     if (handledLabelKeys.has(labelKey)) continue
-    const width = stringWidth(delay)
     const hasOnlyThisDelay = (point: Point): boolean =>
       linksThroughCell(context, point).every(other => delays.get(other.linkId) === delay)
     const points = interiorIndexesFromMiddle(placedLink.path)
@@ -240,15 +265,12 @@ export const labelLinkDelays = (context: MapDrawContext): void => {
       .filter(hasOnlyThisDelay)
     if (points.length === 0) continue
     handledLabelKeys.add(labelKey)
-    const centred = (rowOffset: number): readonly CellBox[] =>
-      points.map(({ x, y }) => oneRowBox({ x: x - (width >> 1), y: y + rowOffset }, width))
-    const beside = points.flatMap(({ x, y }) => [x + 2, x - width - 1].map(left => oneRowBox({ x: left, y }, width)))
-    const place =
-      space.takeFirst(
-        [...centred(1), ...centred(-1), ...beside],
-        box => space.isFree(expandBox(box, 1, 0)) && isClearOfLinks(context, expandBox(box, 1, 0)),
-      ) ??
-      space.takeFirst(centred(0), box => space.isFree(expandBox(box, 1, 0)) && isClearOfLinks(context, box, placedLink))
-    if (place) canvas.text(place.x, place.y, delay, 'dim')
+    // The bare number is the last resort, because it could be taken for a round trip.
+    for (const lines of [[`${delay} one way`], [delay, 'one way'], [delay]]) {
+      const place = placeDelayLabel(context, placedLink, points, lines)
+      if (place === undefined) continue
+      for (const [row, text] of lines.entries()) canvas.text(place.x, place.y + row, text, 'dim')
+      break
+    }
   }
 }

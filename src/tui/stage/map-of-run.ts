@@ -292,7 +292,7 @@ export const buildMapViewOfRun = (
   const [cardSet] = namesInShowList(showList, 'cards')
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
-  const { uncutLinks, cuts } = networkLinksOfRun(session, run.showsBackgroundTraffic)
+  const { uncutLinks, cuts, wiring } = networkLinksOfRun(session, run.showsBackgroundTraffic)
   // A crowd of clients, such as c1 to c9, is drawn as its first member, which represents the others.
   const representatives = new Map<string, string>(session.clients.map(id => [id, representativeOf(session, id)]))
   const shownAs = (id: string): string => representatives.get(id) ?? id
@@ -305,6 +305,7 @@ export const buildMapViewOfRun = (
     cards: lab.nodes.filter(({ id }) => isCard(id)).map(({ id }) => cardOf(session, id, selectionState, cardTemplates)),
     clients: mapClientsOf(session, selectionState, cardTemplates),
     messages: messagesOf(run, selectionState).map(withRepresentatives),
+    wiring: { ...wiring, fixed: wiring.fixed.map(withRepresentatives), added: wiring.added.map(withRepresentatives) },
     uncutLinks: uncutLinks.map(withRepresentatives),
     cuts: cuts.map(withRepresentatives),
     selectableLinks: servers.flatMap((from, index) =>

@@ -89,11 +89,27 @@ interface SelectableLink extends LinkEnds {
   readonly letter: string | null
 }
 
+/** The two sides of a network partition. */
+export type Partition = readonly [readonly string[], readonly string[]]
+
+/**
+ * All the wires for which the map keeps a place, whether or not it shows them now. They are routed without regard to
+ * faults and traffic, so that they stay where they are.
+ */
+export interface Wiring {
+  readonly fixed: readonly LinkEnds[]
+  /** Wires that only the run has revealed, oldest first. Each is routed around those before it. */
+  readonly added: readonly LinkEnds[]
+  /** The partitions that may come. Wires within one side stay clear of the place of the wall. */
+  readonly partitions: readonly Partition[]
+}
+
 /** Everything that the map of the cluster shows at one moment, before it is laid out. */
 export interface MapView {
   readonly cards: readonly MapCard[]
   readonly clients: readonly ClientOnMap[]
   readonly messages: readonly MessageOnMap[]
+  readonly wiring: Wiring
   readonly cuts: readonly DirectedCutLink[]
   readonly uncutLinks: readonly UncutLink[]
   readonly selectableLinks: readonly SelectableLink[]

@@ -6,11 +6,17 @@ import { type BoxSize, boxesOverlap, type CellBox, expandBox, FreeSpace, oneRowB
 import { layOutLinks } from './link-paths.ts'
 import { drawBoxBorder, drawMapCard, drawMapClient } from './map-cards.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
-import { drawCutLinkMarkers, drawLinkSelectionMarkers, drawMapLinks, labelLinkDelays } from './map-links.ts'
+import {
+  drawCutLinkMarkers,
+  drawLinkSelectionMarkers,
+  drawMapLinks,
+  isClearOfLinks,
+  labelLinkDelays,
+} from './map-links.ts'
 import { type DrawnMessage, drawMapMessages } from './map-messages.ts'
 import type { ClientOnMap, MapView } from './map-view.ts'
 import { CLIENT_BOX_SIZE, layOutMap, type MapPlacement } from './place-cards.ts'
-import { findPartitionWall } from './walls.ts'
+import { currentWallOf } from './walls.ts'
 
 /**
  * The map's fixed texts: geographical names, such as cities, along its upper edge, and the labels of the frames around
@@ -33,15 +39,18 @@ const withSelectionMark = (client: ClientOnMap, { glyph }: Theme): ClientOnMap =
     ? { ...client, name: `${client.letter ?? glyph.pointer} ${client.name}` }
     : client
 
-/**
- * Places a client's `statusText` below its name, or as near as possible. A short text reserves extra width, so that
- * links are not rerouted when it changes.
- */
-const placeStatus = ({ statusText }: ClientOnMap, name: CellBox, space: FreeSpace): CellBox | undefined => {
-  const wanted = oneRowBox({ x: name.x, y: name.y + 1 }, stringWidth(statusText))
-  return (
-    space.takeFirst([oneRowBox(wanted, Math.max(wanted.width, CLIENT_BOX_SIZE.width - 1))]) ?? space.takeNear(wanted)
-  )
+/** The room below a client's name that links keep clear of, whatever its status says, so that they need not move. */
+const statusAreaOf = (name: CellBox, space: FreeSpace): CellBox | undefined =>
+  Array.from({ length: CLIENT_BOX_SIZE.width }, (_, less) =>
+    oneRowBox({ x: name.x, y: name.y + 1 }, CLIENT_BOX_SIZE.width - less),
+  ).find(box => space.isFree(box))
+
+/** Places a client's `statusText` below its name, or as near as possible without covering a link. */
+const placeStatus = (context: MapDrawContext, { id, statusText }: ClientOnMap): CellBox | undefined => {
+  const { space, placement } = context
+  const { x, y } = placement.clients.get(id)!
+  const wanted = oneRowBox({ x, y: y + 1 }, stringWidth(statusText))
+  return space.takeNear(wanted, box => isClearOfLinks(context, box)) ?? space.takeNear(wanted)
 }
 
 const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, height }: CellBox): void => {
@@ -61,15 +70,12 @@ export const drawMapWithPositions = (
 ): MapDrawContext & { readonly messages: readonly DrawnMessage[] } => {
   const view = { ...originalView, clients: originalView.clients.map(client => withSelectionMark(client, theme)) }
   const placement = layOutMap(view, size)
-  const wall = findPartitionWall(view, placement)
+  const wall = currentWallOf(view, placement)
   const captions = captionsOf(view, placement)
   const names = [...placement.clients.values()].map(box => expandBox(oneRowBox(box, box.width), 1, 0))
   const space = new FreeSpace(size, [...placement.cards.values(), ...names, ...captions.map(({ box }) => box)])
-  const statuses = view.clients.map(client => placeStatus(client, placement.clients.get(client.id)!, space))
-  const placedLinks = layOutLinks(view, placement, wall, [
-    ...captions.map(({ box }) => box),
-    ...statuses.flatMap(box => box ?? []),
-  ])
+  const statusAreas = [...placement.clients.values()].flatMap(name => statusAreaOf(name, space) ?? [])
+  const placedLinks = layOutLinks(view, placement, wall, [...captions.map(({ box }) => box), ...statusAreas])
   const context: MapDrawContext = {
     view,
     theme,
@@ -79,6 +85,8 @@ export const drawMapWithPositions = (
     placedLinks,
     wall,
   }
+  const statuses = view.clients.map(client => placeStatus(context, client))
+  for (const box of statusAreas) space.take(box)
   for (const { box } of placement.frames) drawBoxBorder(context, box, 'dashed', 'dim')
   drawMapLinks(context)
   if (wall) drawWall(context, space.take(wall.box))
@@ -88,9 +96,8 @@ export const drawMapWithPositions = (
     drawMapClient(context, client, placement.clients.get(client.id)!, statuses[index])
   drawCutLinkMarkers(context)
   drawLinkSelectionMarkers(context)
-  const messages = drawMapMessages(context)
   labelLinkDelays(context)
-  return { ...context, messages }
+  return { ...context, messages: drawMapMessages(context) }
 }
 
 /** Draws the cluster: machines as cards in fixed positions, clients beside them, and the messages in flight. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
+import { resolveStaticEntry } from '../../lab/language/node-set.ts'
 import { MIN_RETAINED_EVENTS } from '../../lab/session/rewindable-run.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
@@ -10,9 +11,9 @@ import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { DurationDistributionMs, NodeSpec } from '../../sim/spec.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { undirectedLinkIdOf } from './link-bundles.ts'
-import type { DirectedCutLink, MapView, UncutLink } from './map-view.ts'
+import type { DirectedCutLink, LinkEnds, MapView, Partition, UncutLink } from './map-view.ts'
 
-type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
+type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts' | 'wiring'>
 
 /**
  * Lists the paths that a node's protocol options (`config`) put on the map, following each option's `mapLinks`. A path
@@ -21,12 +22,17 @@ type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
 const pathsIn = ({ id, protocol }: NodeSpec, config: Json | undefined): readonly (readonly string[])[] => {
   const declared = protocolsByName.get(protocol.name)?.options.declared ?? {}
   return Object.entries(config ?? {}).flatMap(([option, value]) => {
-    const links = lookup(declared, option)?.mapLinks
-    if (links === undefined) return []
-    const nodes = [value].flat().filter(node => typeof node === 'string')
+    const { mapLinks: links = 'none', extractNodeName } = lookup(declared, option) ?? {}
+    if (links === 'none') return []
+    const nodes = [value].flat().flatMap(text => (typeof text === 'string' ? (extractNodeName?.(text) ?? text) : []))
     if (links === 'each') return nodes.map(node => [id, node])
     return [nodes.includes(id) ? nodes : [id, ...nodes]]
   })
+}
+
+const withDefaults = ({ protocol }: NodeSpec, config: Json | undefined): Json => {
+  const declared = Object.entries(protocolsByName.get(protocol.name)?.options.declared ?? {})
+  return Object.assign(Object.fromEntries(declared.map(([name, option]) => [name, option.default])), config)
 }
 
 /** Maps each node to the nodes that it can be configured to call directly, under any setting of the knobs. */
@@ -36,7 +42,7 @@ const configurableNeighboursOf = memoizeLast((lab: LabSession['lab'], spec: LabS
     spec.nodes.map(node => {
       const role = lab.nodes.find(({ id }) => id === node.id)?.role ?? ''
       const configs = changes.flatMap(change => [change.optionsByRole[role], change.optionsByNode[node.id]])
-      const paths = [node.config, ...configs].flatMap(config => pathsIn(node, config))
+      const paths = [withDefaults(node, node.config), ...configs].flatMap(config => pathsIn(node, config))
       return [node.id, new Set(paths.map(path => path[path.indexOf(node.id) + 1]))]
     }),
   )
@@ -99,6 +105,9 @@ const pairsWithRecentTraffic = (
   )
 }
 
+const meshPeersOf = ({ protocol, peers }: NodeSpec): readonly NodeId[] =>
+  protocolsByName.get(protocol.name)?.isFullMesh ? peers : []
+
 /**
  * Returns the pairs of nodes that are currently configured to talk directly to each other, as `undirectedLinkIdOf`
  * keys.
@@ -106,68 +115,92 @@ const pairsWithRecentTraffic = (
 const declaredPairsOf = ({ spec, world }: LabSession): ReadonlySet<string> =>
   new Set(
     spec.nodes.flatMap(node => {
-      const isMeshed = node.kind === 'server' && protocolsByName.get(node.protocol.name)?.isFullMesh
-      const paths = pathsIn(node, world.nodes[node.id]?.config ?? node.config)
-      return [...paths, ...(isMeshed ? node.peers.map(peer => [node.id, peer]) : [])].flatMap(path =>
+      const paths = pathsIn(node, withDefaults(node, world.nodes[node.id]?.config ?? node.config))
+      return [...paths, ...meshPeersOf(node).map(peer => [node.id, peer])].flatMap(path =>
         path.slice(1).map((to, at) => undirectedLinkIdOf({ from: path[at]!, to })),
       )
     }),
   )
+
+const partitionsIn = memoizeLast(
+  (
+    lab: LabSession['lab'],
+    servers: readonly NodeId[],
+    clients: readonly NodeId[],
+    script: LabSession['scriptedCommands'],
+  ): readonly Partition[] =>
+    [...lab.keys.flatMap(({ commands }) => commands), ...lab.script, ...script].flatMap(({ do: command }) => {
+      if (command.verb !== 'cut' || command.oneWay || command.sides.length > 2) return []
+      const names = { ...lab.names, servers, clients }
+      const [first = [], second = ['others']] = command.sides
+      const side = first.flatMap(entry => resolveStaticEntry(entry, names) ?? [])
+      return side.length === 0 ? [] : [[side, second.flatMap(entry => resolveStaticEntry(entry, names, side) ?? [])]]
+    }),
+)
+
+/** The partitions that the lab's keys and the run's scripts can cause, if their sides are known beforehand. */
+export const plannedPartitionsOf = ({ lab, servers, clients, scriptedCommands }: LabSession): readonly Partition[] =>
+  partitionsIn(lab, servers, clients, scriptedCommands)
+
+/** The pairs of nodes that the map can link, and whether the lab's options say so under some setting of the knobs. */
+const pairsOf = memoizeLast((lab: LabSession['lab'], spec: LabSession['spec']) => {
+  const neighbours = configurableNeighboursOf(lab, spec)
+  const canCall = (a: NodeId, b: NodeId): boolean => neighbours.get(a)?.has(b) ?? false
+  const [servers = [], clients = []] = ['server', 'client'].map(kind => spec.nodes.filter(node => node.kind === kind))
+  const amongThemselves = (nodes: readonly NodeSpec[]) =>
+    nodes.flatMap((a, index) =>
+      nodes.slice(index + 1).map(b => {
+        const isConfigurable = canCall(a.id, b.id) || canCall(b.id, a.id)
+        // Point the link from the caller to the callee, if only one can call the other. The direction lets the map merge
+        // a server's incoming links into one line, and its outgoing links into another.
+        const [from, to] = canCall(b.id, a.id) && !canCall(a.id, b.id) ? [b.id, a.id] : [a.id, b.id]
+        const isFixed = isConfigurable || meshPeersOf(a).includes(b.id)
+        return { from, to, isFixed, whenIdle: isConfigurable ? 'if-configured' : 'if-used' } as const
+      }),
+    )
+  const toServers = clients.flatMap(({ id: from }) => {
+    const home = lab.nodes.find(({ id }) => id === from)?.homeServer ?? null
+    // A client that talks to its home server needs no idle links to the others. Some only sit next to theirs.
+    const usesHome = home !== null && (canCall(from, home) || !servers.some(({ id }) => canCall(from, id)))
+    return servers.map(({ id: to }) => {
+      const isConfigurable = !usesHome && (canCall(from, to) || canCall(to, from))
+      const whenIdle = to === home ? 'always' : isConfigurable ? 'if-configured' : home === null ? 'if-used' : 'never'
+      return { from, to, isFixed: to === home || isConfigurable, whenIdle } as const
+    })
+  })
+  return [...amongThemselves(servers), ...toServers, ...amongThemselves(clients)]
+})
 
 /**
  * Lists the links that the map draws at the run's current moment, split into uncut and cut links. Two nodes can get a
  * link if they are configured to talk to each other or have exchanged a message.
  */
 export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic: boolean): NetworkLinks => {
-  const { lab, spec, servers, clients, world } = session
-  const nodes = new Map(lab.nodes.map(node => [node.id, node]))
+  const { lab, spec, servers, contacts } = session
+  const pairs = pairsOf(lab, spec)
   const declaredPairs = declaredPairsOf(session)
-  const configurableNeighbours = configurableNeighboursOf(lab, spec)
-  const canBeConfiguredToCall = (a: NodeId, b: NodeId): boolean => configurableNeighbours.get(a)?.has(b) ?? false
   const activePairs = pairsWithRecentTraffic(session, includesBackgroundTraffic)
-  const hasSent = (from: NodeId, to: NodeId): boolean => (world.links[from]?.[to]?.sent ?? 0) > 0
-  const staysVisibleWhenIdle = (a: NodeId, b: NodeId): boolean => {
-    const isConfiguredNow = declaredPairs.has(undirectedLinkIdOf({ from: a, to: b }))
-    if (isConfiguredNow) return true
-    // Hide the link if the nodes call each other only under some other knob setting, even if they have exchanged
-    // messages. Otherwise, after a knob switches a client from server A to server B, the link to A would stay on the
-    // map.
-    if (canBeConfiguredToCall(a, b) || canBeConfiguredToCall(b, a)) return false
-    return hasSent(a, b) || hasSent(b, a)
-  }
+  const usedPairs = new Set(contacts.map(undirectedLinkIdOf))
   const uncutLinks: UncutLink[] = []
   const cuts: DirectedCutLink[] = []
-  const add = (from: NodeId, to: NodeId, isVisibleWhenIdle: boolean): void => {
+  for (const { from, to, whenIdle } of pairs) {
+    const id = undirectedLinkIdOf({ from, to })
+    // A link that depends on a knob is hidden when it is not configured, even if it has been used. Otherwise, after a
+    // knob switches a client from server A to server B, the link to A would stay on the map.
+    const isVisibleWhenIdle =
+      whenIdle === 'always' ||
+      (whenIdle !== 'never' && declaredPairs.has(id)) ||
+      (whenIdle === 'if-used' && usedPairs.has(id))
+    if (!isVisibleWhenIdle && !usedPairs.has(id) && !servers.includes(from)) continue
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
-    const hasRecentTraffic = activePairs.has(undirectedLinkIdOf({ from, to }))
+    const hasRecentTraffic = activePairs.has(id)
     const isLinkUnused = !isVisibleWhenIdle && !hasRecentTraffic
     if (isForwardCut) cuts.push({ from, to, isLinkUnused })
     if (isBackwardCut) cuts.push({ from: to, to: from, isLinkUnused })
-    if (!isLinkUnused && !isForwardCut && !isBackwardCut)
-      uncutLinks.push({
-        from,
-        to,
-        hasRecentTraffic,
-        delay: formatLinkDelay([latencyOf(session, from, to), latencyOf(session, to, from)]),
-      })
+    if (isLinkUnused || isForwardCut || isBackwardCut) continue
+    const delay = formatLinkDelay([latencyOf(session, from, to), latencyOf(session, to, from)])
+    uncutLinks.push({ from, to, hasRecentTraffic, delay })
   }
-  for (const [index, a] of servers.entries())
-    for (const b of servers.slice(index + 1)) {
-      // Point the link from the caller to the callee, if only one server can call the other. The direction lets the map
-      // merge a server's incoming links into one line, and its outgoing links into another.
-      const [from, to] = canBeConfiguredToCall(b, a) && !canBeConfiguredToCall(a, b) ? [b, a] : [a, b]
-      add(from, to, staysVisibleWhenIdle(a, b))
-    }
-  for (const client of clients) {
-    const homeServer = nodes.get(client)?.homeServer ?? null
-    for (const server of servers) {
-      // If the lab assigns the client to one server, always draw that link. Draw the client's links to other servers
-      // only while they carry traffic.
-      const isVisibleWhenIdle = homeServer === null ? staysVisibleWhenIdle(client, server) : homeServer === server
-      if (isVisibleWhenIdle || hasSent(client, server)) add(client, server, isVisibleWhenIdle)
-    }
-  }
-  for (const [index, a] of clients.entries())
-    for (const b of clients.slice(index + 1)) if (hasSent(a, b) || hasSent(b, a)) add(a, b, true)
-  return { uncutLinks, cuts }
+  const fixed = pairs.flatMap(({ from, to, isFixed }): readonly LinkEnds[] => (isFixed ? [{ from, to }] : []))
+  return { uncutLinks, cuts, wiring: { fixed, added: contacts, partitions: plannedPartitionsOf(session) } }
 }

@@ -236,7 +236,7 @@ const placementCache = createKeyedCache<MapPlacement>()
  * object for the same layout, because `layOutLinks` uses that object as a cache key.
  */
 export const layOutMap = (view: MapView, { width, height }: BoxSize): MapPlacement => {
-  const lines = Math.max(1, ...view.cards.map(card => card.lines.length))
+  const lines = view.reservedCardLines ?? Math.max(1, ...view.cards.map(card => card.lines.length))
   return placementCache(`${width} ${height} ${lines} ${placementKey(view)}`, () => {
     const size = { width: Math.min(width, maxWidthOf(view)), height }
     return findBestPlacement(withoutOverlappingCards(view, size), size, lines)

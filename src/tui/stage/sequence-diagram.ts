@@ -39,8 +39,7 @@ interface CutMarkers {
  */
 export interface SequenceDiagramView {
   /**
-   * The lanes from left to right. The servers are in the middle, and each client is to their left or right, usually on
-   * the side nearer the server that it is attached to.
+   * The lanes from left to right. A client is next to the server that it is attached to.
    */
   readonly lanes: readonly Lane[]
   /**
@@ -70,12 +69,13 @@ export const computeCutMarkers = (
   if (cuts.size === 0) return { partitions: [], links: [] }
   const isCut = (a: string, b: string): boolean => cuts.has(`${a}>${b}`)
   const laneOf = (id: string): number => lanes.findIndex(lane => lane.id === id)
-  const partitions = servers
-    .slice(0, -1)
-    .filter((_, index) =>
-      servers.slice(0, index + 1).every(a => servers.slice(index + 1).every(b => isCut(a, b) && isCut(b, a))),
-    )
-    .map(laneOf)
+  const partitions = servers.slice(0, -1).flatMap((last, index) => {
+    const [left, right] = [servers.slice(0, index + 1), servers.slice(index + 1)]
+    if (!left.every(a => right.every(b => isCut(a, b) && isCut(b, a)))) return []
+    const belongsLeft = ({ id }: Lane): boolean =>
+      homeServerOf(id) === id ? !isCut(id, last) : left.includes(homeServerOf(id))
+    return [Math.max(laneOf(last), lanes.slice(0, laneOf(right[0]!)).findLastIndex(belongsLeft))]
+  })
   const links = [...cuts].flatMap(link => {
     const [a = '', b = ''] = link.split('>')
     const [from, to] = [laneOf(a), laneOf(b)]

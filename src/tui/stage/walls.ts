@@ -1,5 +1,5 @@
 import type { CellBox } from './free-space.ts'
-import type { MapView } from './map-view.ts'
+import type { ClientOnMap, LinkEnds, MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 
 /** A straight line across the map that separates the two sides of a partition. */
@@ -7,13 +7,13 @@ export interface PartitionWall {
   readonly box: CellBox
   /**
    * The side of the partition that each node is on, arbitrarily named `true` or `false`. A client is on the side of its
-   * `homeServer`. A client without a `homeServer` has no entry.
+   * `homeServer`, or else on the only side that it can reach. A client that reaches both has no entry.
    */
   readonly sideByNode: ReadonlyMap<string, boolean>
 }
 
 /** The connected components of a set of machines. `isConnected` says whether two of them are directly connected. */
-export const connectedGroupsOf = (
+const connectedGroupsOf = (
   ids: readonly string[],
   isConnected: (a: string, b: string) => boolean,
 ): readonly (readonly string[])[] => {
@@ -43,17 +43,22 @@ const dividingLine = (first: readonly CellBox[], second: readonly CellBox[], axi
  * machines into exactly two groups, and one vertical or horizontal line must be able to separate the groups. Otherwise
  * the result is null.
  */
-export const findPartitionWall = ({ cuts, clients }: MapView, placement: MapPlacement): PartitionWall | null => {
-  if (cuts.length === 0) return null
-  const isCut = (from: string, to: string): boolean => cuts.some(cut => cut.from === from && cut.to === to)
+const findPartitionWall = (
+  isCut: (from: string, to: string) => boolean,
+  clients: MapView['clients'],
+  placement: MapPlacement,
+): PartitionWall | null => {
   const serverGroups = connectedGroupsOf([...placement.cards.keys()], (a, b) => !isCut(a, b) || !isCut(b, a))
   if (serverGroups.length !== 2) return null
-  const groupsWithClients = serverGroups.map(ids => [
-    ...ids,
-    ...clients.filter(({ homeServer }) => ids.includes(homeServer ?? '')).map(({ id }) => id),
-  ])
+  const groupsWithClients = serverGroups.map((ids, side) => {
+    const isOnSide = ({ id, homeServer }: ClientOnMap): boolean =>
+      homeServer === null
+        ? serverGroups[1 - side]!.every(server => isCut(id, server)) && !ids.every(server => isCut(id, server))
+        : ids.includes(homeServer)
+    return [...ids, ...clients.filter(isOnSide).map(({ id }) => id)]
+  })
   const sideByNode = new Map(groupsWithClients.flatMap((ids, side) => ids.map(id => [id, side === 0])))
-  // Prefer a line that leaves each client on the same side as its `homeServer`. Failing that, ignore the clients.
+  // Prefer a line that leaves each client on its own side. Failing that, ignore the clients.
   for (const sideIds of [groupsWithClients, serverGroups]) {
     const [firstSide = [], secondSide = []] = sideIds.map(ids =>
       ids.flatMap(id => placement.cards.get(id) ?? placement.clients.get(id) ?? []),
@@ -65,3 +70,18 @@ export const findPartitionWall = ({ cuts, clients }: MapView, placement: MapPlac
   }
   return null
 }
+
+export const currentWallOf = ({ cuts, clients }: MapView, placement: MapPlacement): PartitionWall | null =>
+  cuts.length === 0
+    ? null
+    : findPartitionWall((from, to) => cuts.some(cut => cut.from === from && cut.to === to), clients, placement)
+
+export const plannedWallsOf = ({ wiring, clients }: MapView, placement: MapPlacement): readonly PartitionWall[] =>
+  wiring.partitions.flatMap(([first, second]) => {
+    const isCut = (a: string, b: string): boolean =>
+      (first.includes(a) && second.includes(b)) || (first.includes(b) && second.includes(a))
+    return findPartitionWall(isCut, clients, placement) ?? []
+  })
+
+export const crossesWall = ({ from, to }: LinkEnds, { sideByNode }: PartitionWall): boolean =>
+  sideByNode.has(from) && sideByNode.has(to) && sideByNode.get(from) !== sideByNode.get(to)
