@@ -43,7 +43,7 @@ const MEDIUM = [
   'test/protocols/{naming/naming,security/secure}-properties.test.ts',
   'test/tui/lesson/{pacing,typing-speed}.test.ts',
   'test/tui/exercise/{debugger,exercise-screen}.test.ts',
-  'test/tui/{quiz/fit,quiz/no-giveaway,route/bundled-routes,share/share-run,stage/map}.test.ts',
+  'test/tui/{quiz/fit,quiz/no-giveaway,route/bundled-routes,share/share-run,stage/map,stage/map-holds-still}.test.ts',
   'test/tutor/{find-run-with-finding,parallel-sweep}.test.ts',
 ]
 

@@ -156,7 +156,7 @@ const routeWithRetries = (links: readonly MapLink[], newWirer: () => Wirer) => {
   return attempts.sort((a, b) => a.cost - b.cost)[0]!
 }
 
-/** Whether a cut link has room for its cross, and a one-way cut for its arrow too, where no other link would share it. */
+/** Whether a cut link has cells of its own for its cross, and for the arrow of a one-way cut. */
 const hasRoomForCross = (link: PlacedLink, all: readonly PlacedLink[]): boolean => {
   const foreign = new Set(
     all.filter(other => !canShareCross(link, other)).flatMap(({ path }) => path.map(({ x, y }) => `${x} ${y}`)),

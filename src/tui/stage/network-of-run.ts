@@ -151,8 +151,8 @@ const pairsOf = memoizeLast((lab: LabSession['lab'], spec: LabSession['spec']) =
     nodes.flatMap((a, index) =>
       nodes.slice(index + 1).map(b => {
         const isConfigurable = canCall(a.id, b.id) || canCall(b.id, a.id)
-        // Point the link from the caller to the callee, if only one can call the other. The direction lets the map merge
-        // a server's incoming links into one line, and its outgoing links into another.
+        // Point the link from the caller to the callee, if only one can call the other. The direction lets the map
+        // merge a server's incoming links into one line, and its outgoing links into another.
         const [from, to] = canCall(b.id, a.id) && !canCall(a.id, b.id) ? [b.id, a.id] : [a.id, b.id]
         const isFixed = isConfigurable || meshPeersOf(a).includes(b.id)
         return { from, to, isFixed, whenIdle: isConfigurable ? 'if-configured' : 'if-used' } as const

@@ -26,7 +26,7 @@ const openLab = (id: string, script = ''): StageRun[] => {
   return momentsOf(lab, parseKnobsAndScript(script, lab.names))
 }
 
-/** The nodes whose lanes have a wall between them and a node that they are with, or none towards one that they cannot reach. */
+/** The clients whose lanes are on the wrong side of a wall. */
 const misplacedLanes = (run: StageRun): string[] => {
   const { lanes, cutMarkersOf } = sequenceDiagramViewOfRun(run)
   const { session } = run
