@@ -9,7 +9,13 @@ import { wrapAfterPrefix } from '../wrap-text.ts'
 import { conditionMark, stepLines, type TaskRoom } from './checklist.ts'
 import type { PuzzleTaskState } from './puzzle-state.ts'
 
-const conditionLines = (part: GoalPart, task: PuzzleTaskState, run: StageRun, room: TaskRoom, theme: Theme): Line[] => {
+const conditionLines = (
+  part: GoalPart,
+  task: PuzzleTaskState,
+  run: StageRun,
+  room: TaskRoom,
+  theme: Theme,
+): readonly Line[] => {
   const { puzzle, scenarioResults, scenarioIndex } = task
   const { session } = run
   const scenarioNumbers = puzzle.scenarios.flatMap(({ goal }, index) => (goal.parts.includes(part) ? index + 1 : []))
