@@ -11,14 +11,16 @@ import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, stageStartColumn } from '../screen/layout.ts'
 import { stageTopRow } from '../screen/screen.tsx'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { applyRunControlAction, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
+import { applyRunControlAction, issueMove, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
+import { isSteady } from '../stage/playback.ts'
 import { drawStage, hitTestStage } from '../stage/stage.ts'
-import { pauseStageRun, type StageRun, stageRunWithSession, withDirection } from '../stage/stage-run.ts'
+import { pauseStageRun, type StageRun, withDirection } from '../stage/stage-run.ts'
 import type { SandboxSearchMode } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
   currentCommandMenuPage,
+  demoDirectionOf,
   NORMAL_SANDBOX_MODE,
   originalRunOf,
   SANDBOX_DIRECTION,
@@ -42,17 +44,24 @@ const change = (
 const applyRunAfterKeyPress = (state: SandboxState, { run, notice }: RunAfterKeyPress): SandboxTransition =>
   change(state, { run, selection: validSelection(state.selection, run) }, notice)
 
-/** Drops a selection that no longer exists, such as a message that has arrived. */
+/** Drops a selection that no longer exists, such as a message that has arrived. A menu is only for a paused run. */
 const validSelection = (selection: SelectableMapItem | null, run: StageRun): SelectableMapItem | null =>
-  selection !== null && selectableItems(run).some(candidate => isDeepStrictEqual(candidate, selection))
+  selection !== null && !run.playing && selectableItems(run).some(candidate => isDeepStrictEqual(candidate, selection))
     ? selection
     : null
 
-/** A key takes over from a demo that is still playing, at the moment that is on the screen. */
+/** A move takes over from a demo that is still playing, at the moment that is on the screen. */
+const takeOver = (run: StageRun): StageRun =>
+  run.direction === SANDBOX_DIRECTION ? run : withDirection(run, SANDBOX_DIRECTION)
+
+const MOVED_AT_STOP = 'That move came at the next stop. To act earlier, first step back with ←.'
+
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
-  const run = state.run.direction === SANDBOX_DIRECTION ? state.run : withDirection(state.run, SANDBOX_DIRECTION)
+  const run = takeOver(state.run)
   const pressed = onLabKey(run, letter)
-  return pressed.run === run && pressed.notice === undefined ? { state } : applyRunAfterKeyPress(state, pressed)
+  if (pressed.run === run && pressed.notice === undefined) return { state }
+  const hasJumped = run.playing && !isSteady(run) && pressed.run.session.moves.length > run.session.moves.length
+  return applyRunAfterKeyPress(state, hasJumped ? { ...pressed, notice: MOVED_AT_STOP } : pressed)
 }
 
 /** Selects the next or previous item in the list of all machines, messages and links, wrapping around at its ends. */
@@ -74,10 +83,9 @@ const selectFirstOfAdjacentKind = (state: SandboxState, direction: 1 | -1): Sand
 
 const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
   if (digit === 0) return change(state, { menuPage: state.menuPage + 1 })
-  const { run } = state
   const choice = currentCommandMenuPage(state).choices[digit - 1]
   if (choice === undefined) return { state }
-  return change(state, { selection: null, run: stageRunWithSession(run, run.session.issueCommand(choice.command)) })
+  return applyRunAfterKeyPress({ ...state, selection: null }, issueMove(takeOver(state.run), choice.command.do))
 }
 
 /**
@@ -185,6 +193,14 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
   }
 }
 
+/** A demo that keeps its script plays to its moment again. Any other run starts afresh, for the learner's moves. */
+const restart = (state: SandboxState): SandboxTransition => {
+  const { run, demo } = state
+  const direction = demo && run.script.length > 0 ? demoDirectionOf(demo, run.session.lab) : SANDBOX_DIRECTION
+  const restarted = applyRunControlAction(withDirection(run, direction), 'restart')
+  return applyRunAfterKeyPress({ ...state, counterfactual: null }, restarted)
+}
+
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
   const paused: SandboxState = { ...state, run: pauseStageRun(state.run) }
   if (action === 'next') return moveSelection(paused, 1)
@@ -203,8 +219,7 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   }
   if (action === 'toggle-causes') return change(state, { isStoryCausallyFiltered: !state.isStoryCausallyFiltered })
   if (action === 'leave-out-latest-fault') return leaveOutCommand(state, defaultCommandToLeaveOut(state.run.session))
-  if (action === 'restart')
-    return applyRunAfterKeyPress({ ...state, counterfactual: null }, applyRunControlAction(state.run, action))
+  if (action === 'restart') return restart(state)
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
   return action === undefined
     ? pressSandboxLabKey(state, id)

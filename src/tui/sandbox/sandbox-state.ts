@@ -91,15 +91,16 @@ export const initialSandboxState = (lab: Lab, inputs: RunInputs, atUs: number | 
   replacedRuns: [],
 })
 
+export const demoDirectionOf = ({ stopAtGoal }: SandboxDemo, { goals }: Lab): Direction => ({
+  ...PLAIN_DIRECTION,
+  goals: goals.filter(({ id }) => id === stopAtGoal),
+  showsWholeRun: true,
+})
+
 /** A sandbox that opens with a demo already playing. `inputs` define the demo's run. */
 export const initialSandboxStateForDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const state = initialSandboxState(lab, inputs)
-  const goals = lab.goals.filter(({ id }) => id === demo.stopAtGoal)
-  return {
-    ...state,
-    demo,
-    run: playStageRun(withDirection(state.run, { ...PLAIN_DIRECTION, goals, showsWholeRun: true })),
-  }
+  return { ...state, demo, run: playStageRun(withDirection(state.run, demoDirectionOf(demo, lab))) }
 }
 
 /** A sandbox with one of the failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */

@@ -138,6 +138,20 @@ export const turnSwitch = (run: StageRun, knob: Knob, direction: 1 | -1): StageR
   return showResult(stageRunWithSession(fresh, repeatMoves(run.session, fresh.session)))
 }
 
+/** Makes a move at the moment that is on the screen. */
+export const issueMove = (run: StageRun, move: Command): RunAfterKeyPress => {
+  const { session } = run
+  // A request starts 1 µs later, or the checkers would treat it as concurrent with the latest event. A fault does not
+  // wait, because the message that it is aimed at may arrive in that time.
+  const ready = move.verb === 'key' || move.verb === 'request' ? session.advanceTo(session.nowUs + 1) : session
+  const nextSession = ready.issueCommand({ do: move, when: { type: 'soon' } })
+  const issuedCommand = nextSession.commands.at(-1)
+  const logEntry = nextSession.commandLog.find(({ command }) => command === issuedCommand)
+  return logEntry?.state === 'skipped' && logEntry.why !== null
+    ? { run, notice: `Nothing happened: ${logEntry.why.replace(/\.$/, '')}.` }
+    : { run: afterMove(run, nextSession) }
+}
+
 /** Makes a move at the run's next stop, so that the run is the same however quickly the key was pressed. */
 export const makeMove = (playing: StageRun, letter: string): RunAfterKeyPress => {
   const run = jumpToStop(playing)
@@ -145,14 +159,7 @@ export const makeMove = (playing: StageRun, letter: string): RunAfterKeyPress =>
   const binding = session.lab.keys.find(candidate => candidate.letter === letter)
   if (binding !== undefined && !isLabKeyUsable(binding, session.lab, [...session.servers, ...session.clients]))
     return { run, notice: `"${binding.label}" only works with other switch settings.` }
-  // Advance the clock by 1 µs first. Otherwise the checkers would treat the letter's commands as concurrent with the
-  // latest event.
-  const nextSession = session.advanceTo(session.nowUs + 1).press(letter)
-  const issuedCommand = nextSession.commands.at(-1)
-  const logEntry = nextSession.commandLog.find(({ command }) => command === issuedCommand)
-  return logEntry?.state === 'skipped' && logEntry.why !== null
-    ? { run, notice: `Nothing happened: ${logEntry.why.replace(/\.$/, '')}.` }
-    : { run: afterMove(run, nextSession) }
+  return issueMove(run, { verb: 'key', key: letter })
 }
 
 /** Handles a letter that the lab defines. A knob that cannot change during a run is a switch; all else is a move. */

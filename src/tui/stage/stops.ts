@@ -108,12 +108,21 @@ const needsNoFurtherMove = ({ end, direction, start }: Forecast): boolean => {
   )
 }
 
+/** In a sandbox, a key or a run code can bring a whole script, which plays without a break. */
+const scriptEndUsOf = ({ direction, ahead: { commandLog, commands } }: Forecast): number => {
+  const ofKeys = commandLog.flatMap(({ command, isScheduledByKeyPress }) => (isScheduledByKeyPress ? command : []))
+  const script = direction.isEndless ? [...commands, ...ofKeys] : []
+  return Math.max(0, ...script.map(({ when }) => (when.type === 'at' ? when.atUs : 0)))
+}
+
 /** The next moment at which the run waits for a key. Null if nothing more happens by itself. */
 export const nextStopAfter = (forecast: Forecast, now: Moment): Moment | null => {
   const final = finalMomentOf(forecast)
   if (final === null || !isBefore(now, final)) return null
   const offersMoves = forecast.direction.moves !== null && !needsNoFurtherMove(forecast)
-  return [...pageStopsOf(forecast), ...(offersMoves ? decisionsOf(forecast) : [])].reduce<Moment>(
+  const scriptEndUs = scriptEndUsOf(forecast)
+  const decisions = offersMoves ? decisionsOf(forecast).filter(({ us }) => us >= scriptEndUs) : []
+  return [...pageStopsOf(forecast), ...decisions].reduce<Moment>(
     (next, stop) => (stop !== null && isBefore(now, stop) && isBefore(stop, next) ? stop : next),
     final,
   )

@@ -39,9 +39,10 @@ test('the cards of Raft show the entries of their logs', () => {
 })
 
 test('a sweep warns of a command that was not carried out', () => {
-  const trial = open('raft').press('k %')
+  // With other seeds there is no leader to kill yet.
+  const trial = open('raft').press('space').play().press('k %')
   const { mode } = trial.sandbox
   if (mode.kind !== 'sweep') throw new Error('no sweep')
-  const runs = runSeedBatch(mode.sweep.lab, mode.sweep.inputs, 0, 2)
+  const runs = runSeedBatch(mode.sweep.lab, mode.sweep.inputs, 0, 10)
   expect(textOf(trial.send({ type: 'sweep-progress', runs }))).toMatch(/was not carried out/)
 })

@@ -237,7 +237,8 @@ test('* looks for the nearest run with a finding, which takes the place of the o
 })
 
 test('* goes to the moment of a finding that the run on the screen shows already', () => {
-  const trial = new Trial(bundledCourse).press('escape').choose('sandbox').choose('database').press('w b space').play()
+  const trial = new Trial(bundledCourse).press('escape').choose('sandbox').choose('database').press('w left b').play()
+  trial.press('space').play()
   const { session } = trial.sandbox.run
   expect(trial.rows.join('\n')).toContain('One change overwrites another unseen')
   trial.press('left left * 6')
@@ -248,7 +249,7 @@ test('* goes to the moment of a finding that the run on the screen shows already
 })
 
 test('* also sees what comes later in the run on the screen', () => {
-  const trial = new Trial(bundledCourse).press('escape').choose('sandbox').choose('database').press('w b * 6')
+  const trial = new Trial(bundledCourse).press('escape').choose('sandbox').choose('database').press('w left b * 6')
   expect(trial.rows.join('\n')).toContain('▸ 0.30 ◆ One change overwrites another unseen')
 })
 

@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const open = name => new Trial(course).choose('sandbox').choose(name)
+const sessionOf = trial => trial.sandbox.run.session
+const withLeader = () => open('raft').press('w').play()
+
+test('a move plays at once, and time stops at its answer', () => {
+  const trial = open('database').press('w')
+  expect(trial.sandbox.run.playing).toBe(true)
+  const { history, nowUs } = sessionOf(trial.play())
+  expect(trial.sandbox.run.playing).toBe(false)
+  expect(history.at(-1)).toMatchObject({ client: 'alice', outcome: 'ok', returnedUs: nowUs })
+})
+
+test('space jumps to the stop', () => {
+  const jumped = open('database').press('w space')
+  expect(jumped.sandbox.run.playing).toBe(false)
+  expect(sessionOf(jumped).runCode()).toBe(sessionOf(open('database').press('w').play()).runCode())
+})
+
+test('a move during a run acts at the next stop, and a notice says how to act earlier', () => {
+  const patient = open('database').press('w').play().press('b')
+  const quick = open('database').press('w b')
+  expect(sessionOf(quick).runCode()).toBe(sessionOf(patient).runCode())
+  expect(quick.model.notice).toContain('step back')
+  expect(patient.model.notice).toBeNull()
+})
+
+test('a move after a step back overlaps the request before it', () => {
+  const [alice, bob] = sessionOf(open('database').press('w left b').play()).history
+  expect(bob.client).toBe('bob')
+  expect(bob.invokedUs).toBeLessThan(alice.returnedUs)
+})
+
+test('a request from the menu plays to its answer, and u returns to the moment before it', () => {
+  const trial = withLeader()
+  const before = sessionOf(trial)
+  expect(trial.press('f f 2').sandbox.run.playing).toBe(true)
+  const [write, read] = sessionOf(trial.play()).history
+  expect(read).toMatchObject({ kind: 'read', outcome: 'ok', returnedUs: sessionOf(trial).nowUs })
+  expect(read.invokedUs).toBeGreaterThan(write.returnedUs)
+  expect(sessionOf(trial.press('u'))).toMatchObject({ nowUs: before.nowUs, commands: before.commands })
+})
+
+test('a fault from the menu plays on to what follows from it', () => {
+  const trial = withLeader()
+  const leader = () => sessionOf(trial).servers.findIndex(node => sessionOf(trial).view(node).authority !== undefined)
+  const leads = () => sessionOf(trial).story.filter(({ text }) => text.includes('leads')).length
+  trial.press(`f ${'abcde'[leader()]} 1`).play()
+  expect(leads()).toBe(2)
+})
+
+test('the menu closes when the run plays on', () => {
+  expect(open('raft').press('enter space').sandbox).toMatchObject({ selection: null, run: { playing: true } })
+})
+
+test('with background clients time passes evenly, a move acts at once, and space pauses', () => {
+  const trial = open('raft').press('g')
+  if (!trial.sandbox.run.playing) trial.press('space')
+  const tick = () => sessionOf(trial.send({ type: 'tick', elapsedMs: 100 })).nowUs
+  const [first, second, third] = [tick(), tick(), tick()]
+  expect(second).toBeGreaterThan(first)
+  expect(third - second).toBe(second - first)
+  expect(sessionOf(trial.press('p')).nowUs).toBe(third + 1)
+  expect(trial.sandbox.run.playing).toBe(true)
+  expect(trial.press('space').sandbox.run.playing).toBe(false)
+})
+
+test('a demo of the gallery stops at the same moment after a restart', () => {
+  const trial = new Trial(course).choose('gallery').choose(course.index.gallery[0].id).play()
+  const { eventCount, nowUs } = sessionOf(trial)
+  expect(sessionOf(trial.press('! space').play())).toMatchObject({ eventCount, nowUs })
+})
