@@ -3,11 +3,16 @@ import { isAtFinalMoment, jumpToStop, tickStageRun } from '../stage/playback.ts'
 import type { StageRun } from '../stage/stage-run.ts'
 import type { TopicQuizState } from './topic-quiz.ts'
 
-/** Plays the run that the question is about. Does nothing unless the question is a prediction. */
-export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState =>
-  state.predictionLessonState === undefined
-    ? state
-    : { ...state, predictionLessonState: startPredictionRun(state.predictionLessonState) }
+/**
+ * Plays the run that the question is about, if it is a prediction. The run ignores the stops of its page, because a
+ * quiz does not show their sentences.
+ */
+export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState => {
+  if (state.predictionLessonState === undefined) return state
+  const page = startPredictionRun(state.predictionLessonState)
+  const run = { ...page.run, direction: { ...page.run.direction, stops: [] } }
+  return { ...state, predictionLessonState: { ...page, run } }
+}
 
 const withRun = (state: TopicQuizState, change: (run: StageRun) => StageRun): TopicQuizState => {
   const { predictionLessonState: page } = state

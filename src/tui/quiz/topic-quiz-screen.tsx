@@ -61,7 +61,7 @@ const commonKeyHintsOf = (state: TopicQuizState): readonly KeyHint[] => {
   if (quiz === null) return [stop]
   return quiz.feedback === null
     ? [...keyHintsForSubmitting(quiz), ...round, stop]
-    : [{ key: 'enter', label: predictionLessonState ? 'explain' : 'next' }, stop]
+    : [{ key: 'enter', label: predictionLessonState?.run.playing === false ? 'explain' : 'next' }, stop]
 }
 
 const roundLabel = (state: TopicQuizState): string => {

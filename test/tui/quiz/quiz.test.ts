@@ -121,15 +121,34 @@ test('a question that names no page opens its lesson at the first, and a wrong n
   writeFileSync(file, before)
 })
 
-test.each([3, 9])('the footer of page %i says what backspace and escape do', page => {
+test('a prediction plays past the stops of its page, and gets its marks only when the run has stopped', () => {
+  const file = join(folder, 'trial', 'letters', 'lesson.md')
+  const before = readFileSync(file, 'utf8')
+  writeFileSync(file, before.replace('predict: lost-reply', '$&\nstop: n1 has x=1 => n1 does the work.'))
+  const trial = new Trial(readCourse(folder)).openLesson(LESSON, 3)
+  writeFileSync(file, before)
+  trial.press('1 enter enter enter escape')
+  trial.model = { ...trial.model, nowMs: trial.model.nowMs + 86_400_000 }
+  const marks = () => trial.rows.flatMap(row => /^ \d [✓✗]/.exec(row) ?? []).length
+  trial.choose('review').press('1')
+  trial.play(() => {
+    expect(marks()).toBe(0)
+    expect(trial.rows.at(-1)).toContain('enter next')
+    return false
+  })
+  expect(marks()).toBeGreaterThan(0)
+  expect(trial.rows.at(-1)).toContain('enter explain')
+})
+
+test.each([3, 9])('the footer of page %i offers backspace, and escape leaves', page => {
   const trial = new Trial(course).openLesson(LESSON, page)
-  expect(trial.rows.at(-1)).toMatch(/backspace (previous page|back) +esc leave/)
+  expect(trial.rows.at(-1)).toMatch(/backspace back +\? more/)
   expect(trial.press('backspace').lesson.page).toBe(page - 2)
   expect(trial.press('escape').screen.kind).toBe('home')
 })
 
-test('where the footer has no room for escape, home says what it did', () => {
+test('the footer of a later page does not name escape, so home says what it did', () => {
   const trial = new Trial(course).openLesson(LESSON, 5)
-  expect(trial.rows.at(-1)).toContain('backspace back')
+  expect(trial.rows.at(-1)).toMatch(/^(?!.*esc).*backspace back/)
   expect(textOf(trial.press('escape'))).toMatch(/You left the lesson.*backspace/)
 })
