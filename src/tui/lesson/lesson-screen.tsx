@@ -22,7 +22,7 @@ import { hasClosingScreen } from '../route/route-overview.ts'
 import { RouteProgressIndicator } from '../route/route-progress-indicator.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf, paneLayoutOf, type Size } from '../screen/layout.ts'
+import { layoutOf, PAGE_TERMINAL_SIZE, paneLayoutOf, type Size } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
 import { storyViewOf } from '../stage/stage.ts'
@@ -203,10 +203,12 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
     return theme.screenReader ? lines : lines.slice(0, room)
   }
   const time = `${formatUsAsSeconds(run.session.nowUs)} s  ${describeTime(state)}`.trim()
+  const hasRoomInTitle = size.columns >= PAGE_TERMINAL_SIZE.columns
   return (
     <Screen
       {...props}
-      {...(!hasControlsUnderPicture && { status: time })}
+      {...(!hasControlsUnderPicture &&
+        (hasRoomInTitle ? { status: time } : { notice: props.notice ?? `time ${time}` }))}
       prose={<Lines lines={words.lines} />}
       stage={stage}
       screenReaderGetsFullStage

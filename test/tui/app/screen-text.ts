@@ -12,10 +12,10 @@ class Frames extends EventEmitter {
   frame = ''
   readonly columns: number
   readonly rows: number
-  constructor({ size }: Pick<AppModel, 'size'>) {
+  constructor({ terminalSize }: Pick<AppModel, 'terminalSize'>) {
     super()
-    this.columns = size.columns
-    this.rows = size.rows
+    this.columns = terminalSize.columns
+    this.rows = terminalSize.rows
   }
   write(frame: string): boolean {
     this.frame = frame

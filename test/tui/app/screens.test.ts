@@ -26,10 +26,10 @@ const course = readCourse('test/trial-course')
 /** The lesson of the tests on a page, by its number. */
 const page = (trial: Trial, number: number): Trial => {
   trial.openLesson('trial/letters')
-  while (trial.lesson.page < number - 1)
-    trial.press(
-      trial.lesson.task.kind === 'predict' ? '1 enter' : trial.lesson.task.kind === 'goal' ? 'enter enter' : 'enter',
-    )
+  while (trial.lesson.page < number - 1) {
+    const { task } = trial.lesson
+    trial.press(task.kind === 'predict' && !task.hasRunStarted ? '1' : 'enter')
+  }
   return trial
 }
 
@@ -122,11 +122,15 @@ const never = (): never => {
 const plainRows = (trial: Trial): readonly string[] => trial.rows.map(stripVTControlCharacters)
 
 const misfits = (trial: Trial): readonly string[] => {
-  const { columns, rows } = trial.model.size
+  const { size, terminalSize } = trial.model
+  const left = (terminalSize.columns - size.columns) >> 1
+  const top = (terminalSize.rows - size.rows) >> 1
+  const isOutsidePage = (row, y) =>
+    stringWidth(row) > left + size.columns || (y < top || y >= top + size.rows ? row : row.slice(0, left)).trim() !== ''
   const shown = plainRows(trial)
   return [
-    ...shown.filter(row => stringWidth(row) > columns || row.includes('…')),
-    ...(shown.length > rows ? [`${shown.length} rows`] : []),
+    ...shown.filter((row, y) => isOutsidePage(row, y) || row.includes('…')),
+    ...(shown.length > terminalSize.rows ? [`${shown.length} rows`] : []),
   ]
 }
 
@@ -193,6 +197,18 @@ describe.each(Object.keys(SCREENS))('%s', name => {
       expect(misfits(trial)).toEqual([])
     }
   })
+})
+
+test.each([
+  ['a page', { columns: 130, rows: 34 }],
+  ['home', { columns: 130, rows: 50 }],
+  ['the sandbox', { columns: 200, rows: 50 }],
+])('on a terminal of 200x50, %s takes %j in the middle', (name, size) => {
+  const { model, rows } = show(name, { columns: 200, rows: 50 })
+  const top = (50 - size.rows) / 2
+  expect(model.size).toMatchObject(size)
+  expect(rows[top].search(/\S/)).toBe((200 - size.columns) / 2 + 1)
+  expect(rows.findLastIndex(row => row.trim() !== '')).toBe(top + size.rows - 1)
 })
 
 test('seven machines stand whole beside the words at 80x24', () => {
