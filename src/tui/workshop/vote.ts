@@ -57,7 +57,7 @@ export const onVoteKey = (
   if (rounds === 2 || role === 'instructor')
     return action === 'toggle-playback'
       ? { state: startPredictionRun(state) }
-      : { state, notice: 'Space starts the run.' }
+      : { state, notice: 'Space plays the run.' }
   const notice =
     rounds === 0
       ? 'Vote first: press the number of your answer.'
@@ -75,7 +75,7 @@ export const footerDuringVote = (task: PageTaskState, role: WorkshopRole): Works
   if (role === 'instructor')
     return {
       instruction: 'Vote alone, talk to your neighbour, then vote again.',
-      keys: [{ key: 'space', label: 'run, after the second vote' }],
+      keys: [{ key: 'space', label: 'play, after the second vote' }],
     }
   if (rounds === 0) return { instruction: 'First vote: decide on your own.', keys: [{ key: digits, label: 'vote' }] }
   const votedDigit = task.order.indexOf(task.chosenIndex ?? -1) + 1
@@ -85,7 +85,7 @@ export const footerDuringVote = (task: PageTaskState, role: WorkshopRole): Works
         keys: [holdUpHint, { key: digits, label: 'vote again' }],
       }
     : {
-        instruction: `Your second vote is ${votedDigit}. Run it when everybody has voted.`,
-        keys: [holdUpHint, { key: 'space', label: 'run' }],
+        instruction: `Your second vote is ${votedDigit}. Play it when everybody has voted.`,
+        keys: [holdUpHint, { key: 'space', label: 'play' }],
       }
 }

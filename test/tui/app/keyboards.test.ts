@@ -7,7 +7,7 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from './trial.ts'
 
 const course = bundledCourse
-const lesson = 'start/one-click'
+const lesson = 'cap/consistency'
 const sandbox = () => new Trial(course).choose('sandbox').choose('raft')
 const predicting = () =>
   new Trial(course).openLesson(lesson, course.lesson(lesson).pages.findIndex(({ task }) => task.kind === 'predict') + 1)
@@ -65,7 +65,9 @@ it.each([
 ])('in a lesson, %s presses %s if the page offers %j', (typed, pressed, offeredKeys) => {
   const own = course.lesson('base/basically-available')
   const page = own.pages.findIndex(({ offeredKeys }) => offeredKeys.includes('k') && offeredKeys.includes('K'))
-  const pages = own.pages.with(page, { ...own.pages[page], offeredKeys })
+  // K restarts n2, which is a move only while n2 is down.
+  const down = own.pages.find(({ id }) => id === 'n2-comes-back')
+  const pages = own.pages.with(page, { ...(pressed === 'K' ? down : own.pages[page]), offeredKeys })
   const trial = new Trial({ ...course, lesson: () => ({ ...own, pages }) }).openLesson(own.id, page + 1)
   expect(trial.press(typed).lesson.run.session.commands.at(-1).do).toMatchObject({ verb: 'key', key: pressed })
 })

@@ -13,7 +13,7 @@ const SIZES = [
 it.each(SIZES)('at %i x %i, every offer of an exercise says where it writes', (columns, rows) => {
   for (const id of new Set(course.index.exercises.flatMap(({ after }) => after ?? []))) {
     const trial = new Trial(course, { columns, rows }).openPage(id, mainPath(course.lesson(id).pages).at(-1).id)
-    expect(trial.rows.join('\n'), id).toContain('e coding exercise (writes to netsplit-exercises/)')
+    expect(trial.rows.join('\n'), id).toContain('e: coding exercise (writes to netsplit-exercises/)')
   }
 })
 

@@ -64,7 +64,8 @@ describe('in the room', () => {
     expect(screen(trial)).toContain('I vote 1')
     expect(trial.press('enter 2').lesson).toMatchObject({ page: 4, run: { playing: false } })
     expect(trial.events.filter(({ kind }) => kind === 'predicted')).toMatchObject([{ vote: 1 }, { vote: 2 }])
-    expect(trial.press('space').play().lesson.task.kind).toBe('answer')
+    expect(trial.press('space').lesson).toMatchObject({ run: { playing: true }, task: { correctIndex: null } })
+    expect(screen(trial.play())).toMatch(/✓ \d/)
   })
 
   it('a double tap is one vote, q only closes the sign, and votes outlast leaving the page', () => {
@@ -125,7 +126,7 @@ describe('in the room', () => {
     expect(trial.lesson.page).toBe(2)
     expect(screen(trial.press('enter 0 0 0 enter'))).toContain('Wait here')
     trial.press([...(course.lesson(LESSON).pages[6]?.unlockCode ?? '')].join(' '))
-    expect(trial.press('1 V 1 space').play().lesson.page).toBe(7)
+    expect(trial.press('1 V 1 space').play().press('enter').lesson.page).toBe(7)
     expect(trial.press('enter').screen.kind).toBe('track-recap')
     expect(() => workshop('pages: [30]')).toThrow(/monday.yaml:3:\d+: .* has no page 30/)
   })
@@ -133,7 +134,7 @@ describe('in the room', () => {
 
 describe('before and afterwards', () => {
   const voter = (keys: string): Trial =>
-    at(1).openLesson('cap/consistency', 2).press(`t enter enter ${keys} space enter`)
+    at(1).openLesson('cap/consistency', 2).press(`t enter enter ${keys} space enter enter`)
   const files = [exported('ada', voter('1 V 2')), exported('b&b', voter('1 V 1'))]
 
   it('the report counts each person once, and names nobody', async () => {
