@@ -336,7 +336,7 @@ goals:
     tips:
       - Both have to read before either write arrives.
       - West is the slow one now. Give it a head start.
-      - Press b, then the right arrow until West has read 10. Then a and space.
+      - Press b and space. When West has read 10, press a and space.
     solution: b@1000 a@1500
     wrong:
       - { do: a@1000 b@1000, because: "East's write beat West's slow read." }

@@ -144,7 +144,12 @@ panels:
           - { name: the backup, amount: 0.9, tint: blue }
           - { name: left for others, amount: 0.1, tint: plain }
       - { label: "slowest order, no limit", amount: 573, unit: ms, max: 600, tint: bad }
-      - { label: "slowest order, 90 % limit", amount: latency of customers max, unit: ms, max: 600, tint: ok }
+      - label: slowest order, 90 % limit
+        amount: latency of customers max
+        unit: ms
+        max: 600
+        tint: ok
+        note: "orders so far: {ok of customers}"
   night:
     kind: gauges
     title: one link, 12.5 MB a second

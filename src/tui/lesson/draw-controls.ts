@@ -43,9 +43,9 @@ const knobRow = (knob: Knob, session: LabSession, labelColumns: number, columns:
 
 /** Whether a press of the key still waits for its condition, as "lose the next answer" does. */
 const isArmed = ({ commandLog }: LabSession, letter: string): boolean =>
-  commandLog.some(({ parentId, state, command }) => {
-    const press = state === 'waiting' && command.when.type === 'when' && commandLog.find(({ id }) => id === parentId)
-    return press && press.command.do.verb === 'key' && press.command.do.key === letter
+  commandLog.some(({ id, command: { do: press }, events }) => {
+    const isUnspent = press.verb === 'key' && press.key === letter && events.length === 0
+    return isUnspent && commandLog.some(({ parentId, state }) => parentId === id && state === 'waiting')
   })
 
 const packRows = (items: readonly Line[], columns: number): readonly Line[] => {

@@ -66,7 +66,7 @@ export const pageWordsOf = (state: LessonState, context: ScreenContext, rows: nu
     ...(hidesRightOption
       ? [`The right answer: ${task.prediction.options[task.correctIndex]?.say.replace(/\.?$/, '.')}`]
       : []),
-    ...(fits || message === null ? [] : [plainText(message).replaceAll('\n', '  ')]),
+    ...(fits || message === null ? [] : [plainText(message).replaceAll('\n', ' · ')]),
   ]
   const overflowRows = wrapToWidth(overflow.join(' '), size.columns - 2).length
   // A notice of two rows covers the pane's last row.

@@ -2,8 +2,9 @@ import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { CERTAINTY_FAIRLY_SURE } from '../../course/quiz/grade.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { currentForecastOf, isAtFinalMoment, playStageRun } from '../stage/playback.ts'
+import { currentForecastOf, isAtFinalMoment, playStageRun, showResult } from '../stage/playback.ts'
 import { type StageRun, stageRunWithSession, withDirection } from '../stage/stage-run.ts'
+import { hasLiveContent } from '../stage/requested-sections.ts'
 import { namedMomentOf } from '../stage/stops.ts'
 import { currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
 import { createPredictionRun, rightOptionIndexOf } from './opening-run.ts'
@@ -54,7 +55,8 @@ export const startPredictionRun = (state: LessonState): LessonState => {
   const isPreview = !task.hasRunStarted && !page.showList.includes('logs')
   const run = isPreview ? stageRunWithSession(fresh, fresh.session.advanceTo(state.run.setupEndUs)) : fresh
   const directed = withDirection(run, predictionDirectionOf(pages, lab, task.prediction, task.seen))
-  return withTaskChanges({ ...state, run: playStageRun(directed) }, task, { hasRunStarted: true })
+  const play = hasLiveContent(page.showList, lab) ? playStageRun : showResult
+  return withTaskChanges({ ...state, run: play(directed) }, task, { hasRunStarted: true })
 }
 
 /** At the decisive moment, marks the options. The answer's words appear too, if they belong to this picture and fit. */

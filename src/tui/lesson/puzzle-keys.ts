@@ -82,7 +82,7 @@ const judgeBreakPuzzle = (state: PuzzleLessonState): PuzzleTransition => {
   if (run.playing || task.phase !== 'open') return { state }
   const isOver = isOutOfReach(run.direction, run.session) || (isAtFinalMoment(run) && run.linedUp === 0)
   if (!isOver) return { state: { ...state, verdict: null } }
-  const mistake = explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state))
+  const mistake = isAtFinalMoment(run) ? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state)) : null
   const timeIsUp: Verdict = { kind: 'lost', text: `${mistake ?? 'Time is up.'} Press u to go back.` }
   return {
     state: { ...state, verdict: run.session.ended ? timeIsUp : verdictOnMissedGoal(state, task.puzzle, mistake) },

@@ -1,6 +1,8 @@
 import { onlySendsAndSetsTimers } from '../../check/findings/event-skipping.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
+import type { ScheduledCommand } from '../../lab/language/command.ts'
+import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import type { Condition } from '../../lab/language/condition.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
@@ -48,10 +50,21 @@ const conditionsToWatch = ({ stops, goals, moves, at }: Direction): readonly Con
   ...(at === null ? [] : [at]),
 ]
 
-const isLost = (direction: Direction, run: RunView): boolean =>
-  isOutOfReach(direction, run) &&
-  (!direction.showsWholeRun ||
-    openGoalsOf(direction, run).every(({ deadEnds }) => deadEnds.some(({ when }) => conditionHolds(when, run))))
+const keysIn = (commands: readonly ScheduledCommand[]): string => `${timedKeyPressesIn(commands).map(({ key }) => key)}`
+
+/**
+ * A run stops where its goal is lost. It goes on to a dead end that the author has named if its final numbers are shown,
+ * or if the author has an explanation of these moves, because that may tell of later events.
+ */
+const lossTestOf = (direction: Direction, { commands }: LabSession): ((run: RunView) => boolean) => {
+  const isForeseen = direction.goals.some(({ wrongAttempts }) =>
+    wrongAttempts.some(attempt => keysIn(attempt.commands) !== '' && keysIn(attempt.commands) === keysIn(commands)),
+  )
+  return run =>
+    isOutOfReach(direction, run) &&
+    (!(direction.showsWholeRun || isForeseen) ||
+      openGoalsOf(direction, run).every(({ deadEnds }) => deadEnds.some(({ when }) => conditionHolds(when, run))))
+}
 
 /** `before` is the run before the learner's latest move, which may itself have met a stop. */
 export const startForecast = (
@@ -64,6 +77,7 @@ export const startForecast = (
   const lengthUs = Math.max(lab.untilUs, ...direction.goals.map(({ solution }) => solution.untilUs))
   const isOpenEnded = moves.length > 0 || nowUs > lengthUs / 2
   const met = conditionsToWatch(direction).filter(condition => conditionHolds(condition, start))
+  const isLost = lossTestOf(direction, start)
   const isReached = openGoalsOf(direction, start).length < openGoalsOf(direction, before).length
   return {
     direction,
@@ -74,7 +88,7 @@ export const startForecast = (
     beats: [],
     firstMet: new Map(met.map(condition => [condition, conditionHolds(condition, before) ? null : momentOf(start)])),
     truth: null,
-    end: isReached ? 'reached' : isLost(direction, start) && !isLost(direction, before) ? 'lost' : null,
+    end: isReached ? 'reached' : isLost(start) && !isLost(before) ? 'lost' : null,
   }
 }
 
@@ -96,7 +110,8 @@ export const extendForecast = (forecast: Forecast): Forecast => {
   const firstMet = new Map(forecast.firstMet)
   const watched = conditionsToWatch(direction)
   const openGoals = openGoalsOf(direction, start)
-  const canBeLost = !isLost(direction, start)
+  const isLost = lossTestOf(direction, start)
+  const canBeLost = !isLost(start)
   let { truth, end } = forecast
   let entries = forecast.ahead.storyEntries
 
@@ -110,7 +125,7 @@ export const extendForecast = (forecast: Forecast): Forecast => {
       truth = condition === undefined ? null : { condition, since: momentOf(run) }
     }
     if (openGoalsOf(direction, run).length < openGoals.length) return 'reached'
-    if (canBeLost && isLost(direction, run)) return 'lost'
+    if (canBeLost && isLost(run)) return 'lost'
     if (truths.length === 0) return at !== null && firstMet.get(at) ? 'decisive' : null
     return at === null && !showsWholeRun && truth !== null && isSettledTrue(truth.condition, run) ? 'decisive' : null
   }

@@ -6,6 +6,7 @@ import { repeatMoves } from '../../lab/session/repeat-moves.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
 import type { KeyAction } from '../keymap.ts'
+import { isOutOfReach } from './direction.ts'
 import { startForecast } from './forecast.ts'
 import {
   isAtFinalMoment,
@@ -54,7 +55,7 @@ export const canPause = (run: StageRun): boolean => run.direction.moves === null
 
 const onSpace = (run: StageRun): StageRun => {
   if (run.playing) return canPause(run) ? pauseStageRun(run) : jumpToStop(run)
-  const isDecided = run.direction.moves === null || run.forecast?.end !== 'horizon' || run.showsResult
+  const isDecided = run.direction.moves === null || run.forecast?.end !== 'horizon' || run.showsResult || isOutOfReach(run.direction, run.session)
   if (!run.session.ended && !isAtFinalMoment(run)) return playStageRun(withCheckpoint(run))
   return isDecided || run.session.ended ? replayStageRun(run) : letTimePass(withCheckpoint(run))
 }

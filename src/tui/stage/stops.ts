@@ -63,7 +63,10 @@ export const finalMomentOf = memoizeLast((forecast: Forecast): Moment | null => 
 /** Decisions closer together than this share of the time since the latest move are one decision. */
 const CLOSE_SHARE = 0.1
 
-/** The moments at which a move might be worth making: an answer, a first loss or finding, a tick of the goal. */
+/**
+ * The moments at which a move might be worth making: an answer, a finding, a tick of the goal, or a message that is
+ * lost without a partition.
+ */
 const decisionsOf = ({ start, ahead, direction, firstMet, beats }: Forecast): readonly Moment[] => {
   const background = start.lab.workloads.flatMap(({ clients }) => clients)
   const lastAnswerUs = new Map<string, number>()
@@ -77,7 +80,7 @@ const decisionsOf = ({ start, ahead, direction, firstMet, beats }: Forecast): re
   const moments = [
     ...[...lastAnswerUs.values()].map(answerUs => beats.findLast(({ us }) => us === answerUs)),
     ...(['lost', 'finding'] as const).map(wanted => {
-      const line = lines.find(({ kind }) => kind === wanted)
+      const line = lines.find(({ kind, cuts }) => kind === wanted && (kind === 'finding' || cuts.size === 0))
       return line && { us: line.atUs, count: line.index + 1 }
     }),
     ...direction.goals.flatMap(({ parts }) => parts.map(({ when }) => firstMet.get(when))),

@@ -21,9 +21,31 @@ const switchSteps = ({ controls, run: { session } }, { solution }) => {
 const movesOf = ({ controls, run }, { solution }) => {
   const scripted = run.script.map(command => JSON.stringify(command))
   const own = solution.commands.filter(command => !scripted.includes(JSON.stringify(command)))
-  return timedKeyPressesIn(own)
-    .map(({ key }) => key)
-    .filter(key => controls.moves.includes(key))
+  return timedKeyPressesIn(own).filter(({ key }) => controls.moves.includes(key))
+}
+
+/** Waits, before each move, for the stops that come before the solution makes it. This is usually the way. */
+const imitate = (trial, goal, moves) => {
+  const steps = []
+  const nowUs = () => arrive(trial).lesson.run.session.nowUs
+  let lastMove = null
+  for (const { key, atUs } of moves) {
+    const dueUs = lastMove && lastMove.madeUs + atUs - lastMove.atUs
+    while (lastMove && atUs > lastMove.atUs && !isAtFinalMoment(arrive(trial).lesson.run)) {
+      const { model } = trial
+      takeStep(trial, 'wait')
+      if (nowUs() <= dueUs || (steps.at(-1) !== 'wait' && model.screens.at(-1).state.run.linedUp > 0)) steps.push('wait')
+      else {
+        trial.model = model
+        break
+      }
+    }
+    lastMove = { atUs, madeUs: nowUs() }
+    steps.push(key)
+    trial.press(key)
+  }
+  const end = search(trial, goal, [], MAX_WAITS)
+  return end && [...steps, ...end]
 }
 
 /** Tries every way of spreading at most `waits` waits over the gaps between the moves. */
@@ -51,10 +73,10 @@ export const stepsToGoal = (trial, goal) => {
   const moves = movesOf(trial.lesson, goal)
   for (const key of turns) trial.press(key)
   const turned = trial.model
-  let rest = null
+  let rest = imitate(trial, goal, moves)
   for (let waits = 1; rest === null && waits <= MAX_WAITS; waits++) {
     trial.model = turned
-    rest = search(trial, goal, moves, waits)
+    rest = search(trial, goal, moves.map(({ key }) => key), waits)
   }
   trial.model = model
   return rest && [...turns, ...rest]
