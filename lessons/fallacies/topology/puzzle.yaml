@@ -78,7 +78,7 @@ puzzle:
   lost:
     - { when: measure unserved >= 1, because: "n1 is gone, but a client still has it in its cache." }
     - when: ended and measure applied of n2 <= 7
-      because: The 360 s are over. Pause with space, and move as soon as it is safe.
+      because: The 360 s are over. Move as soon as it is safe.
   tips:
     - When does a client learn of a new TTL?
     - Lower the TTL first, and move only after both old answers have expired.

@@ -348,7 +348,7 @@ goals:
     tips:
       - Watch the seat while the saga runs.
       - Bob has to look before the agency cancels.
-      - Press w, then → until Alice has the seat. Then r and space.
+      - Press w and space. When Alice has the seat, press r and space.
     solution: { knobs: { method: saga }, do: c@100 w@600 r@850 }
     wrong:
       - {

@@ -100,7 +100,7 @@ export const createAppModel = (
 ): AppModel => ({
   ...start,
   terminalSize: start.size,
-  size: viewportOf(HOME_SCREEN, start.size, start.theme),
+  size: { ...start.size, ...viewportOf(HOME_SCREEN, start.size, start.theme) },
   glossary: [],
   atlas: [],
   schedule: [],

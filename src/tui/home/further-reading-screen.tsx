@@ -3,7 +3,8 @@ import { paragraphBlock } from '../../course/lesson/prose.ts'
 import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import type { PressedKey } from '../keymap.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
-import { drawPageRun } from '../lesson/page-run.ts'
+import { stageLayoutOf } from '../lesson/page-frame.ts'
+import { drawPageStage } from '../lesson/page-stage.ts'
 import { Lines } from '../prose/lines.tsx'
 import { proseLines } from '../prose/prose-lines.ts'
 import { type ScrollWindow, scrollWindowOf } from '../prose/scroll.ts'
@@ -61,11 +62,10 @@ export const FurtherReadingScreen = ({
   state,
   helpMenu,
 }: ScreenComponentProps<LessonState> & { readonly helpMenu: HelpMenuState }): ReactNode => {
-  const { size, theme } = context
+  const { theme } = context
   const { lines, keys } = scrollWindowOfOpenText(helpMenu, state, context)
   const columns = columnsOf(state, context)
-  const page = currentPageOf(state)
-  const pageWithMore = { ...page, blocks: [...page.blocks, ...page.more] }
+  const beside: LessonState = { ...state, stageMode: 'default', isReadingMore: true }
   return (
     <Screen
       context={context}
@@ -73,8 +73,8 @@ export const FurtherReadingScreen = ({
       notice={null}
       prose={<Lines lines={lines} />}
       proseColumns={columns}
-      stage={
-        hasStage(state) ? drawPageRun({ ...state, stageMode: 'default' }, pageWithMore, layoutOf(size), theme) : []
+      stage={rows =>
+        hasStage(state) ? drawPageStage(beside, stageLayoutOf(beside, context), theme, rows).slice(0, rows) : []
       }
       keys={keys}
       commonKeyHints={[{ key: 'esc', label: 'back' }]}

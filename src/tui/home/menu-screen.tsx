@@ -66,7 +66,6 @@ const drawMenuPreview = ({ context, state, origin, lastLesson }: MenuScreenProps
       blankLine,
       ...drawPageRun(
         { ...lastLesson, stageMode: 'default' },
-        currentPageOf(lastLesson),
         previewLayout,
         theme,
         lastLesson.page === 0 && !lastLesson.lesson.route ? 'how it begins' : 'where you left off',

@@ -46,7 +46,9 @@ const verdictOf = (before: LessonState, state: LessonState, goal: Goal): Verdict
   // A page that opens with a result only poses the problem.
   const isOpening =
     tries.length === 0 && run.showsResult && isSameSetting(controls.switches, openingSettings, session.settings)
-  return isOpening ? null : verdictOnMissedGoal(state, goal, isAtFinalMoment(run) ? explainWrongAttempt(goal, session) : null)
+  return isOpening
+    ? null
+    : verdictOnMissedGoal(state, goal, isAtFinalMoment(run) ? explainWrongAttempt(goal, session) : null)
 }
 
 /** Puts a changed run on a page with goals. Once it has stopped, judges it, and records the try and any goal reached. */

@@ -59,6 +59,9 @@ const enterHint = (state: LessonState, context: ScreenContext, afterLesson: Next
   if (task.kind === 'puzzle' && task.phase === 'solved' && task.puzzle.explanation !== null)
     return { ...hint, label: 'why it works', short: 'why' }
   const isOpenPuzzle = task.kind === 'puzzle' && task.phase === 'open'
+  const nextPage = state.lesson.pages[state.page + 1]
+  if (nextPage?.task.kind === 'puzzle' && !nextPage.skipped && !isAsking && !isMidRun(state))
+    return { ...hint, label: 'your turn: a puzzle', short: 'next' }
   if (!isLastPage(state) || isAsking || isOpenPuzzle || isMidRun(state)) return hint
   return afterLesson === null
     ? { ...hint, label: 'all lessons' }

@@ -111,6 +111,8 @@ export interface LessonState {
   /** Whether the page's run has been at its end. */
   readonly hasSeenEnd: boolean
   readonly stageMode: StageMode
+  /** Whether the page's "More" stands beside the stage, which then highlights what that text names. */
+  readonly isReadingMore?: boolean
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
   readonly scrolledRows?: number
   /** Whether the learner has been warned that the task is unfinished, so that the next enter skips it. */

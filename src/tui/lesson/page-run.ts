@@ -41,8 +41,8 @@ export const pageStageOptions = (
   state: LessonState,
   run: DrawableRun,
   theme: Theme,
-  page = currentPageOf(state),
 ): StageOptions & Required<Pick<StageOptions, 'showList' | 'story'>> => {
+  const page = currentPageOf(state)
   const { stageMode, tries, controls, lesson } = state
   const showList = showListForStageMode(stageMode, pictureShowListOf(lesson, page))
   const isOther = ({ settings }: (typeof tries)[number]): boolean =>
@@ -51,21 +51,18 @@ export const pageStageOptions = (
   return {
     showList,
     story: { ...storyForShowList(showList, storyOf(state, run, page), run.session, theme), nowUs: null },
-    highlightedNames: proseLinkTargetsOf(textWithStops(page), 'highlight'),
+    highlightedNames: proseLinkTargetsOf(
+      [...textWithStops(page), ...(state.isReadingMore ? page.more : [])],
+      'highlight',
+    ),
     ...(lastTry && { lastTry }),
   }
 }
 
 /** Draws a page's run without its controls, for a preview. `storyTitle` replaces the heading of an ordinary story. */
-export const drawPageRun = (
-  state: LessonState,
-  page: Page,
-  layout: Layout,
-  theme: Theme,
-  storyTitle?: string,
-): readonly Line[] => {
-  if (page.showList.length === 0) return []
-  const options = pageStageOptions(state, state.run, theme, page)
+export const drawPageRun = (state: LessonState, layout: Layout, theme: Theme, storyTitle?: string): readonly Line[] => {
+  if (currentPageOf(state).showList.length === 0) return []
+  const options = pageStageOptions(state, state.run, theme)
   const { story } = options
   const title = story.title === 'what happened' ? (storyTitle ?? story.title) : story.title
   return drawStage(state.run, layout, theme, { ...options, story: { ...story, title } })

@@ -87,6 +87,7 @@ const pictureDependencies = (state: LessonState, layout: Layout): readonly unkno
   currentPageOf(state),
   state.task,
   state.stageMode,
+  state.isReadingMore,
   state.tries,
   ...Object.values(layout),
 ]

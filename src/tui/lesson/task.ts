@@ -35,7 +35,10 @@ const goalLines = (goal: Goal, isReached: boolean, state: LessonState, room: Tas
     const step = { description, progressTemplate, progressText: holds && room.isTight ? null : progressText }
     return stepLines(conditionMark(holds || (fails ? false : undefined), theme), step, room)
   })
-  return [...wrapAfterPrefix(mark, line(goal.description, 'strong'), columns), ...checklist]
+  const heading = wrapAfterPrefix(mark, line(goal.description, 'strong'), columns)
+  const remarks = isReached && parts.some(({ holds }) => !holds) ? [' (done before)', ' (done)'] : []
+  const remarked = remarks.map(remark => [...(heading.at(-1) ?? []), ...line(remark, 'dim')])
+  return [...heading.with(-1, remarked.find(row => lineWidth(row) <= columns) ?? heading.at(-1) ?? []), ...checklist]
 }
 
 /** A puzzle's goal and each of its steps, all ticked. */
@@ -56,8 +59,10 @@ const breakPuzzleLines = (task: Task<'puzzle'>, state: LessonState, room: TaskRo
     ...line(`  best known: ${countPuzzleMoves(lab, puzzle.solution)}`, 'dim'),
   ]
   const scoreWithBest = [...score, ...line(`  your best: ${fewestMoves}`, 'dim')]
-  const showsBest = fewestMoves !== null && task.phase === 'open' && lineWidth(scoreWithBest) <= columns
-  return [...goalLines(puzzle, fewestMoves !== null, state, room, theme), showsBest ? scoreWithBest : score]
+  const best = lineWidth(scoreWithBest) <= columns ? [scoreWithBest] : [score, line(`your best: ${fewestMoves}`, 'dim')]
+  // The verdict has the score of a puzzle that has just been solved.
+  const showsBest = fewestMoves !== null && task.phase === 'open' && !room.isTight
+  return [...goalLines(puzzle, fewestMoves !== null, state, room, theme), ...(showsBest ? best : [score])]
 }
 
 /** An incident's id is a digit, which the learner presses to open it. */

@@ -55,7 +55,11 @@ export const canPause = (run: StageRun): boolean => run.direction.moves === null
 
 const onSpace = (run: StageRun): StageRun => {
   if (run.playing) return canPause(run) ? pauseStageRun(run) : jumpToStop(run)
-  const isDecided = run.direction.moves === null || run.forecast?.end !== 'horizon' || run.showsResult || isOutOfReach(run.direction, run.session)
+  const isDecided =
+    run.direction.moves === null ||
+    run.forecast?.end !== 'horizon' ||
+    run.showsResult ||
+    isOutOfReach(run.direction, run.session)
   if (!run.session.ended && !isAtFinalMoment(run)) return playStageRun(withCheckpoint(run))
   return isDecided || run.session.ended ? replayStageRun(run) : letTimePass(withCheckpoint(run))
 }

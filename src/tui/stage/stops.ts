@@ -60,6 +60,9 @@ export const finalMomentOf = memoizeLast((forecast: Forecast): Moment | null => 
   return moments.reduce((latest, moment) => (isBefore(latest, moment) ? moment : latest))
 })
 
+/** Background clients never come to rest, so time also stops after these shares of the lab's length. */
+const REGULAR_STOPS = [0.25, 0.5, 0.75]
+
 /** Decisions closer together than this share of the time since the latest move are one decision. */
 const CLOSE_SHARE = 0.1
 
@@ -84,6 +87,9 @@ const decisionsOf = ({ start, ahead, direction, firstMet, beats }: Forecast): re
       return line && { us: line.atUs, count: line.index + 1 }
     }),
     ...direction.goals.flatMap(({ parts }) => parts.map(({ when }) => firstMet.get(when))),
+    ...(workloadEndUsOf(start) > lastMoveUs ? REGULAR_STOPS : []).map(share =>
+      beats.find(({ us }) => us >= lastMoveUs + share * start.lab.untilUs),
+    ),
   ]
     .filter(moment => moment !== undefined && moment !== null)
     .filter(({ us }) => us > lastMoveUs)

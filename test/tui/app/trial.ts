@@ -99,7 +99,7 @@ export class Trial {
     const left = ((terminalSize.columns - size.columns) >> 1) + layoutOf(size).proseColumns + 2
     const rows = this.rows.filter(row => row.trim() !== '')
     const pane = rows.slice(1, -1).map(row => row.slice(0, left))
-    return [...pane, '|', ...rows.slice(-3, -1)].join(' ').replace(/\s+/g, ' ')
+    return [...pane, '|', ...rows.slice(-4, -1)].join(' ').replace(/\s+/g, ' ').trim()
   }
 
   openLesson(id: string, page?: number): this {

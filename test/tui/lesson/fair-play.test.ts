@@ -48,10 +48,11 @@ const prediction = () => open('## Ask\npredict: cut\n\n## Answer\nanswer: cut\n\
 
 it('a run stops at the event that loses its goal, says why, and can go on', () => {
   const trial = goal('w@10 w@100 w@200').press('space').play()
-  expect(trial.model.notice).toMatch(/^This run can no longer meet "only one" \(2 calls\)/)
+  expect(trial.words).toContain('✗ This run can no longer meet "only one" (2 calls)')
   expect(trial.rows.join()).toContain('✗ only one')
-  expect(trial.press('space').play().lesson.run.session.history).toHaveLength(3)
-  expect(goal().press('k').model.notice).toMatch(/^Nobody restarts n1/)
+  expect(trial.lesson.run.session.history).toHaveLength(2)
+  expect(trial.press('down down right right right right').lesson.run.session.history).toHaveLength(3)
+  expect(goal().press('k').lesson.verdict.text).toMatch(/^Nobody restarts n1/)
 })
 
 it('a solution must not pass through a dead end', () => {
@@ -61,44 +62,36 @@ it('a solution must not pass through a dead end', () => {
   expect(goalErrors(lab, lab.goals[0]).join()).toContain('counts as lost')
 })
 
-it('space is recommended only when there is something to run', () => {
-  expect(goal().press('r').model.notice).toBe('The run starts again with this setting.')
-  expect(goal().press('w r').model.notice).toContain('make your moves again')
-  expect(goal('w@10').press('r').model.notice).toContain('Press space')
-})
-
-it('after a restart, the moves come before space', () => {
-  expect(goal('w@10').press('w r').model.notice).toMatch(/make your moves again, then press space\.$/)
-})
-
 it('no tip leads to a switch that is set already', () => {
   const trial = goal().press('t')
   expect(trial.lesson.task.tipText).toBe('Alice has to retry.')
   expect(trial.press('r i').lesson.task.tipText).toBe('Press w.')
 })
 
-it('a failed run points to the switches where turning one starts it again', () => {
-  expect(goal().press('space').play().model.notice).toMatch(/^Your turn/)
-  expect(goal().press('w space').play().model.notice).toBe('Not there yet. Try another setting, or press t for a tip.')
+it('a failed run says what is missing, and points to the switches', () => {
+  expect(goal().press('space').model.notice).toBe('Nothing happens by itself here.')
+  expect(goal().press('w space').play().words).toContain('Still missing: it is done. Try another setting.')
 })
 
-it('a goal says why it was reached, above the keys or, on a tall screen, below its steps', () => {
-  const trial = goal().press('r i w')
-  expect(trial.rows.join()).not.toContain('Ids make')
-  expect(trial.press('space').play().rows.at(-3)).toContain('Ids make a retry safe.')
-  const { rows } = trial.send({ type: 'resize', size: { columns: 120, rows: 40 } })
+it.each([
+  { columns: 80, rows: 24 },
+  { columns: 120, rows: 40 },
+])('a goal says why it was reached below its steps, at %o', size => {
+  const trial = goal().send({ type: 'resize', size }).press('r i w')
+  expect(trial.words).not.toContain('Ids make')
+  const { rows } = trial.press('space').play()
   expect(rows[rows.findIndex(row => row.includes('✓ only one')) + 2]).toContain('Ids make a retry safe.')
 })
 
-it('a notice of two lines moves the page up only if the page needs every row', () => {
+it('a verdict that has no room below the goal stands above the footer, and moves nothing', () => {
   const lab = { ...files.lab, text: LAB.replace('Ids make a retry safe.', 'Ids make a retry safe. '.repeat(5)) }
-  const titleRow = words => {
-    const lesson = lessonWith(`## Goal\ngoal: once\nkeys: w r i\n\n${words}\n`, { lab })
-    const { rows } = new Trial({ ...course, lesson: () => lesson }).openLesson(ID).press('r i w space').play()
-    expect(rows.join()).toMatch(/✓ only one.*Ids make/)
-    return rows.findIndex(row => row.startsWith(' Goal'))
-  }
-  expect([titleRow('Short.'), titleRow('Long.\n\n'.repeat(7))]).toEqual([2, 1])
+  const lesson = lessonWith(`## Goal\ngoal: once\nkeys: w r i\n\n${'Long.\n\n'.repeat(7)}`, { lab })
+  const trial = new Trial({ ...course, lesson: () => lesson }).openLesson(ID)
+  const places = () =>
+    ['Goal', 'One write', 'only one', ' time '].map(text => trial.rows.findIndex(row => row.includes(text)))
+  const before = places()
+  expect(trial.press('r i w space').play().rows.at(-3)).toMatch(/^ Ids make a retry safe/)
+  expect(places()).toEqual(before)
 })
 
 it('the right keys without the pause between them are told apart from wrong ones', () => {
@@ -108,7 +101,8 @@ it('the right keys without the pause between them are told apart from wrong ones
   )
   const lab = { ...files.lab, text: text.replace(/^ {4}lost:.*\n/m, '') }
   const lesson = lessonWith('## Goal\ngoal: once\nkeys: w k\nstart: retries=two ids=yes\n', { lab })
-  const after = keys => new Trial({ ...course, lesson: () => lesson }).openLesson(ID).press(keys).play().model.notice
+  const after = keys =>
+    new Trial({ ...course, lesson: () => lesson }).openLesson(ID).press(keys).play().lesson.verdict.text
   expect(after('w k space')).toMatch(/^Those are the right moves, but they came at the same moment/)
   expect(after('k w space')).not.toMatch(/same moment/)
 })
@@ -134,19 +128,19 @@ it('writes that set a page up are done and not told, also after a restart', () =
 
 it('a prediction shows its switches and its first fault, and nothing of the outcome', () => {
   const { rows, lesson } = prediction()
-  expect(rows.at(-3)).toContain('retries: two')
+  expect(rows.at(-2)).toContain('retries: two')
   expect(lesson.run.session.isCut('alice', 'n1')).toBe(true)
   expect(lesson.run.session.history).toEqual([])
 })
 
 it.each([
-  [1, ''],
-  [2, 'About your answer: Only a server can refuse.'],
+  [1, /✗ \d An OK.* The request never arrives at n1\. \|/],
+  [2, /✗ \d A no.* The request never arrives at n1\. About your answer: Only a server can refuse\./],
 ])('a wrong answer is corrected, and explained unless the page says the same (%i)', (option, says) => {
   const trial = prediction()
-  const { rows } = trial.press(`${trial.lesson.task.order.indexOf(option) + 1} enter`)
-  const notices = rows.slice(-4, -1).flatMap(row => (/^ \S/.test(row) ? row.trim() : []))
-  expect(notices).toEqual(['The right answer: Silence', says].filter(Boolean))
+  const { words } = trial.press(`${trial.lesson.task.order.indexOf(option) + 1} enter`)
+  expect(words).toMatch(/✓ \d Silence/)
+  expect(words).toMatch(says)
 })
 
 it('"More" keeps the picture of its page', () => {

@@ -14,8 +14,7 @@ const count = (trial: Trial) => trial.lesson.run.session.view('store').values.vi
 it('a visitor who was lost before fencing was switched on is no part of the run that reaches the goal', () => {
   const trial = goalPage().press('e x w b space').play()
   expect(count(trial)).toBe(1)
-  expect(trial.press('e').lesson.run.session.history).toEqual([])
-  trial.press('x w b space').play()
+  trial.press('e')
   expect(trial.lesson.task.reached).toEqual(['fenced'])
   expect(trial.lesson.run.session.history).toHaveLength(2)
   expect(count(trial)).toBe(2)

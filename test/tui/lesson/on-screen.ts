@@ -3,6 +3,7 @@ import { isFullWidthPage } from '../../../src/course/lesson/to-remember-page.ts'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { labKeyHints } from '../../../src/tui/lesson/lesson-footer.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
+import { predictionPagesOf } from '../../../src/tui/lesson/prediction-page.ts'
 import { currentQuizQuestion } from '../../../src/tui/quiz/quiz-state.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { stringWidth } from '../../../src/tui/width.ts'
@@ -31,10 +32,11 @@ export const missing = (trial: Trial, said: readonly string[]): readonly string[
     rows,
     isPlainQuestion || isFullWidthPage(currentPageOf(trial.lesson)) ? columns : columns < 110 ? 32 : 44,
   )
+  const footer = rows.findLast(row => row.trim() !== '')?.trim() ?? ''
   const lost = said.map(one => one.replace(/\s+/g, ' ').trim()).filter(one => !text.includes(one))
   return [
     ...lost,
-    ...(/(backspace|esc) .* \/ /.test(rows.at(-1) ?? '') ? [] : ['the footer lacks the search or the way back']),
+    ...(footer.endsWith('? more') && footer.split(/ {2,}/).length <= 5 ? [] : [`the footer is "${footer}"`]),
     ...(rows.some(row => row.includes('…')) ? ['the screen has an ellipsis'] : []),
     ...rows.filter(row => stringWidth(row) > columns).map(row => `too wide: ${row.trim()}`),
   ]
@@ -52,7 +54,7 @@ export const saidBy = (trial: Trial): readonly string[] => {
   }
   if (task.kind === 'puzzle') {
     const { puzzle } = task
-    if (task.isShowingExplanation)
+    if (task.phase === 'explained')
       return [puzzle.explanation.works, puzzle.explanation.tempting, puzzle.explanation.production]
     return [
       ...page.blocks.flatMap(phrasesOf),
@@ -67,24 +69,25 @@ export const saidBy = (trial: Trial): readonly string[] => {
         : task.kind === 'answer'
           ? [task.prediction.options[task.chosenIndex ?? -1]?.say ?? '']
           : []
-  return [page.title, ...page.blocks.flatMap(phrasesOf), ...asks]
+  const titles = task.kind === 'answer' && predictionPagesOf(lesson.lesson, page)?.sharesPicture ? [] : [page.title]
+  return [...titles, ...page.blocks.flatMap(phrasesOf), ...asks]
 }
 
-/** What a machine should say and its card has no room for; keys that are not in the row of keys. */
+/** What a machine should say and its card has no room for; keys that are not on the screen. */
 export const overfull = (trial: Trial): readonly string[] => {
   const { run, task } = trial.lesson
   if (isFullWidthPage(currentPageOf(trial.lesson))) return []
   const { offeredKeys, showList } = currentPageOf(trial.lesson)
   const { rows } = trial
   const { settings, lab } = run.session
-  const footer = rows.slice(-3, -1).join('\n')
+  const screen = rows.join('\n')
   const labels = labKeyHints(lab, offeredKeys, settings).flatMap(({ key, label, current }) => [
     `${key} ${label}`,
-    ...(current ? [`[${current}]`] : []),
+    ...(current ? [screen.includes(`‹ ${current} ›`) ? '' : `[${current}]`] : []),
   ])
   const cards = buildMapViewOfRun(run, undefined, showList).cards.flatMap(({ lines }) => lines.slice(0, 1))
   return [
-    ...(['goal', 'read', 'puzzle'].includes(task.kind) ? labels : []).filter(label => !footer.includes(label)),
+    ...(['goal', 'read', 'puzzle'].includes(task.kind) ? labels : []).filter(label => !screen.includes(label)),
     ...(showList.includes('map') && task.kind !== 'questions' ? cards : []).filter(
       text => !rows.some(row => row.includes(text)),
     ),

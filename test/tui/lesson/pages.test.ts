@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
+import { isMidRun } from '../../../src/tui/lesson/lesson-keys.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
-import { leftOf, missing, overfull, saidBy } from './on-screen.ts'
+import { missing, overfull, saidBy } from './on-screen.ts'
 import { solveByKeys } from './solve-by-keys.ts'
 
 // Every page fits beside its stage: nothing that the words mention is cut, hidden or scrolled away.
@@ -41,14 +42,17 @@ describe.each(LESSONS)('$id', ({ id, course }) => {
       if (task.kind === 'goal')
         for (const tip of task.goals[0]?.tips ?? []) {
           trial.press('t')
-          inEverySize(() => (leftOf(trial.rows, trial.model.size.columns).includes(tip) ? [] : [tip]))
+          inEverySize(() => (trial.words.includes(tip) ? [] : [tip]))
         }
       if (task.kind === 'puzzle') {
-        for (const tip of task.puzzle.tips) expect(leftOf(trial.press('t').rows, 120)).toContain(tip)
-        expect(solveByKeys(trial).model.notice).toMatch(/^Solved/)
+        for (const tip of task.puzzle.tips) expect(trial.press('t').words).toContain(tip)
+        expect(solveByKeys(trial).words).toContain('Solved')
+        inEverySize(() => missing(trial, saidBy(trial)))
+        if (task.puzzle.explanation !== null) trial.press('enter')
         inEverySize(() => missing(trial, saidBy(trial)))
       }
-      if (task.kind === 'predict') trial.press('1 enter')
+      if (task.kind === 'predict') for (trial.press('1'); trial.lesson.page === page; ) trial.press('enter')
+      else if (isMidRun(trial.lesson)) trial.press('enter')
       else if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null) {
         const { input } = task.quiz
         trial.press(

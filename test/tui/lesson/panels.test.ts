@@ -34,7 +34,7 @@ const open = (show: string, size?: Size): Trial => {
     shouldShow: true,
   })
 }
-const SIGNS = { words: /They lose/, map: /[┌╭]/, panel: /the load ─/, story: /what happened/, terms: /glossary ─/ }
+const SIGNS = { words: /They lose/, map: /[┌╭]/, panel: /the load ─/, story: /what happened/ }
 const shown = ({ rows }: Trial): string =>
   Object.entries(SIGNS)
     .flatMap(([name, sign]) => (sign.test(rows.join('\n')) ? name : []))
@@ -76,24 +76,24 @@ test('a mark whose name has a space is not printed as it stands', () => {
 
 test('"nothing" and stills get no map or story, even on a large screen', () => {
   for (const show of ['nothing', 'panel=tall'])
-    expect(shown(open(show, { columns: 200, rows: 55 }).press('tab'))).toBe('words terms')
+    expect(shown(open(show, { columns: 200, rows: 55 }).press('tab'))).toBe('words')
   expect(refusal(() => lessonWith('nothing map'))).toMatch(/lesson.md:13/)
 })
 
 test.each([
-  [{ columns: 80, rows: 24 }, ['words map story', 'story', 'words panel']],
-  [{ columns: 60, rows: 18 }, ['panel', 'map story', 'story', 'words']],
-  [{ columns: 120, rows: 40, isProjected: true }, ['panel', 'map story', 'story', 'words']],
+  [{ columns: 80, rows: 24 }, ['words map story', 'story', 'words panel story']],
+  [{ columns: 60, rows: 18 }, ['panel story', 'map story', 'story', 'words']],
+  [{ columns: 120, rows: 40, isProjected: true }, ['panel story', 'map story', 'story', 'words']],
 ])('tab cycles through the views at %o', (size, stops) => {
-  const trial = open('panel=load', size)
+  const trial = open('panel=load', size).press(size.columns === 80 ? 'w' : 'w tab tab tab')
   expect(stops.map(() => shown(trial.press('tab')))).toEqual(stops)
 })
 
 test.each([
   { columns: 100, rows: 30 },
   { columns: 200, rows: 55 },
-])('spare rows show more at %o', size => {
-  expect(shown(open('panel=load', size))).toBe('words map panel story terms')
+])('spare rows show the story, and no map that the page has not asked for, at %o', size => {
+  expect(shown(open('panel=load', size).press('w'))).toBe('words panel story')
 })
 
 test('home previews the views of the page that was left', () => {

@@ -25,7 +25,7 @@ it.each([
   ['d space', broken],
   ['t t t t', broken],
 ])('stops at the deciding moment and gives the reasons after %s (%#)', (keys, edit) => {
-  const trial = open(edit).press(keys).play()
+  const trial = open(edit).press(keys).play().press('enter')
   expect(text(trial)).toMatch(/Why it works: It waits.*The trap: Haste.*In production: Measure/s)
   expect(trial.lesson.task.scenarioIndex).toBe(0)
   const { nowUs } = trial.lesson.run.session
@@ -43,9 +43,9 @@ it('gives no reasons for a failure, and shows the budget of a chosen day', () =>
 it.each([
   ['t t t', '★', /1 +solved on your own/],
   ['t t t t', '☆', /1 +solved after watching/],
-  ['r o space t t t t', '★', /1 +solved on your own/],
+  ['r o space enter t t t t', '★', /1 +solved on your own/],
 ])('after %s in an earlier visit, solving earns %s', (keys, star, summary) => {
-  const trial = open(hold).press(`${keys} escape`).openLesson(ID, 3).press('r o space escape')
+  const trial = open(hold).press(`${keys} escape`).openLesson(ID, 3).press('r o space enter escape')
   expect(text(trial)).toContain(star)
   const recommendations = { next: null, weakTopics: [] }
   expect(

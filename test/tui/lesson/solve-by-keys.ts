@@ -34,7 +34,8 @@ const imitate = (trial, goal, moves) => {
     while (lastMove && atUs > lastMove.atUs && !isAtFinalMoment(arrive(trial).lesson.run)) {
       const { model } = trial
       takeStep(trial, 'wait')
-      if (nowUs() <= dueUs || (steps.at(-1) !== 'wait' && model.screens.at(-1).state.run.linedUp > 0)) steps.push('wait')
+      if (nowUs() <= dueUs || (steps.at(-1) !== 'wait' && model.screens.at(-1).state.run.linedUp > 0))
+        steps.push('wait')
       else {
         trial.model = model
         break
@@ -76,7 +77,12 @@ export const stepsToGoal = (trial, goal) => {
   let rest = imitate(trial, goal, moves)
   for (let waits = 1; rest === null && waits <= MAX_WAITS; waits++) {
     trial.model = turned
-    rest = search(trial, goal, moves.map(({ key }) => key), waits)
+    rest = search(
+      trial,
+      goal,
+      moves.map(({ key }) => key),
+      waits,
+    )
   }
   trial.model = model
   return rest && [...turns, ...rest]

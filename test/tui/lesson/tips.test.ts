@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import type { Goal } from '../../../src/lab/definition/tasks.ts'
 import { adviceForGoal } from '../../../src/lab/tasks/advice.ts'
+import { isMidRun } from '../../../src/tui/lesson/lesson-keys.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
-import { unreachedGoalNotice } from '../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { shopCourse } from '../../support/shop-course.ts'
 import { Trial } from '../app/trial.ts'
 import { follow } from './follow-advice.ts'
 
@@ -12,7 +13,7 @@ const course = bundledCourse
 
 /** The page with the first goal of a lesson. */
 const atGoal = (lesson: string): Trial => {
-  const trial = new Trial(course).openLesson(lesson)
+  const trial = new Trial(lesson === 'start/one-click' ? shopCourse : course).openLesson(lesson)
   while (trial.lesson.task.kind !== 'goal') next(trial)
   return trial
 }
@@ -21,6 +22,7 @@ const next = (trial: Trial): void => {
   const { kind } = trial.lesson.task
   const { page } = trial.lesson
   trial.press(kind === 'predict' ? '1 enter' : 'enter')
+  while (trial.lesson.page === page && isMidRun(trial.lesson)) trial.press('enter')
   // An open task asks once before it is skipped.
   if (trial.lesson.page === page) trial.press('enter')
 }
@@ -35,32 +37,32 @@ it('a tip tells the next step once what it names has been done', () => {
   expect(hint(trial.press('!'))).toBe('Press d, then w, then space.')
   // A payment that went well is no reason to start again.
   expect(hint(trial.press('w space').play())).toBe('Press d.')
-  expect(trial.press('d w').play().lesson.task.reached).toEqual(['charged-twice'])
+  expect(trial.press('d w space').play().lesson.task.reached).toEqual(['charged-twice'])
 })
 
 it('once nothing moves any more the screen says by itself whether the goal can still be reached', () => {
   const trial = atGoal('start/one-click').press('d space').play()
-  expect(trial.model.notice).toMatch(/^Your turn/)
-  expect(trial.press('! w space').play().model.notice).toMatch(/start again/)
+  expect(trial.lesson.verdict).toEqual({ kind: 'open', text: 'Still missing: the answer was lost.' })
+  expect(trial.press('! w space').play().lesson.verdict.text).toMatch(/^The answer arrives/)
 })
 
 it('does not suggest a restart when pressing the advised switch restarts the run anyway', () => {
   const trial = atGoal('failures/timing')
   while (!currentPageOf(trial.lesson).offeredKeys.includes('e')) next(trial)
-  expect(trial.press('x w b space').play().model.notice).toMatch(/Try another setting, or press t for a tip\.$/)
+  expect(trial.press('x w b space').play().lesson.verdict.text).toMatch(/Try another setting\.$/)
 })
 
 it('a wrong attempt does not explain a run that has the same keys but avoids its dead end', () => {
   const trial = atGoal('cap/the-ca-myth')
   while (!currentPageOf(trial.lesson).offeredKeys.includes('h')) next(trial)
-  const words = () => {
-    const { session } = trial.lesson.run
-    return unreachedGoalNotice(session.lab.goals.find(({ id }) => id === 'mended') as Goal, session, [])
+  const playToEnd = (keys: string): string => {
+    trial.press(keys).play()
+    while (trial.lesson.verdict === null) trial.press('space').play()
+    return trial.lesson.verdict.text
   }
-  trial.press('p w space').play().press('h')
-  expect(words()).toMatch(/^Alice gave up before the partition healed/)
-  trial.press('! p w h space').play()
-  expect(words()).not.toMatch(/gave up/)
+  playToEnd('p w space')
+  expect(playToEnd('h')).toMatch(/^Alice gave up/)
+  expect(playToEnd('! p w h space')).not.toMatch(/gave up/)
   expect(trial.press('! p w right h space').play().lesson.task.reached).toEqual(['mended'])
 })
 

@@ -45,12 +45,14 @@ it('warns again before skipping a goal if the learner has acted since the last w
   expect(trial.press('enter').lesson).toMatchObject({ page, hasWarnedAboutSkipping: true })
 })
 
-it('keeps the warning about skipping a goal while the run plays', () => {
+it('enter jumps to the end of a run that is playing, and does not count as a wish to skip the goal', () => {
   const trial = new Trial(course).openLesson(ID)
   while (trial.lesson.task.kind !== 'goal') trial.press(trial.lesson.task.kind === 'read' ? 'enter' : 'enter enter')
   const { page } = trial.lesson
-  expect(trial.press('w space enter').lesson.run.playing).toBe(true)
-  expect(trial.send({ type: 'tick', elapsedMs: 66 }).press('enter').lesson.page).toBe(page + 1)
+  expect(trial.press('w space').lesson.run.playing).toBe(true)
+  expect(trial.press('enter').lesson).toMatchObject({ page, run: { playing: false }, hasWarnedAboutSkipping: false })
+  expect(trial.press('enter').lesson.page).toBe(page)
+  expect(trial.press('enter').lesson.page).toBe(page + 1)
 })
 
 it('before a prediction the stage shows what has happened already, and the story what is to come', () => {

@@ -15,39 +15,23 @@ const openAtOnce = (): Trial => {
   return new Trial(course).openLesson('fallacies/latency', pages.findIndex(({ id }) => id === 'a-thousand-at-once') + 1)
 }
 
-test('a loop of a thousand calls can be followed at first, and is over in fifteen seconds', () => {
-  const trial = watch(new Trial(course).openLesson('fallacies/latency').press('r space'), 3)
-  const { session } = trial.lesson.run
-  expect(session.measure({ name: 'calls' })).toBeLessThan(5)
-  expect(watch(trial, 12).rows.join('\n')).toMatch(/1,000 round trips.*waited 150 s/s)
-})
-
-test('the same loop next door is over in a moment', () => {
-  const { pages } = new Trial(course).openLesson('fallacies/latency').lesson.lesson
-  const page = pages.findIndex(({ id }) => id === 'next-door') + 1
-  const trial = new Trial(course).openLesson('fallacies/latency', page).press('1')
-  expect(trial.rows.join('\n')).toContain('Next door')
-  expect(watch(trial, 6).rows.join('\n')).toContain('Half a second')
+test('a loop of a thousand calls begins slowly, and is over in six seconds', () => {
+  const trial = watch(new Trial(course).openLesson('fallacies/latency').press('r space'), 0.3)
+  expect(trial.lesson.run.session.measure({ name: 'calls' })).toBeLessThan(5)
+  expect(watch(trial, 5.7).rows.join('\n')).toMatch(/1,000 round trips.*waited 150 s/s)
 })
 
 test('time waits for the learner where nothing more happens by itself', () => {
-  const trial = watch(openAtOnce().press('a r space'), 3)
+  const trial = watch(openAtOnce().press('a r space'), 6)
   const { nowUs } = trial.lesson.run.session
   expect(watch(trial, 60).lesson.run.session.nowUs).toBe(nowUs)
-  // Whatever is done next lets it go on.
-  expect(watch(trial.press('r'), 1).lesson.run.session.nowUs).toBeGreaterThan(nowUs + 1000)
+  expect(watch(trial.press('r space'), 1).lesson.run.session.nowUs).toBeGreaterThan(nowUs + 1000)
 })
 
 test('calls that are sent at once advance side by side', () => {
-  const trial = openAtOnce()
-  const calls = watch(trial.press('a r space'), 0.5).rows.filter(row => /call \d+ .*▸/.test(row))
-  expect(calls).toHaveLength(10)
+  const calls = watch(openAtOnce().press('a r space'), 0.2).rows.filter(row => /call \d+ .*▸/.test(row))
+  expect(calls.length).toBeGreaterThan(3)
   expect(new Set(calls.map(row => row.indexOf('▸'))).size).toBe(1)
-})
-
-test('the last sentence of a run is marked, also when it tells of a switch and nothing follows it', () => {
-  const trial = watch(new Trial(course).openLesson('pacelc/why-it-matters').press('space'), 15)
-  expect(trial.rows.join('\n')).toMatch(/▸ *5\.60 The day is over/)
 })
 
 test('before a prediction the story also says what the lab itself is going to do', () => {

@@ -1,0 +1,87 @@
+items:
+  - id: two-silences
+    page: silence-looks-the-same
+    kind: single
+    stem: A shop sends a $30 payment and one retry, without a key. It gets no answer to either. What can the bank have taken?
+    misconceptions: [no-answer-means-not-done]
+    options:
+      - say: $0 or $30, but not $60
+        why: Both requests may have arrived, with only the answers lost. That makes $60.
+        misconception: no-answer-means-not-done
+      - say: $30 or $60, but not $0
+        why: Both requests may have been lost before the bank saw them. That makes $0.
+      - say: $0, $30 or $60
+        right: true
+        why: Each request may or may not have arrived, and the silence does not tell which.
+      - say: $0 or $60, but not $30
+        why: One request may have been lost, and the answer to the other. That makes $30.
+  - id: no-answer
+    page: silence-looks-the-same
+    optional: true
+    kind: single
+    stem: A payment got no answer in time. What do you know?
+    misconceptions: [no-answer-means-not-done]
+    options:
+      - say: The money was not taken.
+        why: The bank may have taken it, and only its answer was lost. You made that happen yourself.
+        misconception: no-answer-means-not-done
+      - say: The money was taken.
+        why: The request may have been lost before the bank saw it.
+      - say: The money may be gone.
+        right: true
+        why: A lost request, a lost answer and a slow bank all look the same to the shop.
+  - id: whose-no
+    page: silence-looks-the-same
+    kind: single
+    stem: Alice clicks Pay, but gets no ticket. The shop asked the bank only once. What proves that she was not charged?
+    misconceptions: [no-answer-means-not-done]
+    options:
+      - say: The bank declines the payment.
+        right: true
+        why: The bank itself says that the only attempt failed. After a retry, a decline would prove less, because the first attempt may have gone through.
+      - say: The shop gives up after a second.
+        why: That is only the shop's timeout. The bank has said nothing and may still take the money.
+        misconception: no-answer-means-not-done
+      - say: The connection breaks.
+        why: The bank may have received the request before the connection broke.
+        misconception: no-answer-means-not-done
+  - id: where-the-number
+    page: one-payment-one-number
+    kind: line
+    stem: Payments are still charged twice. Which line is wrong?
+    language: py
+    misconceptions: [no-answer-means-not-done]
+    code: |
+      def pay(order):
+        for attempt in range(3):
+          key = new_key()
+          try:
+            return charge(order, key)
+          except NoAnswer:
+            wait(attempt)
+        raise Unknown(order)
+    options:
+      - line: 2
+        why: Three attempts are fine, as long as the bank can see that they are one payment.
+      - line: 3
+        right: true
+        why: Every attempt gets a new idempotency key, so the bank treats it as a new payment. The key belongs to the order, so that every attempt sends the same one.
+      - line: 5
+        why: The bank gets the key with every attempt. That is right.
+      - line: 8
+        why: After three attempts without an answer nobody knows what happened, and this line says so.
+  - id: order
+    page: lose-one-answer
+    optional: true
+    kind: order
+    stem: An answer is lost, and one click becomes two charges. Put the steps in order.
+    misconceptions: [no-answer-means-not-done]
+    steps:
+      - say: The shop asks the bank.
+        why: This comes first, because the bank takes no money before it is asked.
+      - say: The bank takes the money.
+        why: The bank does its work when the request arrives, and answers after that.
+      - say: The bank's answer is lost.
+        why: The bank answers after it has taken the money, so the answer cannot be lost any earlier.
+      - say: The shop asks again.
+        why: The shop retries only because no answer has arrived.

@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest'
+import { isScreenComputing } from '../../../src/tui/app/model.ts'
+import { updateApp } from '../../../src/tui/app/update.ts'
+import { screenText } from '../app/screen-text.ts'
+import { keyMessage } from '../app/trial.ts'
+import { openToy } from './toy-lesson.ts'
+
+const PLAY = '## Play\ngoal: quick\nkeys: d o\nshow: panel=waits\nstart: w@0\n\nFind a setting.\n'
+const text = trial => trial.rows.join('\n')
+
+it('a page of switches opens with the result of its setting, and with no verdict yet', () => {
+  const trial = openToy(PLAY)
+  expect(text(trial)).toMatch(/❯ d distance +\[far\] middle {2}near/)
+  expect(text(trial)).toMatch(/your tries +answers +wait *\n.*▸ far, 1 s +✓ 1 +✗ 200 ms/)
+  expect(trial.lesson.verdict).toBeNull()
+})
+
+it('the arrows choose a row and turn it both ways, and a letter steps forward', () => {
+  const settingsAfter = keys => openToy(PLAY).press(keys).lesson.run.session.settings
+  expect(settingsAfter('right')).toEqual({ distance: 'middle', timeout: 'long' })
+  expect(settingsAfter('left')).toEqual({ distance: 'near', timeout: 'long' })
+  expect(settingsAfter('down right')).toEqual({ distance: 'far', timeout: 'short' })
+  expect(settingsAfter('o left d')).toEqual({ distance: 'middle', timeout: 'long' })
+})
+
+it('time is the last row, where the arrows step through the run', () => {
+  const trial = openToy(PLAY).press('up')
+  const { nowUs, settings } = trial.lesson.run.session
+  expect(text(trial)).toContain('❯ time')
+  expect(trial.press('left').lesson.run.session).toMatchObject({ settings, nowUs: nowUs / 2 })
+})
+
+it('a change shows its result without any time passing, and space plays that run from its start', () => {
+  const trial = openToy(PLAY).press('left')
+  expect(trial.lesson.run.playing).toBe(false)
+  expect(trial.words).toMatch(/✓ A quick answer.*A short way is quick\./)
+  const code = trial.lesson.run.session.runCode()
+  expect(trial.press('space').lesson.run).toMatchObject({ playing: true, session: { nowUs: 0 } })
+  expect(trial.play().lesson.run.session.runCode()).toBe(code)
+})
+
+it('the key shows before the run is simulated, beside the picture of the last setting', () => {
+  const [model] = updateApp(openToy(PLAY).model, keyMessage('right'))
+  expect(isScreenComputing(model)).toBe(true)
+  expect(screenText(model).join('\n')).toMatch(/waited +200 ms.*\[middle\]/s)
+})
+
+it('each setting has one row among the tries, in the order in which they were first made', () => {
+  const rows = openToy(PLAY)
+    .press('right right left')
+    .rows.map(row => row.slice(34).trimEnd().replace(/ +/g, ' '))
+  const first = rows.findIndex(row => row.startsWith('your tries'))
+  expect(rows.slice(first + 1, first + 4)).toEqual([
+    ' far, 1 s ✓ 1 ✗ 200 ms',
+    '▸ middle, 1 s ✓ 1 ✗ 100 ms',
+    ' near, 1 s ✓ 1 ✓ 20 ms',
+  ])
+})
+
+it('a move that followed an answer follows it under the new setting too', () => {
+  const trial = openToy('## Both\ngoal: both\nkeys: w r d\nmoves: at-once\nstart: distance=near\n').press(
+    'w r enter right',
+  )
+  const [write, read] = trial.lesson.run.session.history
+  expect(write.returnedUs - write.invokedUs).toBe(200_000)
+  expect(read).toMatchObject({ invokedUs: write.returnedUs + 1, outcome: 'ok' })
+})
+
+it('tries that an older page has no room for are behind tab', () => {
+  const trial = openToy(PLAY.replace('panel=waits', 'panel=tall')).press('right')
+  expect(text(trial)).not.toContain('your tries')
+  expect(trial.rows.at(-1)).toContain('tab tries')
+  expect(text(trial.press('tab right'))).toMatch(/far, 1 s.*middle, 1 s.*▸ near, 1 s/s)
+})
+
+it('a picture that needs every row leaves its switches to the footer, where the arrows still turn them', () => {
+  const trial = openToy(PLAY.replace('panel=waits', 'panel=tallest')).press('right')
+  expect(trial.rows.at(-2)).toContain('❯ d distance far [middle] near')
+  expect(trial.rows.filter(row => row.endsWith(' x'))).toHaveLength(18)
+})
