@@ -51,7 +51,9 @@ const verdictOf = (before: LessonState, state: LessonState, goal: Goal): Verdict
     : verdictOnMissedGoal(state, goal, isAtFinalMoment(run) ? explainWrongAttempt(goal, session) : null)
 }
 
-/** Puts a changed run on a page with goals. Once it has stopped, judges it, and records the try and any goal reached. */
+/**
+ * Puts a changed run on a page with goals. Once it has stopped, judges it, and records the try and any goal reached.
+ */
 export const onGoalRunChanged = (before: LessonState, run: StageRun): ScreenTransition<LessonState> => {
   const { task, controls, lesson } = before
   const goal = currentGoalOf(before)

@@ -54,7 +54,9 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   return onRunChanged(state, { run, ...(foundNothing && { notice: 'Nothing happens by itself here.' }) }, progress)
 }
 
-/** Whether enter belongs to the run rather than turning the page: it is playing, or has stopped on its way to its point. */
+/**
+ * Whether enter belongs to the run rather than turning the page: it is playing, or has stopped on its way to its point.
+ */
 export const isMidRun = ({ run, task, hasSeenEnd }: LessonState): boolean => {
   if (run.playing) return true
   if (task.kind === 'predict') return task.hasRunStarted && task.correctIndex === null

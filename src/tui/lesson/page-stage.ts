@@ -22,7 +22,9 @@ import { columnsOf, drawTries, type TriesTable } from './tries.ts'
 /** How a page's stage is divided. It holds for the whole page, so that nothing moves while a run plays. */
 export interface StagePlan {
   readonly pictureRows: number
-  /** Where the switches and moves are: one a row, moves side by side, or, if the picture needs every row, the footer. */
+  /**
+   * Where the switches and moves are: one a row, moves side by side, or, if the picture needs every row, the footer.
+   */
   readonly controls: 'rows' | 'packed' | 'footer'
   /** 0 if the page has no tries, or no room for them. */
   readonly triesRows: number

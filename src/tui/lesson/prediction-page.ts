@@ -26,7 +26,9 @@ export const predictionPagesOf = ({ pages }: Lesson, page: Page): PredictionPage
   return { question, answer, sharesPicture: answer !== undefined && pictureOf(answer) === pictureOf(question) }
 }
 
-/** What a page's stage shows. A question needs the story, which says what is about to happen, unless it has a diagram. */
+/**
+ * What a page's stage shows. A question needs the story, which says what is about to happen, unless it has a diagram.
+ */
 export const pictureShowListOf = (lesson: Lesson, page: Page): readonly ShowEntry[] => {
   const pages = predictionPagesOf(lesson, page)
   if (pages === null || (page !== pages.question && !pages.sharesPicture)) return page.showList

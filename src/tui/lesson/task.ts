@@ -37,8 +37,12 @@ const goalLines = (goal: Goal, isReached: boolean, state: LessonState, room: Tas
   })
   const heading = wrapAfterPrefix(mark, line(goal.description, 'strong'), columns)
   const remarks = isReached && parts.some(({ holds }) => !holds) ? [' (done before)', ' (done)'] : []
+  // The remark may reach into the gap beside the pane, because a further row would move the steps.
   const remarked = remarks.map(remark => [...(heading.at(-1) ?? []), ...line(remark, 'dim')])
-  return [...heading.with(-1, remarked.find(row => lineWidth(row) <= columns) ?? heading.at(-1) ?? []), ...checklist]
+  return [
+    ...heading.with(-1, remarked.find(row => lineWidth(row) <= columns + 2) ?? heading.at(-1) ?? []),
+    ...checklist,
+  ]
 }
 
 /** A puzzle's goal and each of its steps, all ticked. */

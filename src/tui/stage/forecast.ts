@@ -53,8 +53,8 @@ const conditionsToWatch = ({ stops, goals, moves, at }: Direction): readonly Con
 const keysIn = (commands: readonly ScheduledCommand[]): string => `${timedKeyPressesIn(commands).map(({ key }) => key)}`
 
 /**
- * A run stops where its goal is lost. It goes on to a dead end that the author has named if its final numbers are shown,
- * or if the author has an explanation of these moves, because that may tell of later events.
+ * A run stops where its goal is lost. It goes on to a dead end that the author has named if its final numbers are
+ * shown, or if the author has an explanation of these moves, because that may tell of later events.
  */
 const lossTestOf = (direction: Direction, { commands }: LabSession): ((run: RunView) => boolean) => {
   const isForeseen = direction.goals.some(({ wrongAttempts }) =>

@@ -36,12 +36,15 @@ export type Schedule = readonly [Keyframe, ...Keyframe[]]
 
 const SENTENCE_MS = 550
 const REPEAT_FACTOR = 0.6
+/** However many repeats there are, together they take as long as this many more, so that they do not flash by. */
+const REPEATS_SHARE = 2
 /** For each of the last two sentences. The margin above 0.8 s and below 1 s allows for a frame. */
 const CLOSING_SENTENCE_MS = 880
 /** A scene in which nothing may be moving. */
 const MAX_STILL_MS = 900
 const MAX_MOVING_SCENE_MS = 1800
 const FLIGHT_MS = 400
+const LONG_EXCHANGE = 50
 const WAIT_MS = 300
 const MAX_SEEN_MS = 900
 const MAX_STEADY_MS = 2500
@@ -98,17 +101,31 @@ const scenesOf = (beats: readonly Beat[], from: Moment, pacing: Pacing): readonl
   return scenes
 }
 
+/** The weight of the `nth` of `total` repeats, counting from 0. */
+const repeatFactor = (nth: number, total: number): number =>
+  Math.max(REPEAT_FACTOR ** nth, Math.min(REPEAT_FACTOR ** 3, REPEATS_SHARE / total))
+
+/** A long exchange of messages starts slowly, like repeated sentences. */
+const withEasing = (scene: Scene): Scene => ({
+  ...scene,
+  stretches: scene.stretches.map((stretch, index, { length }) =>
+    length > LONG_EXCHANGE ? { ...stretch, ms: stretch.ms * repeatFactor(index, length) } : stretch,
+  ),
+})
+
 const travelMsOf = ({ stretches }: Scene): number => sum(stretches.map(({ ms }) => ms))
 
 /** How long each scene lasts: its sentence has to be read, and its messages have to arrive. */
 const durationsOf = (scenes: readonly Scene[], pacing: Pacing): readonly number[] => {
   const { followsMessages, steadyUsPerMs, seenCount = 0, maxMs = DEFAULT_MAX_MS } = pacing
   const occurrences = new Map<string | null, number>()
+  const totals = new Map<string | null, number>()
+  for (const { sentence } of scenes) totals.set(sentence, (totals.get(sentence) ?? 0) + 1)
   const planned = scenes.map((scene, index) => {
     const repeats = occurrences.get(scene.sentence) ?? 0
     occurrences.set(scene.sentence, repeats + 1)
     const isClosing = scene.sentence !== null && index >= scenes.length - 2
-    const factor = isClosing ? 1 : REPEAT_FACTOR ** repeats
+    const factor = isClosing ? 1 : repeatFactor(repeats, totals.get(scene.sentence)!)
     const readingMs = isClosing ? CLOSING_SENTENCE_MS : scene.sentence === null ? 0 : SENTENCE_MS * factor
     const isMoving = followsMessages && scene.stretches.every(({ skips }) => !skips)
     const travelMs = steadyUsPerMs
@@ -131,7 +148,7 @@ const durationsOf = (scenes: readonly Scene[], pacing: Pacing): readonly number[
 export const scheduleOf = (allBeats: readonly Beat[], from: Moment, to: Moment, pacing: Pacing): Schedule => {
   const beats = allBeats.filter(beat => beat.count > from.count && beat.count <= to.count)
   if (isBefore(beats.at(-1) ?? from, to)) beats.push({ ...to, sentence: null, sentUs: to.us })
-  const scenes = scenesOf(beats, from, pacing)
+  const scenes = scenesOf(beats, from, pacing).map(scene => (pacing.steadyUsPerMs ? scene : withEasing(scene)))
   const durations = durationsOf(scenes, pacing)
   const keyframes: [Keyframe, ...Keyframe[]] = [{ us: from.us, count: from.count, ms: 0, skips: false }]
   let ms = 0

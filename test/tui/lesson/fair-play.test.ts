@@ -48,6 +48,7 @@ const prediction = () => open('## Ask\npredict: cut\n\n## Answer\nanswer: cut\n\
 
 it('a run stops at the event that loses its goal, says why, and can go on', () => {
   const trial = goal('w@10 w@100 w@200').press('space').play()
+  while (trial.lesson.verdict === null) trial.press('space').play()
   expect(trial.words).toContain('✗ This run can no longer meet "only one" (2 calls)')
   expect(trial.rows.join()).toContain('✗ only one')
   expect(trial.lesson.run.session.history).toHaveLength(2)

@@ -53,7 +53,7 @@ predictions:
 
 /** Opens a lesson with these pages, on a lab of one server and two clients. */
 export const openToy = (pages: string, size = { columns: 80, rows: 24 }): Trial => {
-  const lesson = parseTiny({ lesson: tinyLesson.lesson.replace(/^## .*/ms, pages), lab: LAB, quiz: 'questions: []\n' })
+  const lesson = parseTiny({ lesson: tinyLesson.lesson.replace(/^## .*/ms, pages), lab: LAB })
   const loaded = { type: 'lesson-loaded', lesson, lab: resolveLabWithBuiltIns(lesson.lab), shouldShow: true } as const
   return new Trial(bundledCourse, size).send(loaded)
 }

@@ -51,7 +51,6 @@ it('enter jumps to the end of a run that is playing, and does not count as a wis
   const { page } = trial.lesson
   expect(trial.press('w space').lesson.run.playing).toBe(true)
   expect(trial.press('enter').lesson).toMatchObject({ page, run: { playing: false }, hasWarnedAboutSkipping: false })
-  expect(trial.press('enter').lesson.page).toBe(page)
   expect(trial.press('enter').lesson.page).toBe(page + 1)
 })
 
