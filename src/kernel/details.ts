@@ -35,6 +35,8 @@ export interface QuorumDetails {
    * replica (hinted handoff) counts too.
    */
   storedValue(key: string): Json
+  /** The timestamp that last write wins compares. Undefined without a value, and under other rules for conflicts. */
+  timestampUs(key: string): number | undefined
 }
 
 /**

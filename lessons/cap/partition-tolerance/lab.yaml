@@ -37,43 +37,28 @@ words: { nothing: no price, "20": $20, "30": $30, unanswered: gave up }
 colours: { $20: cyan, $30: magenta }
 panels:
   prices:
-    kind: timeline
-    title: the price in each office
-    axisMs: 3000
-    rows:
-      - { label: n1 cut off, bar: { text: "", when: faulty, tint: bad } }
-      - label: Alice
-        for: alice
-        marks:
-          - { outcome: ok, text: { text: OK for $20, when: not alice.read invoked }, sign: ok }
-          - { outcome: fail, text: refused, sign: bad }
-      - { label: "*", for: n1..n3, bar: ["{*.price}", { text: none, tint: old }] }
-      - { label: Bob, for: bob, marks: [{ outcome: ok, text: OK for $30, sign: ok }] }
-      - label: n1 compares
-        bar: { text: never, when: knob notes=off, tint: old }
-        marks:
-          - { when: lost repair from n1, text: "", sign: bad }
-          - { when: delivered repair from n1, text: "", sign: ok }
-    rules: [{ when: did cut and calm, text: heals }]
-    dense: true
-    notes:
-      - - {
-            text: "✓ Promise kept: only one side said OK",
-            when: knob store=agree and alice.write fail and bob.write ok and linearizable holds,
-            tint: ok,
-          }
-        - { text: "All agree, but Alice's $20 is gone", when: alice.write ok and servers has price=30, tint: plain }
-        - { text: "All agree, but Bob's $30 is gone", when: bob.write ok and servers has price=20, tint: plain }
-        - {
-            text: "✗ Healed, but nobody resends the lost prices",
-            when: knob notes=off and did cut and calm and n1 has price=20 and n3 has price=30,
-            tint: bad,
-          }
-  traffic:
-    kind: gauges
-    title: messages sent by the offices
-    gauges:
-      - { label: so far, amount: messages of servers, max: 40, limit: 25, limitLabel: budget, tint: blue }
+    kind: replicas
+    title: each price, with its timestamp in ms
+    nodes: n1..n3
+    holds: ["{*.price}", { text: no price, tint: old }]
+    overwritten: price
+    above:
+      n1:
+        - [{ text: Alice sets $20, when: alice.write invoked, tint: cyan }, Alice]
+        - - { text: "✓ OK, sees {alice.answer}", when: alice.write ok and alice.read ok, tint: plain }
+          - { text: ✓ OK, when: alice.write ok, tint: ok }
+          - { text: ✗ refused, when: alice.write fail, tint: bad }
+      n3:
+        - [{ text: Bob sets $30, when: bob.write invoked, tint: magenta }, Bob]
+        - - { text: "✓ OK, sees {bob.answer}", when: bob.write ok and bob.read ok, tint: plain }
+          - { text: ✓ OK, when: bob.write ok, tint: ok }
+          - { text: ✗ refused, when: bob.write fail, tint: bad }
+    caption:
+      - { text: A partition cuts n1 off., when: faulty, tint: bad }
+      - { text: "$30 was set later, so Alice's $20 is gone.", when: alice.write ok and n1 has price=30, tint: lit }
+      - { text: "$20 was set later, so Bob's $30 is gone.", when: bob.write ok and n3 has price=20, tint: lit }
+      - { text: n1 has caught up., when: alice.write fail and n1 has price=30 }
+      - { text: The partition has healed., when: did cut }
   triangle:
     kind: still
     title: the CAP triangle, and the real choice
@@ -96,11 +81,11 @@ panels:
     alt: The triangle suggests picking two of consistency, availability and partition tolerance. In fact the network loses messages anyway, and you choose between refusing some requests and answering all of them.
 story:
   asks read: ""
-  answered read: "{client} reads ${value}"
+  answered read: "{client} sees ${value}"
   stale-read: ""
   asks write: "{client} sets the price to ${value}"
   answered write: "{client} gets an OK"
-  refused write: "{client} gets a no"
+  refused write: "{client} is refused"
   applied: "{node} {has|have} the price ${value}"
   acked-write-lost: "{by}'s confirmed price is gone"
   refused-at-live-node: ""
@@ -128,6 +113,7 @@ knobs:
   notes:
     key: e
     label: anti-entropy
+    restarts: on-screen
     values:
       "off": { label: "off" }
       "on": { label: "on", set: { store.antiEntropyMs: 400 } }
@@ -142,18 +128,27 @@ knobs:
       usual: { label: 0.4 s }
       double: { label: 0.8 s, set: { store.antiEntropyMs: 800 } }
       fourfold: { label: 1.6 s, set: { store.antiEntropyMs: 1600 } }
+  # With heartbeats an office knows whom it cannot reach, so it refuses a write instead of letting it time out.
+  offices:
+    key: o
+    label: needs
+    restarts: true
+    values:
+      one: { label: 1 office }
+      two: { label: 2 offices, set: { store.w: 2, store.heartbeatMs: 100, store.suspectMs: 350 } }
+      three: { label: 3 offices, set: { store.w: 3, store.heartbeatMs: 100, store.suspectMs: 350 } }
 
 predictions:
   - id: whole-again
     ask: Each price is sent to the other offices once. n1 is isolated. Alice sets $20 there, then Bob sets $30 at n3. What do the offices have after the partition heals?
-    run: { do: p@500 w@1000 b@1100 h@2500 }
+    run: { do: p@0 w@20 b@100 heal@700 read(alice price)@2000 read(bob price)@2100, untilMs: 2200 }
     options:
       - id: 30-everywhere-it-is-newer
-        say: $30 in all three offices
+        say: $30 everywhere
         why: n1 would have to hear of it. The price was sent once, and it was lost.
         truth: n1 has price=30 and n3 has price=30
       - id: 20-everywhere-alice-was-first
-        say: $20 in all three offices
+        say: $20 everywhere
         why: n2 and n3 never heard of her price.
         truth: n1 has price=20 and n3 has price=20
       - id: n1-has-20-the-others-have-30
@@ -205,10 +200,41 @@ goals:
     tips:
       - A price set on one side must not reach the other.
       - Cut n1 off first. Then let both set their price.
-      - Press p, w and b, then space.
+      - Press p, w and b.
     solution: p@300 w@500 b@600
     wrong:
       - { do: w@300 b@500, because: "The offices reach each other, so they all get the newer price." }
+  - id: keep-every-ok
+    say: Lose no confirmed price
+    tradeoff: true
+    needs: [offices, notes]
+    why: Only one side can have two of the three offices. Bob can work, but Alice is refused.
+    steps:
+      - { say: somebody gets an OK, when: measure ok >= 1, now: "{ok} of 2", column: get an OK }
+      - say: every OK holds everywhere
+        when: >-
+          alice.write returned and bob.write returned and did cut and calm
+          and (not alice.write ok or servers has price=20) and (not bob.write ok or servers has price=30)
+        column: OKs hold
+    tips:
+      - How many offices can Alice reach, and how many can Bob?
+      - Only one of them may get an OK. Afterwards, n1 has to catch up.
+      - Choose 2 offices, and turn anti-entropy on.
+    solution: { knobs: { offices: two, notes: "on" }, do: p@200 w@800 b@900 heal@1500, untilMs: 3000 }
+    wrong:
+      - knobs: { offices: three }
+        do: p@200 w@800 b@900 heal@1500
+        because: Neither side has three offices, so nobody can set a price.
+      - knobs: { offices: three, notes: "on" }
+        do: p@200 w@800 b@900 heal@1500
+        because: Neither side has three offices, so nobody can set a price.
+      - knobs: { offices: two }
+        do: p@200 w@800 b@900 heal@1500
+        because: Only Bob has an OK, but nobody ever tells n1 his price.
+      - knobs: { notes: "on" }
+        do: p@200 w@800 b@900 heal@1500
+        because: Both get an OK, but only one price can stay.
+      - { do: p@200 w@800 b@900 heal@1500, because: "Both get an OK, and the offices differ for good." }
   - id: together
     say: One price again
     needs: [notes]
@@ -233,16 +259,15 @@ goals:
     needs: [interval]
     why: Replicas can differ for about one interval after healing. Halving that wait doubles the rounds, even on days when nothing is lost.
     steps:
-      - { say: Alice reads $30 one second after healing, when: alice.read ok =30 }
-      - { say: 25 messages at most, when: alice.read ok and measure messages of servers <= 25 }
-    lost:
-      - when: measure messages of servers >= 26
-        because: The budget is spent. Every round costs three messages, even if it finds no difference.
-      - { when: alice.read ok =20, because: "No round ran within a second of healing, so n1 still has $20." }
+      - { say: Alice sees $30 one second after healing, when: alice.read ok =30, column: in time }
+      - say: 25 messages at most
+        when: alice.read ok and measure messages of servers <= 25
+        now: "{messages of servers}"
+        column: messages
     tips:
       - How many rounds can you afford in three seconds?
       - Six rounds at most fit the budget, and one must come within a second of healing.
-      - Press i until it says 0.8 s, then space.
+      - Choose 0.8 s.
     solution:
       knobs: { notes: "on", interval: double }
       do: p@200 w@300 b@400 h@1500 read(alice price)@3000
@@ -251,6 +276,12 @@ goals:
       - knobs: { notes: "on" }
         do: p@200 w@300 b@400 h@1500 read(alice price)@3000
         because: Seven rounds cost 21 messages, on top of those for the writes.
+      - knobs: { notes: "on", interval: quarter }
+        do: p@200 w@300 b@400 h@1500 read(alice price)@3000
+        because: n1 catches up in time, but most of the rounds found no difference.
+      - knobs: { notes: "on", interval: half }
+        do: p@200 w@300 b@400 h@1500 read(alice price)@3000
+        because: n1 catches up in time, but most of the rounds found no difference.
       - knobs: { notes: "on", interval: fourfold }
         do: p@200 w@300 b@400 h@1500 read(alice price)@3000
         because: The first round ran during the partition, and the second came too late.
@@ -264,12 +295,17 @@ goals:
     tips:
       - When two prices meet, does it matter how many replicas hold each?
       - The later write wins, so Alice has to write after Bob.
-      - Press b and space. When Bob has his OK, press w and h.
+      - Press b, then w, then h.
     solution: { knobs: { notes: "on" }, do: p@140 b@200 w@600 h@700 }
     wrong:
       - { knobs: { notes: "on" }, do: p@140 w@200 b@600 h@700, because: "Bob wrote later, so his price won." }
 
 claims:
+  - id: refuse-or-answer
+    say: A write that needs two offices is refused on the smaller side, and anti-entropy brings n1 the other price.
+    run: { knobs: { offices: two, notes: "on" }, do: p@200 w@800 b@900 heal@1500, untilMs: 3000 }
+    seeds: 10
+    expect: alice.write fail and bob.write ok and servers has price=30
   - id: promise-kept
     say: The database that needs two offices refuses on one side and keeps its promise.
     run: { knobs: { store: agree }, do: p@500 w@1000 b@1100 h@2500, untilMs: 5000 }

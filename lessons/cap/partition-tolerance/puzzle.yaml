@@ -20,28 +20,23 @@ words: { "10": $10, "20": $20 }
 colours: { $10: magenta, $20: cyan }
 panels:
   prices:
-    kind: timeline
-    title: the price in each office
-    aside: Alice writes at n1
-    axisMs: 2000
-    dense: true
-    rows:
-      - { label: network, bar: [{ text: partition, when: knob network=split, tint: bad }, { text: works, tint: old }] }
-      - { label: "*", for: n1..n3, bar: [{ text: dead, when: "* is down", tint: old }, "{*.price}"] }
-    notes:
-      - - {
-            text: "Only n1 would have sent $20 again",
-            when: n1 is down and n2 has price=20 and n3 has price=10,
-            tint: lit,
-          }
-        - {
-            text: n1 keeps retrying the offices that lack $20,
-            when: n1 is up and n1 has price=20 and not servers has price=20,
-          }
+    kind: replicas
+    title: each office's price
+    nodes: n1..n3
+    holds: "{*.price}"
+    overwritten: price
+    above:
+      n1: [[{ text: Alice sets $20, when: alice.write invoked min 2, tint: cyan }, Alice]]
+      n3: [[{ text: "Bob sees {bob.answer}", when: bob.read ok }, Bob]]
+    caption:
+      - text: Only n1 would have sent $20 again.
+        when: n1 is down and n2 has price=20 and n3 has price=10 and bob.read ok
+        tint: lit
+      - { text: n1 keeps retrying., when: n1 is up and n1 has price=20 and not servers has price=20 }
 story:
   asks write: "{client} sets the price to ${value}"
   asks read: ""
-  answered read: "A customer at n3 sees ${value}"
+  answered read: "Bob sees ${value}"
   applied: "{node} {has|have} the price ${value}"
   stale-read: n3 still has the old price
   diverged: ""
@@ -72,7 +67,7 @@ puzzle:
   tips:
     - Who knows that n3 has missed a price?
     - Only the sender retries. Let it reach one office, and give it no chance to reach the other.
-    - Press i, w and space. When n2 has $20, press k and h.
+    - Press i and w. When n2 has $20, press k and h.
   solution: i@200 w@200 k@600 h@600
   wrong:
     - { do: i@200 w@200 h@600, because: "n1 retried after the partition, and n3 caught up." }

@@ -2,23 +2,23 @@ items:
   - id: tender
     page: nobody-picks-the-p
     kind: single
-    stem: '"We have spare links, so our database need not tolerate partitions." One day the spares fail too. What should they expect?'
+    stem: '"We have spare links, so we need no plan for partitions." One day the spares fail too, and n1 is cut off. Alice writes there. What can n1 do?'
     misconceptions: [pick-two-of-three, consistent-stores-stop]
     options:
-      - say: A clean failover to one side
-        why: Each side may assume that the other is dead. A clean failover is a plan for partitions, and they have made none.
+      - say: Answer, and keep all offices equal
+        why: No message leaves n1, so the other offices cannot learn of her write.
         misconception: pick-two-of-three
-      - say: Errors or stale answers
+      - say: Refuse her, or let offices differ
         right: true
-        why: While messages are lost, a database cannot keep every promise. Here nobody has decided which one may break.
-      - say: Slower answers, but all of them right
-        why: A node that is cut off cannot learn the right answer, and the partition may last for any length of time.
-        misconception: pick-two-of-three
-      - say: A safe stop on both sides
-        why: A database stops only if somebody built it that way, and then it is not available.
+        why: If n1 says OK, it has a price that the others lack. The only other way is to give her no OK.
+      - say: Only refuse her, until it heals
+        why: It can also say OK and repair later. Then the offices differ for a while.
         misconception: consistent-stores-stop
+      - say: Pass her write to the larger side
+        why: Every link from n1 is cut, so the write would be lost on the way.
+        misconception: pick-two-of-three
   - id: which-tolerate
-    page: a-stricter-store
+    page: it-refused-and-kept-its-promise
     kind: multiple
     stem: n1 is cut off for an hour. Which databases tolerated it?
     misconceptions: [pick-two-of-three, consistent-stores-stop]

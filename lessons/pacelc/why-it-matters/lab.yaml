@@ -46,7 +46,7 @@ map:
   - ""
 # As wide as the room of a person, so that each stands above the people there.
 titles: ["Berlin   ", "Lisbon   ", "Chicago  "]
-called: { eu1: customers, us1: services, pia: billing }
+called: { n1: Berlin, n2: Lisbon, n3: Chicago, eu1: customers, us1: services, pia: billing }
 cards:
   store: ["{likes} likes"]
 cardSets:
@@ -72,374 +72,78 @@ story:
   false-suspicion: ""
   refused-at-live-node: ""
 panels:
-  places:
-    kind: table
-    title: a replica in each city
-    columns: [Berlin, Lisbon, Chicago]
-    rows:
-      - { label: writes, cells: [all, "", ""] }
-      - { label: reads, cells: ["", billing, the rest] }
-  # The second replica is always Lisbon, because it is the nearer one for both other cities.
-  overlap:
-    kind: table
-    title: whom W2 R2 waits for
-    columns: [Berlin, Lisbon, Chicago]
-    cellWidth: 7
-    rows:
-      - label: ""
-        cells: [{ text: "[write]", tint: cyan }, { text: "[write]", tint: cyan }, ""]
-        note: "{latency of eu1 max|ms}"
-      - label: ""
-        cells: ["", { text: "[read]", tint: magenta }, { text: "[read]", tint: magenta }]
-        note: "{latency of us1 max|ms}"
-    frames: [{ columns: [2], label: "2 + 2 > 3, so they overlap" }]
-  likes-day:
-    kind: timeline
-    title: "likes: served ✓ or failed ✗"
-    axisMs: 5500
-    dense: true
-    rows:
-      - { label: network, bar: { text: partition, when: faulty, tint: bad } }
-      - {
-          label: writes,
-          for: eu1,
-          marks:
-            [
-              { outcome: ok, text: "", sign: ok },
-              { outcome: fail, text: "", sign: bad },
-              { outcome: unknown, text: "", sign: bad },
-            ],
-        }
-      - {
-          label: reads,
-          for: us1,
-          marks:
-            [
-              { outcome: ok, text: "", sign: ok },
-              { outcome: fail, text: "", sign: bad },
-              { outcome: unknown, text: "", sign: bad },
-            ],
-        }
-      - label: [{ text: stale, when: see stale-read by us1, tint: lit }, ""]
-        # A condition marks only the moment at which it becomes true, so each of the day's reads needs its own.
-        marks:
-          - { when: see stale-read by us1 min 1, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 2, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 3, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 4, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 5, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 6, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 7, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 8, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 9, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 10, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 11, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 12, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 13, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 14, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 15, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 16, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 17, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 18, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 19, text: { text: "", tint: lit }, sign: note }
-          - { when: see stale-read by us1 min 20, text: { text: "", tint: lit }, sign: note }
-    notes:
-      - { text: "a ✗ after the partition is a late timeout", when: "measure unserved of likes >= 1", tint: old }
-  likes-wait:
-    kind: gauges
-    title: the longest wait for an answer
-    gauges:
-      - {
-          label: write,
-          amount: latency of eu1 max,
-          unit: ms,
-          max: 130,
-          tint: cyan,
-          note:
-            [
-              { text: "W1: Berlin alone", when: knob likes=one-one or knob likes=one-all },
-              { text: "W2: Berlin waits for Lisbon", when: knob likes=two-two },
-              "W3: Berlin waits for Lisbon and Chicago",
-            ],
-        }
-      - {
-          label: read,
-          amount: latency of us1 max,
-          unit: ms,
-          max: 130,
-          tint: magenta,
-          note:
-            [
-              { text: "R1: Chicago alone", when: knob likes=one-one or knob likes=all-one },
-              { text: "R2: Chicago waits for Lisbon", when: knob likes=two-two },
-              "R3: Chicago waits for both others",
-            ],
-        }
-  logins-day:
-    kind: timeline
-    title: "logins: served ✓ or failed ✗"
-    aside: "{knob logins}"
-    axisMs: 5500
-    dense: true
-    rows:
-      - { label: network, bar: { text: partition, when: faulty, tint: bad } }
-      - {
-          label: writes,
-          for: eu2,
-          marks:
-            [
-              { outcome: ok, text: "", sign: ok },
-              { outcome: fail, text: "", sign: bad },
-              { outcome: unknown, text: "", sign: bad },
-            ],
-        }
-      - {
-          label: reads,
-          for: us2,
-          marks:
-            [
-              { outcome: ok, text: "", sign: ok },
-              { outcome: fail, text: "", sign: bad },
-              { outcome: unknown, text: "", sign: bad },
-            ],
-        }
-    notes:
-      - - { text: "{stale-reads of us2} stale reads", when: "measure stale-reads of us2 >= 2", tint: lit }
-        - { text: 1 stale read, when: see stale-read by us2, tint: lit }
-        - { text: no stale reads, when: us2 ok }
-      - { text: "a ✗ after the partition is a late timeout", when: "measure unserved of eu2,us2 >= 1", tint: old }
-  logins-wait:
-    kind: gauges
-    title: the longest wait for an answer
-    gauges:
-      - {
-          label: write,
-          amount: latency of eu2 max,
-          unit: ms,
-          max: 130,
-          tint: cyan,
-          note:
-            [
-              { text: "W1: Berlin alone", when: knob logins=one-one or knob logins=one-all },
-              { text: "W2: Berlin waits for Lisbon", when: knob logins=two-two },
-              "W3: Berlin waits for Lisbon and Chicago",
-            ],
-        }
-      - {
-          label: read,
-          amount: latency of us2 max,
-          unit: ms,
-          max: 130,
-          tint: magenta,
-          note:
-            [
-              { text: "R1: Chicago alone", when: knob logins=one-one or knob logins=all-one },
-              { text: "R2: Chicago waits for Lisbon", when: knob logins=two-two },
-              "R3: Chicago waits for both others",
-            ],
-        }
-  carts-day:
-    kind: timeline
-    title: "carts: served ✓ or failed ✗"
-    aside: "{knob carts}"
-    axisMs: 5500
-    dense: true
-    rows:
-      - { label: network, bar: { text: partition, when: faulty, tint: bad } }
-      - {
-          label: writes,
-          for: eu3,
-          marks:
-            [
-              { outcome: ok, text: "", sign: ok },
-              { outcome: fail, text: "", sign: bad },
-              { outcome: unknown, text: "", sign: bad },
-            ],
-        }
-      - {
-          label: reads,
-          for: us3,
-          marks:
-            [
-              { outcome: ok, text: "", sign: ok },
-              { outcome: fail, text: "", sign: bad },
-              { outcome: unknown, text: "", sign: bad },
-            ],
-        }
-    notes:
-      - - { text: "{stale-reads of us3} stale reads", when: "measure stale-reads of us3 >= 2", tint: lit }
-        - { text: 1 stale read, when: see stale-read by us3, tint: lit }
-        - { text: no stale reads, when: us3 ok }
-      - { text: "a ✗ after the partition is a late timeout", when: "measure unserved of eu3,us3 >= 1", tint: old }
-  carts-wait:
-    kind: gauges
-    title: the longest wait for an answer
-    gauges:
-      - {
-          label: write,
-          amount: latency of eu3 max,
-          unit: ms,
-          max: 130,
-          tint: cyan,
-          note:
-            [
-              { text: "W1: Berlin alone", when: knob carts=one-one or knob carts=one-all },
-              { text: "W2: Berlin waits for Lisbon", when: knob carts=two-two },
-              "W3: Berlin waits for Lisbon and Chicago",
-            ],
-        }
-      - {
-          label: read,
-          amount: latency of us3 max,
-          unit: ms,
-          max: 130,
-          tint: magenta,
-          note:
-            [
-              { text: "R1: Chicago alone", when: knob carts=one-one or knob carts=all-one },
-              { text: "R2: Chicago waits for Lisbon", when: knob carts=two-two },
-              "R3: Chicago waits for both others",
-            ],
-        }
-  billing-day:
-    kind: timeline
-    title: "billing: served ✓ or failed ✗"
-    aside: "{knob balances}"
-    axisMs: 5500
-    dense: true
-    rows:
-      - { label: network, bar: { text: partition, when: faulty, tint: bad } }
-      - {
-          label: writes,
-          for: eu4,
-          marks:
-            [
-              { outcome: ok, text: "", sign: ok },
-              { outcome: fail, text: "", sign: bad },
-              { outcome: unknown, text: "", sign: bad },
-            ],
-        }
-      - {
-          label: reads,
-          for: pia,
-          marks:
-            [
-              { outcome: ok, text: "", sign: ok },
-              { outcome: fail, text: "", sign: bad },
-              { outcome: unknown, text: "", sign: bad },
-            ],
-        }
-    notes:
-      - - { text: "{stale-reads of pia} stale reads", when: "measure stale-reads of pia >= 2", tint: lit }
-        - { text: 1 stale read, when: see stale-read by pia, tint: lit }
-        - { text: no stale reads, when: pia ok }
-      - { text: "a ✗ after the partition is a late timeout", when: "measure unserved of eu4,pia >= 1", tint: old }
-  billing-wait:
-    kind: gauges
-    title: the longest wait for an answer
-    gauges:
-      - {
-          label: write,
-          amount: latency of eu4 max,
-          unit: ms,
-          max: 130,
-          tint: cyan,
-          note:
-            [
-              { text: "W1: Berlin alone", when: knob balances=one-one or knob balances=one-all },
-              { text: "W2: Berlin waits for Lisbon", when: knob balances=two-two },
-              "W3: Berlin waits for Lisbon and Chicago",
-            ],
-        }
-      - {
-          label: read,
-          amount: latency of pia max,
-          unit: ms,
-          max: 130,
-          tint: magenta,
-          note:
-            [
-              { text: "R1: Lisbon alone", when: knob balances=one-one or knob balances=all-one },
-              { text: "R2: Lisbon waits for Berlin", when: knob balances=two-two },
-              "R3: Lisbon waits for both others",
-            ],
-        }
+  likes:
+    kind: replicas
+    title: who waits for whom
+    aside: { text: Chicago is cut off, when: faulty }
+    nodes: n1..n3
+    holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
+    requests:
+      - { of: eu1, kind: write, label: like }
+      - { of: us1, kind: read, label: see likes }
+    columns:
+      - { heading: wait, text: "{latency of * max|ms}" }
+      - heading: ""
+        text:
+          - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: stale, when: see stale-read by *, tint: lit }
+          - { text: OK, when: "* ok", tint: ok }
+  logins:
+    kind: replicas
+    title: who waits for whom
+    aside: { text: Chicago is cut off, when: faulty }
+    nodes: n1..n3
+    holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
+    requests:
+      - { of: eu1, kind: write, label: like }
+      - { of: us1, kind: read, label: see likes }
+      - { of: eu2, kind: write, label: log in }
+      - { of: us2, kind: read, label: check login }
+    columns:
+      - { heading: wait, text: "{latency of * max|ms}" }
+      - heading: ""
+        text:
+          - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: stale, when: see stale-read by *, tint: lit }
+          - { text: OK, when: "* ok", tint: ok }
   shop:
-    kind: table
-    title: the replicas that each request waits for
-    columns: [Berlin, Lisbon, Chicago, the price]
-    cellWidth: 5
-    frames:
-      [
-        {
-          columns: [3],
-          label: { text: "cut off in a partition: then requests that wait across the line fail", tint: bad },
-        },
-      ]
-    rows:
-      - label: likes
-        cells:
-          - { text: "[write]", tint: cyan }
-          - { text: "[write]", when: knob likes=two-two or knob likes=all-one, tint: cyan }
-          - { text: "[write]", when: knob likes=all-one, tint: cyan }
-          - - { text: "{latency of eu1 max|ms}, fails", when: measure unserved of eu1 >= 1, tint: bad }
-            - "{latency of eu1 max|ms}"
-      - label: { text: "{knob likes}", tint: old }
-        cells:
-          - { text: "[read]", when: knob likes=one-all, tint: magenta }
-          - { text: "[read]", when: knob likes=two-two or knob likes=one-all, tint: magenta }
-          - { text: "[read]", tint: magenta }
-          - - { text: "{latency of us1 max|ms}, fails", when: measure unserved of us1 >= 1, tint: bad }
-            - { text: "{latency of us1 max|ms}, stale", when: see stale-read by us1, tint: lit }
-            - "{latency of us1 max|ms}"
-      - { label: "", cells: ["", "", "", { text: (no overlap), when: see stale-read by us1, tint: lit }] }
-      - label: logins
-        cells:
-          - { text: "[write]", tint: cyan }
-          - { text: "[write]", when: knob logins=two-two or knob logins=all-one, tint: cyan }
-          - { text: "[write]", when: knob logins=all-one, tint: cyan }
-          - - { text: "{latency of eu2 max|ms}, fails", when: measure unserved of eu2 >= 1, tint: bad }
-            - "{latency of eu2 max|ms}"
-      - label: { text: "{knob logins}", tint: old }
-        cells:
-          - { text: "[read]", when: knob logins=one-all, tint: magenta }
-          - { text: "[read]", when: knob logins=two-two or knob logins=one-all, tint: magenta }
-          - { text: "[read]", tint: magenta }
-          - - { text: "{latency of us2 max|ms}, fails", when: measure unserved of us2 >= 1, tint: bad }
-            - { text: "{latency of us2 max|ms}, stale", when: see stale-read by us2, tint: lit }
-            - "{latency of us2 max|ms}"
-      - { label: "", cells: ["", "", "", { text: (no overlap), when: see stale-read by us2, tint: lit }] }
-      - label: carts
-        cells:
-          - { text: "[write]", tint: cyan }
-          - { text: "[write]", when: knob carts=two-two or knob carts=all-one, tint: cyan }
-          - { text: "[write]", when: knob carts=all-one, tint: cyan }
-          - - { text: "{latency of eu3 max|ms}, fails", when: measure unserved of eu3 >= 1, tint: bad }
-            - "{latency of eu3 max|ms}"
-      - label: { text: "{knob carts}", tint: old }
-        cells:
-          - { text: "[read]", when: knob carts=one-all, tint: magenta }
-          - { text: "[read]", when: knob carts=two-two or knob carts=one-all, tint: magenta }
-          - { text: "[read]", tint: magenta }
-          - - { text: "{latency of us3 max|ms}, fails", when: measure unserved of us3 >= 1, tint: bad }
-            - { text: "{latency of us3 max|ms}, stale", when: see stale-read by us3, tint: lit }
-            - "{latency of us3 max|ms}"
-      - { label: "", cells: ["", "", "", { text: (no overlap), when: see stale-read by us3, tint: lit }] }
-      - label: billing
-        cells:
-          - { text: "[write]", tint: cyan }
-          - { text: "[write]", when: knob balances=two-two or knob balances=all-one, tint: cyan }
-          - { text: "[write]", when: knob balances=all-one, tint: cyan }
-          - - { text: "{latency of eu4 max|ms}, fails", when: measure unserved of eu4 >= 1, tint: bad }
-            - "{latency of eu4 max|ms}"
-      - label: { text: "{knob balances}", tint: old }
-        cells:
-          - { text: "[read]", when: knob balances=two-two or knob balances=one-all, tint: magenta }
-          - { text: "[read]", tint: magenta }
-          - { text: "[read]", when: knob balances=one-all, tint: magenta }
-          - - { text: "{latency of pia max|ms}, fails", when: measure unserved of pia >= 1, tint: bad }
-            - { text: "{latency of pia max|ms}, stale", when: see stale-read by pia, tint: lit }
-            - "{latency of pia max|ms}"
+    kind: replicas
+    title: who waits for whom
+    aside: { text: Chicago is cut off, when: faulty }
+    nodes: n1..n3
+    holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
+    requests:
+      - { of: eu1, kind: write, label: like }
+      - { of: us1, kind: read, label: see likes }
+      - { of: eu2, kind: write, label: log in }
+      - { of: us2, kind: read, label: check login }
+      - { of: eu3, kind: write, label: add item }
+      - { of: us3, kind: read, label: check out }
+    columns:
+      - { heading: wait, text: "{latency of * max|ms}" }
+      - heading: ""
+        text:
+          - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: stale, when: see stale-read by *, tint: lit }
+          - { text: OK, when: "* ok", tint: ok }
+  billing:
+    kind: replicas
+    title: who waits for whom
+    aside: { text: Chicago is cut off, when: faulty }
+    nodes: n1..n3
+    holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
+    requests:
+      - { of: eu3, kind: write, label: add item }
+      - { of: us3, kind: read, label: check out }
+      - { of: eu4, kind: write, label: edit }
+      - { of: pia, kind: read, label: invoice }
+    columns:
+      - { heading: wait, text: "{latency of * max|ms}" }
+      - heading: ""
+        text:
+          - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: stale, when: see stale-read by *, tint: lit }
+          - { text: OK, when: "* ok", tint: ok }
 charts:
   - title: the day so far
     table:
@@ -500,27 +204,33 @@ knobs:
       all-one: { label: W3 R1, set: { eu4.w: 3, pia.r: 1 } }
       one-one: { label: W1 R1, set: { eu4.w: 1, pia.r: 1 } }
       one-all: { label: W1 R3, set: { eu4.w: 1, pia.r: 3 } }
+  # A page leaves out the requests that it does not draw, so that its switches answer sooner.
+  traffic:
+    values:
+      all: {}
+      likes: { without: [eu2, us2, eu3, us3, eu4, pia] }
+      no-billing: { without: [eu4, pia] }
 
 predictions:
   - id: logins
     ask: "A login is written to all three replicas, and checked at the nearest one: W3 R1. A partition isolates Chicago. What happens to the checks there?"
-    run: { knobs: { logins: all-one } }
+    run: { knobs: { likes: one-one, logins: all-one }, untilMs: 3400 }
     options:
       - id: they-are-refused
-        say: They fail with too few replicas
+        say: They fail
         why: A check needs one replica, and Chicago has one.
         truth: measure unserved of us2 >= 1
       - id: they-work-but-some-are-out-of-date
-        say: They miss confirmed writes
+        say: They miss confirmed logins
         why: During the partition no write is confirmed, because that takes all three replicas.
         truth: measure unserved of us2 = 0 and see stale-read by us2
       - id: they-work-and-all-are-right
-        say: They see all confirmed writes
+        say: They see confirmed logins
         why: A confirmed write is on all three replicas, and none is confirmed during the partition.
         truth: measure unserved of us2 = 0 and not see stale-read by us2
   - id: balances
     ask: Berlin, Lisbon and Chicago each have a replica. Changing an address waits for one, and reading it for all three. While Chicago is isolated, what can people in Europe do with an address?
-    run: { knobs: { balances: one-all } }
+    run: { knobs: { carts: one-all, balances: one-all }, untilMs: 3400 }
     options:
       - id: pay-and-see-the-balance
         say: Change it and read it
@@ -540,25 +250,67 @@ predictions:
 
 goals:
   - id: likes
-    say: Instant likes, all day
+    say: Instant likes, always
     needs: [likes]
-    why: Nobody waits for another city, so the partition stops nobody. The price is stale counts, and for likes that is cheap.
+    why: Nobody waits for another city, so the partition stops nobody. In return, Chicago shows a stale count.
     lost:
-      - { when: measure latency of eu1 max >= 11, because: "A like waited for another city. Only W1 stays in Berlin." }
-      - { when: measure latency of us1 max >= 11, because: "A read waited for another city. Only R1 stays in Chicago." }
+      - when: knob day=over and measure latency of us1 max >= 11
+        because: Chicago waits for another city, and sees no likes in the partition.
+      - when: knob day=over and measure latency of eu1 max >= 11
+        because: A like waits for Chicago, so nobody can like anything in the partition.
     steps:
-      - { say: run the whole day, when: knob day=over }
-      - { say: no answer took over 10 ms, when: measure latency of likes max <= 10 }
-      - { say: no request failed, when: measure operations of likes >= 1 and measure unserved of likes = 0 }
+      - say: no wait over 10 ms
+        when: knob day=over and measure latency of likes max <= 10
+        now: "{latency of likes max} ms"
+        column: longest wait
+      - say: no failed requests
+        when: knob day=over and measure operations of likes >= 1 and measure unserved of likes = 0
+        now: "{unserved of likes}"
+        column: failed
     tips:
       - A request that needs only one replica never has to wait for another city.
       - One replica is enough for a like, and one is enough to see the likes.
-      - Press l until it says W1 R1, then space, and wait for the end of the day.
-    solution: { knobs: { likes: one-one } }
+      - Choose W1 R1.
+    solution: { knobs: { traffic: likes, likes: one-one }, do: e@3400 }
     wrong:
-      - { because: "Waiting for two replicas means waiting for another city." }
-      - { knobs: { likes: all-one }, because: "Then nobody can like anything during the partition." }
-      - { knobs: { likes: one-all }, because: "Then nobody sees the likes during the partition." }
+      - { knobs: { traffic: likes }, do: e@3400, because: "Waiting for two replicas means waiting for another city." }
+      - { knobs: { traffic: likes, likes: all-one }, do: e@3400, because: "Now nobody can like anything during the partition." }
+      - { knobs: { traffic: likes, likes: one-all }, do: e@3400, because: "Now nobody sees the likes during the partition." }
+  - id: whole-shop
+    say: Meet every need
+    tradeoff: true
+    needs: [likes, logins, carts]
+    why: No single setting would do. Logging in and checking out now do the waiting, and fail in the partition.
+    lost:
+      - when: knob day=over and measure latency of likes max >= 11
+        because: Likes wait for another city, although a stale count would do.
+      - when: knob day=over and measure latency of us2 max >= 11
+        because: Every login check waits for another city.
+      - when: knob day=over and see stale-read by us2
+        because: A login check asks only Chicago, which lacks the latest logins.
+      - when: knob day=over and measure latency of eu3 max >= 11
+        because: Adding an item waits for another city.
+      - when: knob day=over and see stale-read by us3
+        because: The checkout asks only Chicago, which lacks the latest items.
+    steps:
+      - say: no stale login or cart
+        when: knob day=over and not see stale-read by us2,us3
+        now: "{stale-reads of us2,us3}"
+        column: stale
+      - say: the three are instant
+        when: knob day=over and measure latency of likes,us2,eu3 max <= 10 and measure unserved of likes,us2,eu3 = 0
+        now: "{latency of likes,us2,eu3 max} ms"
+        column: wait
+    tips:
+      - For each kind of data, can the writer afford to wait? Can the reader?
+      - Adding an item can only afford W1. How many replicas must the checkout ask to be sure of finding it?
+      - Choose W1 R1 for likes, W3 R1 for logins and W1 R3 for carts.
+    solution: { knobs: { traffic: no-billing, likes: one-one, logins: all-one, carts: one-all }, do: e@3400 }
+    wrong:
+      - { knobs: { traffic: no-billing }, do: e@3400, because: "With W2 R2, every request waits for another city." }
+      - knobs: { traffic: no-billing, likes: one-one, logins: one-one, carts: one-one }
+        do: e@3400
+        because: Everything is instant, but only likes can afford stale reads.
   - id: carts
     say: Always accept an item
     needs: [carts]

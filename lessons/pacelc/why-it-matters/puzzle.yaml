@@ -33,7 +33,28 @@ cards:
 words: { nothing: "?", "90": $90, "9": $9 }
 colours: { $9: cyan, $90: magenta }
 panels:
-  replicas: { kind: quorum }
+  replicas:
+    kind: replicas
+    title: each price, with its timestamp in ms
+    nodes: n1..n3
+    holds: "{*.price}"
+    overwritten: price
+    above:
+      n1:
+        - [{ text: Alice sets $9, when: alice.write invoked, tint: cyan }, Alice]
+        - - { text: ✓ OK, when: alice.write ok, tint: ok }
+          - { text: waits, when: alice.write open }
+          - { text: timed out, when: alice.write unknown, tint: lit }
+          - { text: refused, when: alice.write fail, tint: bad }
+      n3:
+        - Bob
+        - - { text: waits, when: bob.read open }
+          - { text: "reads {bob.answer}", when: bob.read ok }
+          - { text: timed out, when: bob.read unknown, tint: lit }
+    requests:
+      - { of: alice, kind: write, label: next write }
+      - { of: bob, kind: read, label: next read }
+called: { n1: Berlin, n2: Lisbon, n3: Chicago }
 story:
   asks write: "{client} sets the price to ${value}"
   unanswered: "{client}'s request times out"
@@ -48,8 +69,8 @@ story:
 keys:
   w: { do: write(alice price 9), label: Alice writes, tells: Alice makes a typo }
   r: { do: read(bob price), label: Bob reads, tells: Bob looks up the price }
-  k: { do: crash(n2), label: kill n2, tells: n2 dies }
-  p: { do: cut(n1), label: isolate n1, tells: A partition isolates n1 }
+  k: { do: crash(n2), label: kill Lisbon, tells: Lisbon dies }
+  p: { do: cut(n1), label: isolate Berlin, tells: A partition isolates Berlin }
   h: { do: heal, label: heal, tells: The partition heals }
 
 puzzle:
@@ -58,17 +79,17 @@ puzzle:
     - { say: her write times out, when: alice.write unknown and not alice.write ok }
     - { say: Bob reads $9 anyway, when: bob.read ok =9 }
   why:
-    works: Her write missed its quorum, but n1 kept it. With n2 dead, Bob's read had to include n1, and $9 was newer.
-    tempting: Healing alone fails, because n3 and n2 answer first.
+    works: Her write timed out, but Berlin kept it. With Lisbon dead, Bob's read had to include Berlin, and $9 was newer.
+    tempting: Healing alone fails, because Chicago and Lisbon answer first.
     production: A timeout does not undo a write. Write the right value, and retry until it is confirmed.
     at: bob.read ok =9
   lost:
     - { when: alice.write ok, because: "Two replicas acknowledged her write, so it succeeded." }
   tips:
     - After the timeout, which replica holds $9? Which two answer Bob first?
-    - Nothing rolls back n1. Make Bob's read depend on it.
-    - Press p, w and space. After the timeout, press h, k and r.
+    - Nothing rolls back Berlin. Make Bob's read depend on it.
+    - Press p and w. After the timeout, press h, k and r.
   solution: p@300 w@300 h@1500 k@1500 r@1500
   wrong:
-    - { do: p@300 w@300 h@1500 r@1500, because: "n3 and n2 answered first, and only n1 holds $9." }
-    - { do: k@300 w@300, because: "n1 and n3 are still two replicas, so her write succeeded." }
+    - { do: p@300 w@300 h@1500 r@1500, because: "Chicago and Lisbon answered first, and only Berlin holds $9." }
+    - { do: k@300 w@300, because: "Berlin and Chicago are still two replicas, so her write succeeded." }

@@ -1,6 +1,6 @@
 items:
   - id: sensors
-    page: the-cart-takes-everything
+    page: everybody-gets-what-they-need
     kind: single
     stem: Sensors write to three replicas and must never be blocked. A nightly report needs every value. No disk fails. Which setting fits?
     misconceptions: [products-have-one-class]
@@ -48,7 +48,7 @@ items:
       - say: R5
         why: Asking all five is safe, but four are enough, because at most three lack the write.
   - id: farther-replica
-    page: the-cart-takes-everything
+    page: everybody-gets-what-they-need
     kind: single
     stem: Carts use W1 R3, and are written in Berlin and read in Chicago. The Lisbon replica moves to Sydney. What gets slower?
     misconceptions: [consistency-costs-nothing-without-a-cut]

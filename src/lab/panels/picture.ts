@@ -3,6 +3,7 @@ import type { GridShape } from './shapes/grid.ts'
 import type { LoadShape } from './shapes/load.ts'
 import type { MarksShape } from './shapes/marks.ts'
 import type { PoolShape } from './shapes/pool.ts'
+import type { ReplicasShape } from './shapes/replicas.ts'
 import type { SpansShape } from './shapes/spans.ts'
 import type { StateMachineShape } from './shapes/states.ts'
 import type { TextShape } from './shapes/text.ts'
@@ -22,6 +23,7 @@ export type Shape =
   | PoolShape
   | MarksShape
   | LoadShape
+  | ReplicasShape
   | TextShape
 
 /** The content of a panel at one moment, as plain data: a title, and shapes one below the other. */

@@ -232,6 +232,7 @@ const quorumDetails = ({ disk, memory }: QuorumState): QuorumDetails => {
     })),
     replicasOf: key => replicasOfKey({ nodes, config }, key),
     storedValue: key => visibleValue(items.get(key) ?? null, config.conflict),
+    timestampUs: key => (config.conflict === 'lww' ? items.get(key)?.versions.at(-1)?.atUs : undefined),
   }
 }
 

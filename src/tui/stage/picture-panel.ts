@@ -9,6 +9,7 @@ import { gridPanel } from './shapes/grid.ts'
 import { loadPanel } from './shapes/load.ts'
 import { marksPanel } from './shapes/marks.ts'
 import { poolPanel } from './shapes/pool.ts'
+import { replicasPanel } from './shapes/replicas.ts'
 import { timeSpansPanel } from './shapes/spans.ts'
 import { stateDiagramPanel } from './shapes/states.ts'
 import { textPanel } from './shapes/text.ts'
@@ -23,6 +24,7 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
     pool: poolPanel,
     marks: marksPanel,
     load: loadPanel,
+    replicas: replicasPanel,
     spans: timeSpansPanel,
     text: textPanel,
     states: stateDiagramPanel,

@@ -1,0 +1,46 @@
+import type { TintedLabel } from '../label.ts'
+
+export interface ReplicaBox {
+  readonly name: TintedLabel
+  readonly isDown: boolean
+  readonly above: readonly TintedLabel[]
+  readonly lines: readonly TintedLabel[]
+}
+
+export interface WireMessage {
+  readonly label: TintedLabel
+  readonly from: number
+  readonly to: number
+  /** The share of the way that it has come, from 0 to 1. */
+  readonly progress: number | 'lost'
+  /** The wall that stops the message, or that did. */
+  readonly wall: number | undefined
+}
+
+export interface Wire {
+  readonly left: number
+  readonly right: number
+  readonly isCut: boolean
+  readonly messages: readonly WireMessage[]
+}
+
+export interface RequestRow {
+  readonly label: string
+  readonly isWrite: boolean
+  readonly origin: number
+  /** Includes `origin`. */
+  readonly waitsFor: readonly number[]
+  readonly cells: readonly TintedLabel[]
+}
+
+/** Replicas side by side, with wires or requests below them. Numbers that name a replica are indexes in `boxes`. */
+export interface ReplicasShape {
+  readonly kind: 'replicas'
+  readonly boxes: readonly ReplicaBox[]
+  /** The boxes that have a partition to their right. */
+  readonly walls: readonly number[]
+  readonly wires: readonly Wire[]
+  readonly requests: readonly RequestRow[]
+  /** The headings of the requests' cells. */
+  readonly headings: readonly string[]
+}

@@ -1,0 +1,208 @@
+import type { NodeId } from '../../../kernel/ids.ts'
+import type { Json } from '../../../kernel/json.ts'
+import { lookup } from '../../../kernel/lookup.ts'
+import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
+import type { Lab } from '../../definition/lab.ts'
+import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
+import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
+import { parseStaticNodeSet, requireNode } from '../../definition/resolve-nodes.ts'
+import type { RunView } from '../../run/run-view.ts'
+import { compileCaption } from '../caption.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { struckLabel, type TintedLabel } from '../label.ts'
+import { compileLiveLabel } from '../live-label.ts'
+import { requireProtocolInLab } from '../require-protocol.ts'
+import type { ReplicaBox, RequestRow, Wire, WireMessage } from '../shapes/replicas.ts'
+import { formatStoredValue } from '../value-text.ts'
+import { unreachableReason } from './quorum-operations.ts'
+
+type Definition = PanelDefinitionOf<'replicas'>
+
+interface Version {
+  readonly op: string | null
+  readonly value: Json
+  readonly timestampUs: number | undefined
+}
+
+interface LostMessage extends MessageRecord {
+  /** The walls at the time, so that the message stays in its place when they go. */
+  readonly walls: readonly number[]
+}
+
+interface ReplicasState {
+  readonly versions: { readonly [node: string]: { readonly current: Version; readonly previous: Version | undefined } }
+  /** The last write that was lost in each direction of a link, until the receiver has the same as the sender. */
+  readonly lost: readonly LostMessage[]
+}
+
+const INITIAL_STATE: ReplicasState = { versions: {}, lost: [] }
+const BLANK: TintedLabel = { text: '' }
+const MESSAGE_WORDS: { readonly [purpose: string]: string } = { acknowledge: 'got it', repair: 'compare' }
+
+const isCut = (run: RunView, a: NodeId, b: NodeId): boolean => run.isCut(a, b) && run.isCut(b, a)
+
+const wallsOf = (run: RunView, nodes: readonly NodeId[]): readonly number[] =>
+  [...nodes.slice(1).keys()].filter(index =>
+    nodes.slice(0, index + 1).every(left => nodes.slice(index + 1).every(right => isCut(run, left, right))),
+  )
+
+const stateAfterEvent = (
+  before: ReplicasState,
+  { cause, effects }: TraceEvent,
+  run: RunView,
+  nodes: readonly NodeId[],
+  key: string,
+): ReplicasState => {
+  let { versions, lost } = before
+  for (const effect of effects) {
+    if (effect.type !== 'lost' || effect.message.info.purpose !== 'replicate') continue
+    const message = { ...effect.message, walls: wallsOf(run, nodes) }
+    lost = [...lost.filter(({ from, to }) => from !== message.from || to !== message.to), message]
+  }
+  if (cause.type === 'deliver') {
+    const { node } = cause
+    const stored = lookup(run.view(node).values, key)
+    const previous = versions[node]?.current
+    if (stored !== undefined && stored.op !== previous?.op) {
+      const current = { op: stored.op, value: stored.value, timestampUs: run.details(node).quorum?.timestampUs(key) }
+      versions = { ...versions, [node]: { current, previous } }
+      lost = lost.filter(({ from, to }) => versions[from]?.current.op !== versions[to]?.current.op)
+    }
+  }
+  return versions === before.versions && lost === before.lost ? before : { versions, lost }
+}
+
+const valueText = ({ valueLabels }: Lab, value: Json): string =>
+  lookup(valueLabels, formatStoredValue(value)) ?? formatStoredValue(value)
+
+const withTimestamp = (text: string, version: Version | undefined): string =>
+  version?.timestampUs === undefined ? text : `${text} t=${Math.floor(version.timestampUs / 1000)}`
+
+const wiresOf = (
+  run: RunView,
+  { colourOf }: PanelPageContext,
+  nodes: readonly NodeId[],
+  lost: readonly LostMessage[],
+): readonly Wire[] => {
+  const onWire = (
+    message: MessageRecord,
+    progress: WireMessage['progress'],
+    walls = wallsOf(run, nodes),
+  ): readonly WireMessage[] => {
+    const { info } = message
+    const write = info.purpose === 'replicate' ? run.history.findLast(({ id }) => id === info.op) : undefined
+    const text = write ? valueText(run.lab, write.input) : MESSAGE_WORDS[info.purpose]
+    if (text === undefined) return []
+    const [from, to] = [nodes.indexOf(message.from), nodes.indexOf(message.to)]
+    const wall = from < to ? walls.find(at => at >= from && at < to) : walls.findLast(at => at >= to && at < from)
+    return [{ label: { text, tint: colourOf(text) }, from, to, progress, wall }]
+  }
+  const messages = [
+    ...lost.flatMap(message => onWire(message, 'lost', message.walls)),
+    ...run.messagesInFlight.flatMap(({ message, arrivesUs }) =>
+      onWire(message, (run.nowUs - message.sentUs) / Math.max(1, (arrivesUs ?? Infinity) - message.sentUs)),
+    ),
+  ]
+  return nodes.flatMap((rightNode, right) =>
+    nodes.slice(0, right).map((leftNode, left) => ({
+      left,
+      right,
+      isCut: isCut(run, leftNode, rightNode),
+      messages: messages.filter(({ from, to }) => Math.min(from, to) === left && Math.max(from, to) === right),
+    })),
+  )
+}
+
+/** A quorum is made of the first replicas to answer: the nearest of those that can. */
+const nearestReplicas = (run: RunView, nodes: readonly NodeId[], origin: number, count: number): readonly number[] => {
+  const rank = (index: number): number =>
+    Math.abs(index - origin) +
+    (index === origin || unreachableReason(run, nodes[origin]!, nodes[index]!) === undefined ? 0 : nodes.length)
+  return [...nodes.keys()].sort((a, b) => rank(a) - rank(b)).slice(0, count)
+}
+
+const compileRequests = (
+  { requests = [], columns = [] }: Definition,
+  nodes: readonly NodeId[],
+  lab: Lab,
+  path: DefinitionPath,
+): readonly ((run: RunView, pageContext: PanelPageContext) => RequestRow)[] =>
+  requests.map(({ of, kind, label }, index) => {
+    requireProtocolInLab('quorum', lab, path)
+    const client = requireNode(of, lab.nodes, [...path, 'requests', index, 'of'])
+    const origin = nodes.findIndex(node => node === lab.nodes.find(({ id }) => id === client)?.homeServer)
+    if (origin < 0)
+      throw new LabError([...path, 'requests', index, 'of'], `name a client whose "at" is one of ${nodes.join(', ')}.`)
+    const cells = columns.map(({ text }, at) => compileLiveLabel(text, lab, [...path, 'columns', at, 'text'], client))
+    const option = kind === 'write' ? 'w' : 'r'
+    const quorumSizeOf = (run: RunView, node: NodeId): number => {
+      const config = run.world.nodes[node]?.config ?? run.spec.nodes.find(({ id }) => id === node)?.config
+      return Number((config as { readonly r?: number; readonly w?: number } | undefined)?.[option] ?? 0)
+    }
+    return (run, pageContext) => ({
+      label,
+      isWrite: kind === 'write',
+      origin,
+      waitsFor: nearestReplicas(run, nodes, origin, quorumSizeOf(run, client) || quorumSizeOf(run, nodes[origin]!)),
+      cells: cells.map(cell => cell(run, pageContext) ?? BLANK),
+    })
+  })
+
+const compileBox = (
+  { holds, above = {}, overwritten }: Definition,
+  node: NodeId,
+  lab: Lab,
+  path: DefinitionPath,
+): ((run: RunView, pageContext: PanelPageContext, state: ReplicasState) => ReplicaBox) => {
+  const name = lookup(lab.displayNames, node) ?? node
+  const value = compileLiveLabel(holds, lab, [...path, 'holds'], node)
+  const labels = (lookup(above, node) ?? []).map((label, index) =>
+    compileLiveLabel(label, lab, [...path, 'above', node, index]),
+  )
+  return (run, pageContext, { versions }) => {
+    const isDown = run.status(node) === 'down'
+    const { current, previous } = versions[node] ?? {}
+    const { text, tint } = value(run, pageContext) ?? BLANK
+    const first: TintedLabel = isDown ? { text: 'dead', tint: 'dim' } : { text: withTimestamp(text, current), tint }
+    const gone = isDown ? current : previous
+    const second = gone ? struckLabel(withTimestamp(valueText(lab, gone.value), gone)) : BLANK
+    return {
+      name: { text: name, tint: pageContext.colourOf(name) ?? 'strong' },
+      isDown,
+      above: labels.map(label => label(run, pageContext) ?? BLANK),
+      lines: overwritten === undefined ? [first] : [first, second],
+    }
+  }
+}
+
+export const createReplicasDataSource: PanelDataSourceFactory<Definition, ReplicasState> = (definition, lab, path) => {
+  const { title, overwritten, above = {}, columns = [] } = definition
+  const nodes = parseStaticNodeSet(definition.nodes, lab.names, [...path, 'nodes'])
+  if (nodes.length < 2 || nodes.length > 3) throw new LabError([...path, 'nodes'], 'name two or three replicas.')
+  const stranger = Object.keys(above).find(name => !nodes.some(node => node === name))
+  if (stranger !== undefined)
+    throw new LabError([...path, 'above', stranger], `"${stranger}" has no box; use one of ${nodes.join(', ')}.`)
+  const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
+  const caption = compileCaption(definition.caption, lab, path)
+  const boxes = nodes.map(node => compileBox(definition, node, lab, path))
+  const requests = compileRequests(definition, nodes, lab, path)
+  return {
+    observe: (state, event, run) =>
+      overwritten === undefined ? state : stateAfterEvent(state ?? INITIAL_STATE, event, run, nodes, overwritten),
+    picture: (run, pageContext, state = INITIAL_STATE) => ({
+      title,
+      aside: aside(run, pageContext)?.text,
+      shapes: [
+        {
+          kind: 'replicas',
+          boxes: boxes.map(box => box(run, pageContext, state)),
+          walls: wallsOf(run, nodes),
+          wires: requests.length > 0 ? [] : wiresOf(run, pageContext, nodes, state.lost),
+          requests: requests.map(request => request(run, pageContext)),
+          headings: requests.length > 0 ? columns.map(({ heading }) => heading) : [],
+        },
+        ...caption(run, pageContext),
+      ],
+    }),
+  }
+}

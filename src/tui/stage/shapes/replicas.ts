@@ -1,0 +1,204 @@
+import type { TintedLabel } from '../../../lab/panels/label.ts'
+import type { ReplicasShape, RequestRow, Wire, WireMessage } from '../../../lab/panels/shapes/replicas.ts'
+import { Canvas } from '../../canvas.ts'
+import type { Line } from '../../line.ts'
+import type { Theme } from '../../theme.ts'
+import { stringWidth } from '../../width.ts'
+import type { Panel } from '../panel.ts'
+import { textSpanOfLabel } from './label.ts'
+
+const MAX_BOX_WIDTH = 18
+const MAX_GAP = 11
+/** A narrower stage is usually low as well, and needs its rows for the switches and tries. */
+const ROOMY_WIDTH = 60
+/** Holds `101 ms` and `stale`, with a space before each. */
+const CELLS_WIDTH = 13
+const CELL_WIDTH = 7
+
+interface Layout {
+  readonly boxes: readonly { readonly x: number; readonly width: number; readonly middle: number }[]
+  /** For each box but the last, the column of a wall to its right. */
+  readonly wallColumns: readonly number[]
+  readonly right: number
+}
+
+const layOut = ({ boxes, headings }: ReplicasShape, stageWidth: number): Layout => {
+  const room = stageWidth - (headings.length > 0 ? CELLS_WIDTH : 0)
+  const gaps = boxes.length - 1
+  const usualWidth = Math.min(MAX_BOX_WIDTH, Math.floor((room - gaps) / boxes.length))
+  const widths = boxes.map(({ name }) => Math.max(usualWidth, Math.min(stringWidth(name.text) + 4, usualWidth + 1)))
+  const gap = Math.max(1, Math.min(MAX_GAP, Math.floor((room - widths.reduce((a, b) => a + b)) / gaps)))
+  let next = 0
+  const placed = widths.map(width => {
+    const x = next
+    next += width + gap
+    return { x, width, middle: x + (width >> 1) }
+  })
+  return {
+    boxes: placed,
+    wallColumns: placed.slice(0, -1).map(({ x, width }) => x + width + (gap >> 1)),
+    right: next - gap,
+  }
+}
+
+const write = (canvas: Canvas, x: number, y: number, label: TintedLabel, maxWidth = canvas.width): void => {
+  const { text, style } = textSpanOfLabel(label)
+  canvas.text(x, y, text.slice(0, Math.max(0, maxWidth)), style)
+}
+
+const centre = (canvas: Canvas, x: number, width: number, y: number, label: TintedLabel): void =>
+  write(canvas, x + Math.max(0, (width - stringWidth(label.text)) >> 1), y, label, width)
+
+const rowsAbove = ({ boxes }: ReplicasShape): number => Math.max(...boxes.map(({ above }) => above.length))
+const rowsInside = ({ boxes }: ReplicasShape): number => Math.max(...boxes.map(({ lines }) => lines.length))
+
+const drawBoxes = (canvas: Canvas, shape: ReplicasShape, layout: Layout, bottom: number, { glyph }: Theme): void => {
+  const top = bottom - rowsInside(shape) - 1
+  for (const [index, { name, isDown, above, lines }] of shape.boxes.entries()) {
+    const { x, width } = layout.boxes[index]!
+    const style = isDown ? 'dim' : 'plain'
+    const inner = Math.max(0, width - 2)
+    const edge = (isDown ? glyph.dashed : glyph.horizontal).repeat(inner)
+    const side = isDown ? glyph.dashedVertical : glyph.vertical
+    canvas.text(x, top, glyph.topLeft + edge + glyph.topRight, style)
+    for (let y = top + 1; y < bottom; y++) canvas.text(x, y, side + ' '.repeat(inner) + side, style)
+    canvas.text(x, bottom, glyph.bottomLeft + edge + glyph.bottomRight, style)
+    write(canvas, x + 1, top, { ...name, text: ` ${name.text} ` }, inner)
+    for (const [row, label] of above.entries()) centre(canvas, x, width, top - rowsAbove(shape) + row, label)
+    for (const [row, label] of lines.entries()) centre(canvas, x + 1, inner, top + 1 + row, label)
+  }
+}
+
+/** The wire between the outer two of three boxes runs around the other wires. */
+const isOuter = ({ left, right }: Wire): boolean => right - left > 1
+
+const endsOf = (wire: Wire, { boxes }: Layout): readonly [number, number] => {
+  const [left, right] = [boxes[wire.left]!, boxes[wire.right]!]
+  const inset = isOuter(wire) ? 2 : 4
+  return [
+    wire.left === 0 ? left.x + inset : left.middle + 1,
+    wire.right === boxes.length - 1 ? right.x + right.width - 1 - inset : right.middle - 1,
+  ]
+}
+
+const drawWire = (canvas: Canvas, wire: Wire, layout: Layout, top: number, y: number, { glyph }: Theme): void => {
+  const [left, right] = endsOf(wire, layout)
+  const run = (wire.isCut ? glyph.dashed : glyph.horizontal).repeat(Math.max(0, right - left - 1))
+  for (const x of [left, right]) {
+    canvas.text(x, top, glyph.teeDown)
+    for (let row = top + 1; row < y; row++) canvas.text(x, row, glyph.vertical, 'dim')
+  }
+  canvas.text(left, y, glyph.bottomLeft + run + glyph.bottomRight, 'dim')
+}
+
+const drawMessages = (
+  canvas: Canvas,
+  wire: Wire,
+  shape: ReplicasShape,
+  layout: Layout,
+  y: number,
+  { glyph }: Theme,
+): void => {
+  const [left, right] = endsOf(wire, layout)
+  const hasWall = shape.walls.some(wall => wall >= wire.left && wall < wire.right)
+  if (wire.isCut && !hasWall) canvas.text((left + right) >> 1, y, glyph.cut, 'bad')
+  for (const { label, from, to, progress, wall } of wire.messages) {
+    const isRightwards = from < to
+    const isLost = progress === 'lost'
+    const [start, receiver] = isRightwards ? [left, right] : [right, left]
+    const end = wall === undefined ? receiver : layout.wallColumns[wall]!
+    const mark = isLost ? glyph.lost : isRightwards ? glyph.arrowRight : glyph.arrowLeft
+    const text = isRightwards ? ` ${label.text} ${mark}` : `${mark} ${label.text} `
+    const slack = Math.max(0, Math.abs(end - start) - 1 - stringWidth(text))
+    const travelled = Math.round(slack * (isLost ? 1 : progress))
+    const x = isRightwards ? start + 1 + travelled : start - travelled - stringWidth(text)
+    write(canvas, x, y, { text, tint: isLost && !wire.isCut ? 'dim' : label.tint })
+    if (isLost && wire.isCut) canvas.text(isRightwards ? x + stringWidth(text) - 1 : x, y, mark, 'bad')
+  }
+}
+
+const wallsInTheWay = ({ waitsFor }: RequestRow, walls: readonly number[]): readonly number[] =>
+  walls.filter(wall => wall >= Math.min(...waitsFor) && wall < Math.max(...waitsFor))
+
+const drawRequest = (
+  canvas: Canvas,
+  row: RequestRow,
+  shape: ReplicasShape,
+  layout: Layout,
+  y: number,
+  { glyph }: Theme,
+): void => {
+  const tint = row.isWrite ? 'cyan' : 'magenta'
+  const columns = row.waitsFor.map(index => layout.boxes[index]!.middle)
+  const [first, last] = [Math.min(...columns), Math.max(...columns)]
+  if (last > first) canvas.text(first, y, glyph.heavy.repeat(last - first), tint)
+  for (const x of columns) canvas.text(x, y, glyph.event, tint)
+  const { x, width } = layout.boxes[row.origin]!
+  centre(canvas, x, width, y, { text: stringWidth(row.label) + 2 > width ? row.label : ` ${row.label} `, tint })
+  for (const wall of wallsInTheWay(row, shape.walls)) canvas.text(layout.wallColumns[wall]!, y, glyph.lost, 'bad')
+  for (const [index, cell] of row.cells.entries()) write(canvas, layout.right + 1 + index * CELL_WIDTH, y, cell)
+}
+
+/** For each row below the boxes, whether a blank line goes before it if there is room. */
+const breaksOf = ({ requests, wires }: ReplicasShape): readonly boolean[] =>
+  requests.length > 0
+    ? requests.map(({ isWrite }, index) => isWrite && index > 0)
+    : wires.some(isOuter)
+      ? [true, true]
+      : [true]
+
+const minHeight = (shape: ReplicasShape): number => rowsAbove(shape) + rowsInside(shape) + 2 + breaksOf(shape).length
+const maxHeight = (shape: ReplicasShape, width: number): number =>
+  minHeight(shape) + (width < ROOMY_WIDTH ? 0 : breaksOf(shape).filter(Boolean).length)
+
+const draw = (shape: ReplicasShape, width: number, height: number, theme: Theme): readonly Line[] => {
+  const isRoomy = width >= ROOMY_WIDTH && height >= maxHeight(shape, width)
+  const canvas = new Canvas(width, Math.min(height, isRoomy ? maxHeight(shape, width) : minHeight(shape)), theme)
+  const layout = layOut(shape, width)
+  const bottom = rowsAbove(shape) + rowsInside(shape) + 1
+  let y = bottom
+  const rows = breaksOf(shape).map(hasBreak => {
+    y += hasBreak && isRoomy ? 2 : 1
+    return y
+  })
+  const rowOf = (wire: Wire): number => rows[Number(isOuter(wire))]!
+  drawBoxes(canvas, shape, layout, bottom, theme)
+  for (const wire of shape.wires) drawWire(canvas, wire, layout, bottom, rowOf(wire), theme)
+  for (const wall of shape.walls)
+    for (let row = 0; row <= y; row++) canvas.text(layout.wallColumns[wall]!, row, theme.glyph.heavyVertical, 'bad')
+  for (const wire of shape.wires) drawMessages(canvas, wire, shape, layout, rowOf(wire), theme)
+  for (const [index, text] of shape.headings.entries())
+    write(canvas, layout.right + 1 + index * CELL_WIDTH, bottom, { text, tint: 'dim' })
+  for (const [index, request] of shape.requests.entries())
+    drawRequest(canvas, request, shape, layout, rows[index]!, theme)
+  return canvas.lines()
+}
+
+const describe = ({ boxes, walls, wires, requests, headings }: ReplicasShape): readonly string[] => {
+  const name = (index: number): string => boxes[index]!.name.text
+  const list = (labels: readonly TintedLabel[]): string => labels.flatMap(({ text }) => text || []).join(', ')
+  const describeMessage = ({ label, from, to, progress }: WireMessage): string =>
+    `"${label.text}" from ${name(from)} to ${name(to)} ${progress === 'lost' ? 'was lost' : 'is on its way'}`
+  const describeRequest = (row: RequestRow): string =>
+    [
+      `"${row.label}" waits for ${row.waitsFor.map(name).join(' and ')}`,
+      ...(wallsInTheWay(row, walls).length > 0 ? ['across the partition'] : []),
+      ...row.cells.flatMap(({ text }, index) => (text === '' ? [] : `${headings[index]} ${text}`.trim())),
+    ].join(', ')
+  return [
+    ...boxes.flatMap(({ above, lines }, index) => [
+      `${name(index)}: ${list(lines)}`,
+      ...(list(above) === '' ? [] : [`At ${name(index)}: ${list(above)}`]),
+    ]),
+    ...wires.filter(({ isCut }) => isCut).map(({ left, right }) => `${name(left)} cannot reach ${name(right)}`),
+    ...(wires.length > 0 ? [] : walls.map(wall => `A partition lies between ${name(wall)} and ${name(wall + 1)}`)),
+    ...wires.flatMap(({ messages }) => messages.map(describeMessage)),
+    ...requests.map(describeRequest),
+  ]
+}
+
+export const replicasPanel = (shape: ReplicasShape): Panel => ({
+  heightRange: width => ({ min: minHeight(shape), max: maxHeight(shape, width) }),
+  draw: (width, height, theme) => draw(shape, width, height, theme),
+  describe: () => describe(shape).map(text => [textSpanOfLabel({ text: `${text}.` })]),
+})

@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
+import { parseScript } from '../../../src/lab/language/script-text.ts'
+import { LabSession } from '../../../src/lab/session/session.ts'
+import { plainText } from '../../../src/tui/line.ts'
+import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
+import { createTheme } from '../../../src/tui/theme.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+
+const offices = bundledCourse.lesson('cap/partition-tolerance').lab
+const shop = bundledCourse.lesson('pacelc/why-it-matters').lab
+const theme = createTheme({ colour: false, unicode: true })
+
+const run = (definition, script, ms, settings = {}) => {
+  const lab = resolveLabWithBuiltIns(definition)
+  return LabSession.create(lab, { settings, commands: parseScript(script, lab.names) }).advanceTo(ms * 1000)
+}
+const panelOf = (session, name) => panelFromPicture(session.picture(name, { setupEndUs: 0, colourOf: () => undefined }))
+const read = (session, name) => panelOf(session, name).describe(theme).map(plainText).join('\n')
+const draw = (session, name) => panelOf(session, name).draw(46, 10, theme).map(plainText)
+
+describe('replicas with wires', () => {
+  const SPLIT = 'p@0 w@20 b@100 h@200'
+
+  it('strikes out the price with the earlier timestamp, and brings it back on rewinding', () => {
+    const session = run(offices, SPLIT, 1500, { notes: 'on' })
+    expect(read(session, 'prices')).toContain('n1: $30 t=100, $20 t=20 (struck out).')
+    expect(read(session.seek({ us: 150_000 }), 'prices')).toContain('n1: $20 t=20.')
+  })
+
+  it('shows the timestamp of a wrong clock, because that is the one that decides', () => {
+    const session = run(offices, `clock(n1 stepMs=500)@0 ${SPLIT}`, 1500, { notes: 'on' })
+    expect(read(session, 'prices')).toContain('n3: $20 t=520, $30 t=100 (struck out).')
+  })
+
+  it('draws the wall only while the partition lasts', () => {
+    expect(draw(run(offices, SPLIT, 699), 'prices').join('')).toContain('┃')
+    expect(draw(run(offices, SPLIT, 701), 'prices').join('')).not.toContain('┃')
+  })
+
+  it('marks a single cut link without a wall', () => {
+    const rows = draw(run(offices, 'cut(n1|n3)@0', 100), 'prices').join('')
+    expect(rows).toContain('╳')
+    expect(rows).not.toContain('┃')
+  })
+
+  it('keeps a lost write in its place until the receiver has caught up', () => {
+    const columnOfLoss = ms => draw(run(offices, SPLIT, ms), 'prices')[8].indexOf('✗ $30')
+    expect(columnOfLoss(150)).toBeGreaterThan(0)
+    expect(columnOfLoss(3000)).toBe(columnOfLoss(150))
+    expect(read(run(offices, SPLIT, 3000, { notes: 'on' }), 'prices')).not.toContain('was lost')
+  })
+
+  it('keeps its height, and stays within a stage of any size', () => {
+    const panels = [0, 110, 1500].map(ms => panelOf(run(offices, SPLIT, ms, { notes: 'on' }), 'prices'))
+    expect(panels.map(panel => panel.heightRange(46).min)).toEqual([10, 10, 10])
+    for (const width of [8, 46, 58, 154]) {
+      const rows = panels[1].draw(width, 14, theme).map(plainText)
+      expect(Math.max(...rows.map(row => row.length))).toBeLessThanOrEqual(width)
+    }
+  })
+})
+
+describe('replicas with requests', () => {
+  it('reaches as far as W and R, and agrees with the measured waits', () => {
+    const text = read(run(shop, '', 1400, { likes: 'one-one', logins: 'all-one' }), 'shop')
+    expect(text).toContain('"like" waits for Berlin, wait 1 ms')
+    expect(text).toMatch(/"add item" waits for Berlin and Lisbon, wait 4\d ms/)
+    expect(text).toMatch(/"log in" waits for Berlin and Lisbon and Chicago, wait 1[12]\d ms/)
+  })
+
+  it('marks only the requests that have to cross the partition', () => {
+    const rows = draw(run(shop, '', 3400), 'likes')
+    expect(rows.find(row => row.includes('see likes'))).toMatch(/✗.*fails/)
+    expect(rows.find(row => row.includes(' like '))).toMatch(/┃.*OK/)
+  })
+
+  it('passes over a dead replica', () => {
+    expect(read(run(shop, 'crash(n2)@0', 100), 'likes')).toContain('"see likes" waits for Chicago and Berlin')
+  })
+
+  it.each([
+    [{ nodes: 'n1' }, 'two or three replicas'],
+    [{ above: { eu1: ['hello'] } }, '"eu1" has no box'],
+    [{ requests: [{ of: 'n1', kind: 'read', label: 'look' }] }, 'name a client'],
+  ])('rejects %j', (fields, message) => {
+    expect(() => run({ ...shop, panels: { likes: { ...shop.panels.likes, ...fields } } }, '', 0)).toThrow(message)
+  })
+})
