@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { pagesOfRoute } from '../../../src/course/route/route.ts'
 import { statusOfRoute } from '../../../src/course/route/route-progress.ts'
 import { adviceForGoal } from '../../../src/lab/tasks/advice.ts'
+import { isMidRun } from '../../../src/tui/lesson/lesson-keys.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -62,7 +63,10 @@ describe.each(course.index.routes)('the route $id', route => {
       if (task.kind === 'goal') found.push(...missing(trial, saidBy(trial)))
       troubles.push(...found.map(what => `${page.id}: ${what}`))
       if (task.kind === 'goal' || task.kind === 'predict' || page.offeredKeys.length > 0) acts++
-      trial.press(task.kind === 'predict' ? `${longestAnswer(trial)} enter` : 'enter')
+      if (task.kind === 'predict') trial.press(`${longestAnswer(trial)}`)
+      while (isMidRun(trial.lesson)) trial.press('enter')
+      const showsAnswer = task.kind === 'predict' && trial.lesson.task.kind === 'answer'
+      if (!showsAnswer) trial.press('enter')
     }
     expect(troubles).toEqual([])
     expect(acts).toBeGreaterThan(pages.length / 2)
