@@ -180,7 +180,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
     ...(keys.length > 0 && { keys }),
     notice: noticeOf(state, context, words.overflow),
     commonKeyHints: keyHints([]),
-    contentFitsIn: () => keys.length === 0,
+    contentFitsIn: (room: number) => keys.length === 0 && words.lines.findLastIndex(row => row.length > 0) < room,
   }
   if (showsTimeline) {
     const lines = drawStoryWithSequenceDiagram(
