@@ -12,7 +12,7 @@ import { ownerIdOfQuestion } from '../../../src/tui/quiz/topic-quiz.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
-const LESSON = 'start/one-click'
+const LESSON = 'start/why-distribute'
 const noonOf = (day: number): number => new Date(2027, 0, 1 + day, 12).getTime()
 let events = 0
 const answer = (
@@ -75,12 +75,12 @@ test('after a month away a review still has five questions, from five tracks, an
   expect(new Set(lessons.map(id => id.split('/')[0])).size).toBe(5)
 })
 
-/** A learner who got the first prediction of the course wrong, and went home. */
+/** A learner who got a prediction wrong, and went home. */
 const surprised = (): { trial: Trial; said: string } => {
   const trial = new Trial(course).openLesson(LESSON)
   while (trial.lesson.task.kind !== 'predict') trial.press('enter')
   const { order, prediction } = trial.lesson.task
-  const wrong = prediction.options.findIndex(({ say }) => /twice/i.test(say))
+  const wrong = prediction.options.findIndex(({ say }) => /No request fails/.test(say))
   trial.press(`${order.indexOf(wrong) + 1} enter escape`)
   return { trial, said: prediction.options[wrong]?.say ?? 'no such option' }
 }
@@ -100,8 +100,7 @@ test('a wrong prediction is counted on home the next day, and is asked again wit
   const { screen } = trial
   const run = screen.kind === 'quiz' ? screen.state.predictionLessonState?.run : undefined
   expect(run).toMatchObject({ playing: false, session: { ended: true } })
-  trial.press('space')
-  expect(stage()).toEqual(start)
+  expect(textOf(trial.press('space'))).toMatch(/time ●─+ 0\.00 s {2}playing/)
   trial.press('enter')
   expect(stage()).toEqual(end)
   expect(textOf(trial.press('enter enter'))).toContain('Nothing is due now.')
@@ -118,7 +117,7 @@ test('a track ends with what the learner first believed, and then the next track
   expect(textOf(trial.press('enter'))).toContain('Next: Looking back')
   const [, believed, known] = textOf(trial.choose('move-on')).split(/You first believed|Now you know/)
   expect(believed).toContain(said.slice(0, 20))
-  expect(known).toMatch(/once/i)
+  expect(known).toMatch(/third/)
   expect(trial.press('enter').lesson.lesson.id).toBe('cap/consistency')
   expect(textOf(trial.press('escape').choose('track-recap start'))).toContain('You first believed')
 })

@@ -10,6 +10,7 @@ import { instructorNotice } from '../../../src/tui/workshop/projector.ts'
 import type { WorkshopRole } from '../../../src/tui/workshop/workshop.ts'
 import { netsplit } from '../../cli/session.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { shopCourse } from '../../support/shop-course.ts'
 import { Trial } from '../app/trial.ts'
 
 const LESSON = 'start/one-click'
@@ -19,17 +20,14 @@ const file = (name: string, text: string): string => {
   writeFileSync(join(folder, name), text)
   return join(folder, name)
 }
-const at = (page: number | undefined, role: WorkshopRole = 'participant', course: Course = bundledCourse): Trial => {
+const at = (page: number | undefined, role: WorkshopRole = 'participant', course: Course = shopCourse): Trial => {
   const trial = new Trial(course)
   trial.model = withWorkshopRole(trial.model, role)
-  return trial.openLesson(LESSON, page)
+  return trial.openLesson(course.index.tracks[0].lessons[0].id, page)
 }
 const screen = (trial: Trial): string => trial.rows.join('\n')
-const workshop = (entry: string): Course =>
-  resolveChosenCourse(
-    file('monday.yaml', `title: Monday\nlessons:\n  - { lesson: ${LESSON}, ${entry} }`),
-    bundledCourse,
-  )
+const workshop = (entry: string, lesson = LESSON, course = shopCourse): Course =>
+  resolveChosenCourse(file('monday.yaml', `title: Monday\nlessons:\n  - { lesson: ${lesson}, ${entry} }`), course)
 const command = (...argv: string[]) => netsplit(argv)
 
 /** An export in which every page that was turned took three minutes. */
@@ -78,10 +76,14 @@ describe('in the room', () => {
   })
 
   it('@ and --from go to a lesson by its number, but not past a lock', async () => {
-    const course = workshop('pages: [1, 3], locked: [3] }\n  - { lesson: cap/consistency')
+    const course = workshop(
+      'pages: [1, 4], locked: [4] }\n  - { lesson: cap/consistency',
+      'start/why-distribute',
+      bundledCourse,
+    )
     const trial = at(1, 'participant', course).press('?').choose('go-to')
     expect(screen(trial.press('1 . 4 0 enter'))).toContain('Lesson 1 has pages 1 to')
-    expect(trial.press('1 . 2 enter').lesson.page).toBe(2)
+    expect(trial.press('1 . 2 enter').lesson.page).toBe(3)
     expect(screen(trial.press('@ 2 enter'))).toMatch(/Linearizable consistency.*Wait here/s)
     const { start } = await resolveLearnTarget({ name: 'cap', from: '2' }, bundledCourse)
     expect(start.lesson).toBe('cap/availability')
@@ -89,7 +91,7 @@ describe('in the room', () => {
 
   it('the projector judges an answer at once, and explains any option', () => {
     const page = bundledCourse.lesson('cap/consistency').pages.findIndex(({ task }) => task.kind === 'questions') + 1
-    const trial = at(1, 'instructor').openLesson('cap/consistency', page)
+    const trial = at(1, 'instructor', bundledCourse).openLesson('cap/consistency', page)
     expect(screen(trial.press('1'))).toContain('why that answer')
     expect(screen(trial.press('3'))).toMatch(/3 is (right|wrong): "/)
   })
@@ -134,7 +136,9 @@ describe('in the room', () => {
 
 describe('before and afterwards', () => {
   const voter = (keys: string): Trial =>
-    at(1).openLesson('cap/consistency', 2).press(`t enter enter ${keys} space enter enter`)
+    at(1, 'participant', bundledCourse)
+      .openLesson('cap/consistency', 2)
+      .press(`t enter enter ${keys} space enter enter`)
   const files = [exported('ada', voter('1 V 2')), exported('b&b', voter('1 V 1'))]
 
   it('the report counts each person once, and names nobody', async () => {
