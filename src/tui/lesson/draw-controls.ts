@@ -11,6 +11,7 @@ import { finalMomentOf } from '../stage/stops.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { LessonState } from './lesson-state.ts'
+import { shownRunOf } from './page-run.ts'
 
 const cursor = (isChosen: boolean, { glyph }: Theme): Line => line(isChosen ? `${glyph.pointer} ` : '  ', 'accent')
 
@@ -51,7 +52,7 @@ const isArmed = ({ commandLog }: LabSession, letter: string): boolean =>
 const packRows = (items: readonly Line[], columns: number): readonly Line[] => {
   const rows: Line[] = []
   for (const item of items) {
-    const joined = [...(rows.at(-1) ?? []), ...line('   '), ...item]
+    const joined = [...(rows.at(-1) ?? []), ...line('  '), ...item]
     if (rows.length > 0 && lineWidth(joined) <= columns) rows[rows.length - 1] = joined
     else rows.push(item)
   }
@@ -72,7 +73,8 @@ export const drawControls = (state: LessonState, columns: number, isPacked: bool
     const isWaiting = isArmed(session, letter)
     const row = [...line(`${letter} `, 'key'), ...line(label, isWaiting ? 'selected' : 'plain')]
     const withState = [...row, ...line('  waiting', 'dim')]
-    return isWaiting && !isPacked && lineWidth(withState) <= width ? withState : truncateLine(row, width, theme)
+    if (isPacked) return truncateLine([...row, ...line(isWaiting ? theme.glyph.timer : ' ')], width, theme)
+    return isWaiting && lineWidth(withState) <= width ? withState : truncateLine(row, width, theme)
   })
   return [
     ...controls.switches.map((knob, index) => [
@@ -107,7 +109,8 @@ const TEXT_COLUMNS = 33
 
 /** The last row of the controls. The stretches that playback has skipped are dashed. */
 export const drawTimeBar = (state: LessonState, columns: number, theme: Theme): Line => {
-  const { run, controls, chosenRow } = state
+  const { controls, chosenRow } = state
+  const run = shownRunOf(state)
   const { session, setupEndUs, skipped } = run
   const { glyph } = theme
   const seconds = `${formatUsAsSeconds(session.nowUs)} s`

@@ -89,7 +89,7 @@ const runHints = (state: LessonState): readonly KeyHint[] => {
     // The labels are equally long, so that the row holds still.
     {
       key: 'space',
-      label: run.playing && canPause(run) ? 'pause' : 'play ',
+      label: run.playing && !run.showsResult && canPause(run) ? 'pause' : 'play ',
       priority: run.direction.showsWholeRun ? 4.8 : 7,
     },
     ...(moves.length > 0 ? [{ key: 'u', label: 'undo', priority: 4 }] : []),

@@ -33,7 +33,7 @@ describe('at once', () => {
   })
 
   it('a move that waits for its moment says so, and lets no time pass', () => {
-    const trial = page('moves: at-once').press('l').play()
+    const trial = openToy('## Lose\nkeys: w l\nmoves: at-once\n').press('l').play()
     expect(trial.rows.join()).toContain('l lose the next answer  waiting')
     expect(timeBar(trial)).toContain('0.00 s')
     expect(trial.press('w enter').rows.join()).not.toContain('waiting')

@@ -42,7 +42,7 @@ it('a change shows its result without any time passing, and space plays that run
 it('the key shows before the run is simulated, beside the picture of the last setting', () => {
   const [model] = updateApp(openToy(PLAY).model, keyMessage('right'))
   expect(isScreenComputing(model)).toBe(true)
-  expect(screenText(model).join('\n')).toMatch(/waited +200 ms.*\[middle\]/s)
+  expect(screenText(model).join('\n')).toMatch(/waited █+ 200 ms.*\[middle\].*● 0\.20 s/s)
 })
 
 it('each setting has one row among the tries, in the order in which they were first made', () => {

@@ -6,8 +6,8 @@ import { Trial } from '../app/trial.ts'
 const still = rows => `{ kind: still, title: tall, alt: Tall., lines: [${'x,'.repeat(rows)}] }`
 
 const LAB = `
-nodes: { alice: { role: client, at: n1 }, bob: { role: client, at: n1 }, n1: { role: store } }
-roles: { client: { protocol: client }, store: { protocol: server } }
+nodes: { alice: { role: client }, bob: { role: client }, n1: { role: store } }
+roles: { client: { protocol: client, config: { servers: [n1] } }, store: { protocol: server } }
 network: { latencyMs: 100 }
 untilMs: 3000
 keys:
