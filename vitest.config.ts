@@ -41,7 +41,7 @@ const MEDIUM = [
   'test/progress/{file-lock,kill}.test.ts',
   'test/protocols/{ignores-clock,leases/lease-faults,services/server-faults}.test.ts',
   'test/protocols/{naming/naming,security/secure}-properties.test.ts',
-  'test/tui/lesson/{pacing,typing-speed}.test.ts',
+  'test/tui/lesson/{holds-still,pacing,typing-speed}.test.ts',
   'test/tui/exercise/{debugger,exercise-screen}.test.ts',
   'test/tui/{quiz/fit,quiz/no-giveaway,route/bundled-routes,share/share-run,stage/map,stage/map-holds-still}.test.ts',
   'test/tutor/{find-run-with-finding,parallel-sweep}.test.ts',

@@ -110,9 +110,7 @@ const measureLab = async ([lab = 'cap/cp-or-ap', letters = 'wbph']: readonly str
       if (press % 10 === 0) terminal.send('w')
     })
     const resident = residentMb(terminal.pid)
-    // Just after a letter, space would let the run go on.
-    await pause(2_000)
-    if (terminal.screen().includes('space stop')) terminal.send(' ')
+    if (/ s ▶/.test(terminal.screen())) terminal.send(' ')
     await pause(500)
     const before = terminal.bytes
     await pause(STILL_MS)
@@ -178,9 +176,9 @@ const pageLatencies = async (program: string, { lesson, page, letters }: Target,
   const args = [program, 'learn', lesson, '--page', `${page.number}`]
   const terminal = startTerminal({ ...SIZE, command: process.execPath, args })
   try {
-    await terminal.runUntil(/space (run|stop)/)
+    await terminal.runUntil(/space (run|stop|play|pause)/)
     const times = await keyLatencies(terminal, WARM_UP_KEYS + count, async () => {
-      if (terminal.screen().includes('space stop')) return
+      if (/space (stop|pause)| playing| skipping/.test(terminal.screen())) return
       for (const key of `!${letters} `) {
         terminal.send(key)
         await pause(100)

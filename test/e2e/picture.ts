@@ -48,23 +48,19 @@ export const film = async (
   return toAnimatedSvg(frames, terminal.term.cols, title)
 }
 
-/** Films the goal of the quorum lesson: with one replica each the read is stale, and with two each it is fresh. */
+const [RIGHT, DOWN] = ['\x1b[C', '\x1b[B']
+
+/** Films a page to play with: backoff alone leaves the herd together, and jitter breaks it up. */
 export const main = async ([out]: readonly string[]): Promise<void> => {
   if (out === undefined) throw new Error('name the file to write: OUT.svg')
-  const terminal = startTerminal({ args: ['learn', 'base/tunable-consistency', '--page', 'turn-the-numbers'] })
-  await terminal.runUntil('Tune the numbers')
-  const title = 'netsplit: a write and a read each wait for two of three replicas, and share one'
-  const svg = await film(terminal, title, /✓ Fresh, and fast[\s\S]*space run/, async pause => {
-    const press = async (keys: string): Promise<void> => {
-      for (const key of keys) {
-        await pause(PAUSE_MS)
-        terminal.send(key)
-      }
+  const terminal = startTerminal({ args: ['learn', 'fallacies/backoff', '--page', 'jitter'] })
+  await terminal.runUntil(/your tries[\s\S]*▸/)
+  const title = 'netsplit: two switches turn on backoff and jitter, and each shows its result at once'
+  const svg = await film(terminal, title, /❯ j jitter +off \[on\][\s\S]*▸ backoff, jitter/, async pause => {
+    for (const key of [RIGHT, DOWN, RIGHT]) {
+      await pause((key === DOWN ? 3 : 2) * PAUSE_MS)
+      terminal.send(key)
     }
-    await press('W ')
-    await terminal.runUntil('Try another setting')
-    await pause(2 * PAUSE_MS)
-    await press('WR ')
   })
   await terminal.dispose()
   rmSync(terminal.home, { recursive: true, force: true })

@@ -130,11 +130,12 @@ export const planStage = (state: LessonState, layout: Layout): StagePlan => {
     ),
   )
   const fitting = plans.filter(({ spare }) => spare >= 0)
-  const plan =
-    fitting.find(({ triesRows, pictureRows }) => triesRows > 0 && (pictureRows === ideal || needsTries)) ??
-    fitting.find(({ gap, triesRows }) => gap === 1 && triesRows > 0) ??
-    fitting.find(({ gap }) => gap === 1) ??
-    fitting[0]
+  // The tries come before blank rows, and before the picture's ideal size if the page was written for them.
+  const withTries = fitting.filter(
+    ({ triesRows, pictureRows, gap }) => triesRows > 0 && (pictureRows === ideal || needsTries || gap === 1),
+  )
+  const candidates = withTries.length > 0 ? withTries : fitting
+  const plan = candidates.find(({ gap }) => gap === 1) ?? candidates[0]
   if (plan === undefined) {
     const pictureRows = Math.max(min, Math.min(ideal, rows - storyMin - 1))
     return { pictureRows: isStoryOnly ? rows : Math.min(rows, pictureRows), controls: 'footer', triesRows: 0, gap: 0 }
