@@ -32,7 +32,9 @@ const storyOf = (state: LessonState, run: DrawableRun, page: Page): StoryView =>
   // A page that shows `logs` opens with the run finished, and asks the learner to work out the answer from them.
   if (task.kind !== 'predict' || task.hasRunStarted || page.showList.includes('logs'))
     return { ...storyViewOf(run), ...decidingLineOf(state) }
-  const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
+  const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction)).filter(
+    ({ atUs }) => atUs <= task.prediction.run.untilUs,
+  )
   const title = lines.length === 0 ? 'what happens next?' : 'what will happen'
   return { ...storyViewOf(run, title), lines, current: -1, isPreview: true }
 }
