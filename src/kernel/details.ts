@@ -28,6 +28,7 @@ export interface QuorumDetails {
     readonly op: RequestId
     readonly requiredReplies: number
     readonly asked: readonly NodeId[]
+    readonly awaitsOwnDisk: boolean
   }[]
   replicasOf(key: string): readonly NodeId[]
   /**

@@ -32,5 +32,6 @@ const awaitSyncOf = ({ config }: NodeSpec): boolean | undefined => (config as { 
 const answersBeforeSync = (node: NodeSpec): boolean => {
   const { id, peers, protocol, config } = node
   const usesDisk = protocol.boot(id, peers, undefined, config).disk !== null
+  if ((config as { acknowledge?: string }).acknowledge === 'after-sync') return false
   return usesDisk && !(protocol.alwaysAwaitsSync ?? awaitSyncOf(node))
 }

@@ -1,7 +1,7 @@
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { fnv1a64 } from '../../sim/fnv.ts'
 import type { ProtocolRegistry } from './lab.ts'
-import type { KnobDefinition, LabDefinition } from './lab-schema.ts'
+import type { KnobDefinition, KnobValueDefinition, LabDefinition } from './lab-schema.ts'
 
 /**
  * Increment this with every change to the simulator or to `src/lab` that can alter a trace. It changes every lab's
@@ -18,8 +18,11 @@ const SLOW_DISK_REVISION = 2
 const digest = (value: unknown): string =>
   (fnv1a64(canonicalJson(value as Json)).lo % 46656).toString(36).padStart(3, '0')
 
+const knobValuesOf = ({ knobs = {} }: LabDefinition): readonly KnobValueDefinition[] =>
+  Object.values(knobs).flatMap(knob => Object.values(knob.values))
+
 const protocolNamesOf = (definition: LabDefinition): readonly string[] => {
-  const values = Object.values(definition.knobs ?? {}).flatMap(knob => Object.values(knob.values))
+  const values = knobValuesOf(definition)
   const roles = [definition.roles, ...values.map(value => value.roles ?? {})].flatMap(byName => Object.values(byName))
   return [...new Set(roles.map(role => role.protocol))].sort()
 }
@@ -46,7 +49,7 @@ export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): 
     Object.fromEntries(Object.entries(definition.knobs).map(([name, knob]) => [name, withoutUiOptions(knob)]))
   const revisions = protocolNamesOf(definition).map(name => [name, registry.get(name)?.protocol.revision ?? 0])
   // A change to the simulation of slow disks should alter only the hashes of the labs that have one.
-  const hasSlowDisk = Object.values(nodes).some(({ syncMs = 0 }) => syncMs !== 0)
+  const hasSlowDisk = [...Object.values(nodes), ...knobValuesOf(definition)].some(({ syncMs = 0 }) => syncMs !== 0)
   return [
     digest({ nodes, order: Object.keys(nodes), roles, addresses, workloads, values, untilMs, deadlineMs }),
     digest({ revisions, simulation: SIMULATION_REVISION, ...(hasSlowDisk && { slowDisk: SLOW_DISK_REVISION }) }),

@@ -82,6 +82,10 @@ const knobValue = z.strictObject({
   without: nodes
     .exactOptional()
     .describe('Nodes that take no part: `[n4, n5]`. Such a knob can only be turned before a run.'),
+  syncMs: z
+    .record(z.string(), z.number().min(0))
+    .exactOptional()
+    .describe('Replaces the `syncMs` of nodes: `{n1..n3: 200}`. Such a knob can only be turned before a run.'),
 })
 
 const knob = z.strictObject({

@@ -46,11 +46,12 @@ const clientDefaults = (node: LabNode, participants: readonly LabNode[]): Protoc
 
 const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present: readonly LabNode[]): NodeSpec => {
   const { protocol, config, isProtocolReplaced } = effectiveRole(lab, node.role, chosen)
+  const syncMs = chosen.flatMap(value => value.syncMsByNode[node.id] ?? []).at(-1) ?? node.syncMs
   const defaults: ProtocolConfig = {
     ...(node.kind === 'client' && clientDefaults(node, present)),
     // Make the protocol wait for fsync if the disk has latency, because a crash then loses unsynced writes. With a
     // `syncMs` of 0, every write is durable at once, so there is nothing to wait for.
-    ...(node.syncMs !== 0 && { awaitSync: true }),
+    ...(syncMs !== 0 && { awaitSync: true }),
   }
   const nodeConfig: ProtocolConfig = Object.assign(
     {},
@@ -64,7 +65,7 @@ const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present
     peers: present.filter(peer => peer.role === node.role && peer !== node).map(peer => peer.id),
     kind: node.kind,
     clock: node.clock,
-    syncMs: node.syncMs,
+    syncMs,
     inboxLimit: node.inboxLimit,
   }
 }

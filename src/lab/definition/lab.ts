@@ -97,6 +97,7 @@ export interface KnobValue {
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   /** The nodes that are left out of the run. Called `without` in a lab file. */
   readonly excludedNodes: readonly NodeId[]
+  readonly syncMsByNode: { readonly [node: string]: number }
   /**
    * The zones that the map shows instead of the lab's own, as when this value moves a machine to another region. Null
    * keeps the lab's zones.

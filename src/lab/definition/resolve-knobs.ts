@@ -89,6 +89,11 @@ const resolveValue = (
   network: definition.network ?? {},
   links: resolveLinks(definition.links, context.names, [...path, 'links']),
   excludedNodes: parseStaticNodeSets(definition.without ?? [], context.names, [...path, 'without']),
+  syncMsByNode: Object.fromEntries(
+    Object.entries(definition.syncMs ?? {}).flatMap(([nodes, ms]) =>
+      parseStaticNodeSet(nodes, context.names, [...path, 'syncMs', nodes]).map(node => [node, ms]),
+    ),
+  ),
   zones: definition.zones === undefined ? null : resolveZones(definition.zones, context.names, [...path, 'zones']),
 })
 
@@ -115,8 +120,10 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
       definition.restarts !== true &&
       // In a puzzle, the learner sets each knob that has a key before the attempt, and cannot change it later.
       (context.definition.puzzle === undefined || definition.key === undefined) &&
-      // A knob cannot change during the run if any of its values excludes nodes or replaces a protocol.
-      values.every(value => value.excludedNodes.length === 0 && Object.keys(value.protocolByRole).length === 0),
+      // A knob cannot change during the run if any of its values excludes nodes, or replaces a protocol or a disk.
+      values.every(value =>
+        [value.excludedNodes, value.protocolByRole, value.syncMsByNode].every(part => Object.keys(part).length === 0),
+      ),
   }
 }
 

@@ -40,6 +40,9 @@ export const quorumOptions = defineOptions({
   rejoin: enumOption(['at-once', 'copy-first'], {
     doc: 'A node that comes back with an empty disk answers reads at once, or first copies what all others have stored. The copy can miss a write in progress whose coordinator is not a replica of the key.',
   }),
+  acknowledge: enumOption(['at-once', 'after-sync'], {
+    doc: 'A replica acknowledges a write as soon as it is in memory, or only once it is on disk. This matters only on a slow disk (`syncMs`).',
+  }),
   minorityAnswer: enumOption(['silent', 'error'], {
     doc: 'What a client gets when too few replicas can be reached: nothing, or a refusal.',
   }),

@@ -35,6 +35,7 @@ import {
   replicasOfKey,
 } from './state.ts'
 import { markSuspect } from './suspicion.ts'
+import { acknowledgeWrite, syncDisk } from './sync.ts'
 
 // This file has the coordinator's side of a client's call. Any node may coordinate (Dynamo, section 4.5): it sends the
 // call to the replicas of the key, and waits for R or W of them.
@@ -95,7 +96,7 @@ const saveAdmissions = ({ disk, memory }: QuorumState, admissions: AdmissionReco
   const neverRefusesWrites = memory.config.minorityAnswer === 'silent'
   if (neverRefusesWrites) return
   disk.admissions = admissions
-  out.sync()
+  syncDisk(memory, out)
 }
 
 const startWrite = (state: QuorumState, from: NodeId, call: Call, now: number, out: QuorumOutbox): void => {
@@ -192,6 +193,11 @@ const sendReplicaWrite = (
     return
   }
   storeLocallyOrAsHint(state, progress.intendedReplica, key, item, out)
+  const { self, diskSync } = state.memory
+  if (diskSync.dirty || diskSync.isSyncing) {
+    acknowledgeWrite(state.memory, self, { t: 'stored', id, slot: progress.intendedReplica, key, op }, out)
+    return
+  }
   progress.replied = true
   progress.stored = true
 }

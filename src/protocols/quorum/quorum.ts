@@ -22,9 +22,9 @@
  * In a strict quorum the coordinator keeps the hint, which does not count towards W. Read repair and anti-entropy fix
  * what hints miss (section 4.7; `replica.ts`).
  *
- * Acknowledgements do not wait for the disk, as in Cassandra by default (commitlog_sync: periodic). A node that
- * restarts without its disk has lost the writes that it acknowledged. It still serves at once, unless `rejoin` is
- * `copy-first` (`rejoin.ts`).
+ * By default, acknowledgements do not wait for the disk, as in Cassandra (commitlog_sync: periodic), so a crash can
+ * lose an acknowledged write (`sync.ts`). A node that restarts without its disk has lost all the writes that it
+ * acknowledged. It still serves at once, unless `rejoin` is `copy-first` (`rejoin.ts`).
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -75,6 +75,7 @@ import {
   replicasOfKey,
 } from './state.ts'
 import { armPingTimer, handlePingTimer, markAlive } from './suspicion.ts'
+import { finishSync, startPendingSync, syncDisk } from './sync.ts'
 
 const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number, out: QuorumOutbox): void => {
   markAlive(state, from, now, out)
@@ -145,7 +146,7 @@ const handleStart = (state: QuorumState, restarted: boolean, now: number, out: Q
   if (hasLostDisk || mustAvoidRepeatedIds) startNewIncarnation(state, now)
   if (hasLostDisk) startDiskLossRecovery(state)
   disk.hasStarted = true
-  out.sync()
+  syncDisk(memory, out)
   continueDiskLossRecovery(state, out)
   armAntiEntropyTimer(state.memory.config, out)
   armPingTimer(state, out)
@@ -177,10 +178,14 @@ const on = (
       armPingTimer(state, out)
       break
     case 'synced':
+      finishSync(memory, (to, reply) =>
+        to === memory.self ? receiveReplicaReply(state, reply, out) : out.send(to, reply),
+      )
       break
     default:
       assertNever(event)
   }
+  startPendingSync(memory, out)
 }
 
 /**
@@ -229,6 +234,7 @@ const quorumDetails = ({ disk, memory }: QuorumState): QuorumDetails => {
       op: call.op,
       requiredReplies: requiredReplies(memory, call),
       asked: replicas.map(({ contactedNode }) => contactedNode),
+      awaitsOwnDisk: replicas.some(({ contactedNode, replied }) => contactedNode === memory.self && !replied),
     })),
     replicasOf: key => replicasOfKey({ nodes, config }, key),
     storedValue: key => visibleValue(items.get(key) ?? null, config.conflict),

@@ -3,6 +3,7 @@ import { msToTimerRange } from '../shared/timer.ts'
 import type { StateTransferReply } from './messages.ts'
 import { storeLocally } from './replica.ts'
 import type { QuorumOutbox, QuorumState } from './state.ts'
+import { syncDisk } from './sync.ts'
 
 // Recovery of a node that restarts without its disk. The node has forgotten writes that it acknowledged, so a read
 // quorum that includes the node could miss those writes.
@@ -50,7 +51,7 @@ export const continueDiskLossRecovery = (state: QuorumState, out: QuorumOutbox):
   const remaining = memory.nodes.filter(node => node !== memory.self && !recoveredFromNodes.includes(node))
   if (remaining.length === 0) {
     delete disk.recoveredFromNodes
-    out.sync()
+    syncDisk(memory, out)
     return
   }
   for (const node of remaining) out.send(node, { t: 'copy' })
@@ -81,7 +82,7 @@ export const receiveStateTransferReply = (
   if (disk.recoveredFromNodes === undefined || disk.recoveredFromNodes.includes(from)) return
   for (const { key, item } of m.items) storeLocally(state, key, item, out)
   disk.recoveredFromNodes.push(from)
-  out.sync()
+  syncDisk(memory, out)
   if (disk.recoveredFromNodes.length < memory.nodes.length - 1) return
   // End the recovery. No sync is needed: if a crash undoes this deletion, the node repeats it when it restarts.
   delete disk.recoveredFromNodes

@@ -24,6 +24,7 @@ import {
   type ReplicaWriteRequest,
 } from './messages.ts'
 import { isSuspectedDown, type QuorumOutbox, type QuorumState, replicasOfKey, storedItem } from './state.ts'
+import { acknowledgeWrite, syncDisk } from './sync.ts'
 
 const HINTED_HANDOFF_RETRY_MS = 200
 
@@ -47,7 +48,7 @@ export const storeLocally = (
   const after = mergeVersionedItems(memory.config.conflict, before, item)
   if (after === null || digestOfVersionedItem(after) === digestOfVersionedItem(before)) return
   disk.items[key] = after
-  out.sync()
+  syncDisk(memory, out)
   const oldVersions = before?.versions ?? []
   const replaced = oldVersions.filter(old => !after.versions.some(version => isSameWrite(version, old)))
   for (const version of after.versions) {
@@ -74,7 +75,7 @@ export const storeHint = (
   const merged = mergeVersionedItems(memory.config.conflict, disk.hints[index]?.item ?? null, item) ?? item
   if (index < 0) disk.hints.push({ replica, key, item: merged })
   else disk.hints[index] = { replica, key, item: merged }
-  out.sync()
+  syncDisk(memory, out)
   armHandoff(state, out)
 }
 
@@ -102,9 +103,7 @@ export const receiveReplicaWriteRequest = (
   const { id, slot: intendedReplica, key, item, op } = m
   storeLocallyOrAsHint(state, intendedReplica, key, item, out)
   if (isHandoff(m)) out.note('handed over', { from, key })
-  // Acknowledge at once, although the fsync may still be running, as Cassandra does. A crash can therefore lose an
-  // acknowledged write.
-  out.send(from, { t: 'stored', id, slot: intendedReplica, key, op })
+  acknowledgeWrite(state.memory, from, { t: 'stored', id, slot: intendedReplica, key, op }, out)
 }
 
 /** This node's versions of a key, merged with any hint that it holds as a fallback node for `intendedReplica`. */
@@ -159,7 +158,7 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
  * merged into the hint since it was sent, because those writes still have to be delivered.
  */
 export const receiveHandoffAck = (
-  { disk }: QuorumState,
+  { disk, memory }: QuorumState,
   { id: deliveredId, slot: intendedReplica, key }: ReplicaWriteReply,
   out: QuorumOutbox,
 ): void => {
@@ -169,7 +168,7 @@ export const receiveHandoffAck = (
   )
   if (remaining.length === disk.hints.length) return
   disk.hints = remaining
-  out.sync()
+  syncDisk(memory, out)
 }
 
 /** The digests of the keys that this node stores and that `peer` replicates. */

@@ -4,10 +4,11 @@ import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import { type AdmissionRecord, emptyAdmissionRecord } from '../shared/admission-record.ts'
 import type { Call } from '../shared/call.ts'
 import type { Dot } from '../shared/causal-context.ts'
+import { createDiskSyncState, type DiskSyncState } from '../shared/disk-sync.ts'
 import { ringOrderForKey } from '../shared/ring.ts'
 import type { VersionedItem } from '../shared/versioned-item.ts'
 import type { QuorumConfig } from './config.ts'
-import type { QuorumMessage } from './messages.ts'
+import type { QuorumMessage, ReplicaWriteReply } from './messages.ts'
 
 /** Versions of a key that this node holds for an unreachable replica, until hinted handoff delivers them. */
 export type HandoffHint = { readonly replica: NodeId; readonly key: string; readonly item: VersionedItem }
@@ -85,6 +86,7 @@ export type QuorumMemory = {
   gossipRound: number
   isPingTimerSet: boolean
   isHandoffTimerSet: boolean
+  diskSync: DiskSyncState<ReplicaWriteReply, null>
 }
 
 /** The timer that makes a node ping its peers, to find out which of them are up. */
@@ -137,6 +139,7 @@ export const bootQuorumNode = (
     gossipRound: 0,
     isPingTimerSet: false,
     isHandoffTimerSet: false,
+    diskSync: createDiskSyncState(null),
   },
 })
 

@@ -47,6 +47,11 @@ export const raftOptions = defineOptions({
     default: [150, 300],
     doc: 'A follower that hears from no leader for a time drawn from this range stands for election.',
   }),
+  electionSpreadMs: numberOption({
+    min: 0,
+    default: 0,
+    doc: 'Raises the upper end of `electionTimeoutMs`, so that the shortest timeout and the spread can have a switch each.',
+  }),
   heartbeatMs: numberOption({ min: 0.001, default: 50, doc: 'How often a leader sends heartbeats.' }),
   preVote: booleanOption({
     default: false,

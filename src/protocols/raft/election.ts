@@ -15,7 +15,7 @@ import { majoritySize, type RaftOutbox, type RaftState } from './state.ts'
 /** Starts or restarts the election timeout. The simulator picks its length from the range `electionTimeoutMs`. */
 export const armElectionTimer = ({ memory }: RaftState, out: RaftOutbox): void => {
   const [minMs, maxMs] = memory.config.electionTimeoutMs
-  out.setTimer('election', { minUs: msToUs(minMs), maxUs: msToUs(maxMs) })
+  out.setTimer('election', { minUs: msToUs(minMs), maxUs: msToUs(maxMs + memory.config.electionSpreadMs) })
 }
 
 /** Advances to a later term, in which this server has not voted yet. */

@@ -19,7 +19,7 @@ export interface ObservedQuorumOperation {
   readonly asked: readonly NodeId[]
   /**
    * The nodes whose replies count towards the quorum: the earliest to reply, up to `requiredReplies` of them. A
-   * coordinator that asks itself counts as replying immediately.
+   * coordinator that asks itself counts as replying immediately, unless it waits for its disk.
    */
   readonly quorumMembers: readonly NodeId[]
   /** The value that each node held for the key just after it was asked. The panel shows these values only for reads. */
@@ -60,7 +60,7 @@ const afterCoordinatorEvent = (
   const asked = [...new Set([...operation.asked, ...(pending?.asked ?? [])])]
   const repliers = [
     ...operation.quorumMembers,
-    ...asked.filter(node => node === coordinator),
+    ...asked.filter(node => node === coordinator && !pending?.awaitsOwnDisk),
     ...(replier ? [replier] : []),
   ]
   const faults = asked.flatMap(node => {
@@ -106,7 +106,7 @@ const operationAfterEvent = (
 ): ObservedQuorumOperation => {
   const { cause, effects } = event
   const { clientOp, coordinator, hasRepliedToClient } = operation
-  if (cause.type === 'timer' && cause.node === coordinator && !hasRepliedToClient)
+  if ((cause.type === 'timer' || cause.type === 'synced') && cause.node === coordinator && !hasRepliedToClient)
     return afterCoordinatorEvent(operation, event, run)
   if (cause.type !== 'deliver') return operation
   const { node, message } = cause
@@ -150,4 +150,17 @@ export const quorumOperationsAfterEvent = (
   }
   const after = operations.map(operation => operationAfterEvent(operation, event, run))
   return after.some((operation, index) => operation !== operations[index]) ? after : before
+}
+
+/**
+ * The nodes in both quorums. Undefined unless the write was acknowledged before the read started, because only then
+ * does an overlap guarantee anything.
+ */
+export const overlapOf = (
+  write: ObservedQuorumOperation | undefined,
+  read: ObservedQuorumOperation | undefined,
+): readonly NodeId[] | undefined => {
+  if (write?.clientOp.outcome !== 'ok' || read === undefined || read.clientOp.outcome === 'fail') return undefined
+  if ((write.clientOp.returnedUs ?? 0) > read.clientOp.invokedUs) return undefined
+  return write.quorumMembers.filter(node => read.quorumMembers.includes(node))
 }

@@ -12,7 +12,12 @@ import type { TintedLabel } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { type ObservedQuorumOperation, quorumOperationsAfterEvent, unreachableReason } from './quorum-operations.ts'
+import {
+  type ObservedQuorumOperation,
+  overlapOf,
+  quorumOperationsAfterEvent,
+  unreachableReason,
+} from './quorum-operations.ts'
 
 /** The inputs for drawing the quorum panel, which shows the latest write of one key and the reads after that write. */
 interface QuorumContext extends PanelPageContext {
@@ -107,19 +112,6 @@ const cellOf = (
   const { clientOp, quorumMembers, storedValues } = operation
   if (!quorumMembers.includes(node)) return { text: reasonNotInQuorum(context, operation, node), tint: 'dim' }
   return { ...versionedLabel(context, isRead(clientOp) ? (storedValues[node] ?? null) : clientOp.input), filled: true }
-}
-
-/**
- * The nodes in both quorums. Undefined unless the write was acknowledged before the read started, because only then
- * does an overlap guarantee anything.
- */
-const overlapOf = (
-  write: ObservedQuorumOperation | undefined,
-  read: ObservedQuorumOperation | undefined,
-): readonly NodeId[] | undefined => {
-  if (write?.clientOp.outcome !== 'ok' || read === undefined || read.clientOp.outcome === 'fail') return undefined
-  if ((write.clientOp.returnedUs ?? 0) > read.clientOp.invokedUs) return undefined
-  return write.quorumMembers.filter(node => read.quorumMembers.includes(node))
 }
 
 const rowOf = (context: QuorumContext, node: NodeId, isReplica: boolean): GridRow => {
