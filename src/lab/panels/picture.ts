@@ -1,3 +1,4 @@
+import type { BoxesShape } from './shapes/boxes.ts'
 import type { GaugesShape } from './shapes/gauges.ts'
 import type { GridShape } from './shapes/grid.ts'
 import type { LoadShape } from './shapes/load.ts'
@@ -19,6 +20,7 @@ export type Shape =
   | BranchesShape
   | StateMachineShape
   | GridShape
+  | BoxesShape
   | GaugesShape
   | PoolShape
   | MarksShape

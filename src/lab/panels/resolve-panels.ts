@@ -10,6 +10,7 @@ import { createRaftLogsDataSource } from './sources/logs.ts'
 import { createElectionDataSource } from './sources/logs-election.ts'
 import { createVotesDataSource } from './sources/logs-votes.ts'
 import { createQuorumDataSource } from './sources/quorum.ts'
+import { createDisksDataSource } from './sources/quorum-disks.ts'
 import { createReplicasDataSource } from './sources/replicas.ts'
 import { createRequestsDataSource } from './sources/requests.ts'
 import { createStateDiagramDataSource } from './sources/states.ts'
@@ -41,6 +42,7 @@ const DATA_SOURCE_FACTORIES: {
   election: createElectionDataSource,
   votes: createVotesDataSource,
   quorum: createQuorumDataSource,
+  disks: createDisksDataSource,
   replicas: createReplicasDataSource,
   still: createStillPictureDataSource,
 }

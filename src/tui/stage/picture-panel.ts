@@ -3,6 +3,7 @@ import type { PanelPicture, Shape } from '../../lab/panels/picture.ts'
 import { line, truncateLine } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Panel } from './panel.ts'
+import { boxesPanel } from './shapes/boxes.ts'
 import { branchesPanel } from './shapes/branches.ts'
 import { gaugesPanel } from './shapes/gauges.ts'
 import { gridPanel } from './shapes/grid.ts'
@@ -21,6 +22,7 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
   {
     gauges: gaugesPanel,
     grid: gridPanel,
+    boxes: boxesPanel,
     pool: poolPanel,
     marks: marksPanel,
     load: loadPanel,

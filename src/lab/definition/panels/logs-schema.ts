@@ -7,6 +7,10 @@ export const logsPanelSchema = z.strictObject({
     .enum(['command', 'client'])
     .describe('Whether an entry shows its command or who sent it (default `command`).')
     .optional(),
+  detail: z
+    .enum(['entries', 'terms', 'elections'])
+    .describe('Shows only the entries, their terms too, or also election timers and votes (default `terms`).')
+    .optional(),
 })
 
 export const votesPanelSchema = z.strictObject({

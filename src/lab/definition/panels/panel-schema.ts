@@ -5,7 +5,7 @@ import { gaugesPanelSchema } from './gauges-schema.ts'
 import { gossipPanelSchema } from './gossip-schema.ts'
 import { herdPanelSchema } from './herd-schema.ts'
 import { electionPanelSchema, logsPanelSchema, votesPanelSchema } from './logs-schema.ts'
-import { quorumPanelSchema } from './quorum-schema.ts'
+import { disksPanelSchema, quorumPanelSchema } from './quorum-schema.ts'
 import { replicasPanelSchema } from './replicas-schema.ts'
 import { requestsPanelSchema } from './requests-schema.ts'
 import { breakerPanelSchema, workersPanelSchema } from './service-schemas.ts'
@@ -37,6 +37,7 @@ export const panelSchema = z.discriminatedUnion('kind', [
   electionPanelSchema,
   votesPanelSchema,
   quorumPanelSchema,
+  disksPanelSchema,
   replicasPanelSchema,
   stillPanelSchema,
 ])

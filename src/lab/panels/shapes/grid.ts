@@ -17,6 +17,10 @@ export interface GridCell extends TintedLabel {
 export interface GridRow {
   readonly head: GridCell
   readonly cells: readonly (GridCell | undefined)[]
+  /** A bar beside the head, filled to `share` (0 to 1). A screen reader gets `text`. Needs `GridShape.timerHeading`. */
+  readonly timer?: { readonly share: number; readonly text: string } | undefined
+  /** The label of a wall between this row and the next. It is drawn only if there is room for blank lines. */
+  readonly wallBelow?: string | undefined
   /** Drawn to the right of the row, or below it if there is no room. */
   readonly note?: TintedLabel | undefined
   /**
@@ -48,6 +52,8 @@ export interface GridShape {
   /** The heading of each column. */
   readonly columns: readonly GridCell[]
   readonly rows: readonly GridRow[]
+  /** Keeps room for the rows' timers to the right of `headWidth`, below this heading. */
+  readonly timerHeading?: string | undefined
   /** A box that highlights some of the columns. */
   readonly frame?: ColumnFrame | undefined
   /** A vertical line to the right of column `after`. The label describes the columns to the left of the line. */

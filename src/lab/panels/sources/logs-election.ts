@@ -1,31 +1,13 @@
-import type { NodeId } from '../../../kernel/ids.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
-import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { Gauge } from '../shapes/gauges.ts'
 import { raftLogViewsOf } from './logs.ts'
+import { type Countdown, type Countdowns, countdownsAfterEvent, longestCountdownUs } from './logs-countdowns.ts'
 import type { RaftLogView } from './logs-grid.ts'
-
-/** A node's current election timer: when it was last reset, and when it will fire. */
-interface Countdown {
-  readonly fromUs: number
-  readonly firesUs: number
-  /** Whether the timer was last reset by a message from a leader, rather than by an election or a restart. */
-  readonly wasResetByLeader: boolean
-}
-
-type Countdowns = ReadonlyMap<NodeId, Countdown>
-
-const observe = (before: Countdowns | undefined, { cause, effects, atUs }: TraceEvent): Countdowns | undefined => {
-  const timerSet = effects.findLast(effect => effect.type === 'timer-set' && effect.timer === 'election')
-  if (timerSet?.type !== 'timer-set') return before
-  const wasResetByLeader = cause.type === 'deliver' && ['heartbeat', 'replicate'].includes(cause.message.info.purpose)
-  return new Map(before).set(timerSet.node, { fromUs: atUs, firesUs: timerSet.firesUs, wasResetByLeader })
-}
 
 const noteOf = (
   log: RaftLogView,
@@ -43,7 +25,7 @@ const noteOf = (
 }
 
 const gaugesOf = (logs: readonly RaftLogView[], countdowns: Countdowns, { nowUs }: RunView): readonly Gauge[] => {
-  const max = Math.max(1, ...[...countdowns.values()].map(({ fromUs, firesUs }) => firesUs - fromUs))
+  const max = longestCountdownUs(countdowns)
   return logs.map(log => {
     const { node, role, tint } = log
     const countdown = role === 'down' || role === 'leader' ? undefined : countdowns.get(node)
@@ -69,7 +51,7 @@ export const createElectionDataSource: PanelDataSourceFactory<PanelDefinitionOf<
 ) => {
   requireProtocolInLab('raft', lab, path)
   return {
-    observe,
+    observe: countdownsAfterEvent,
     picture: (run, pageContext, countdowns = new Map()) => {
       const logs = raftLogViewsOf(run, pageContext)
       return {

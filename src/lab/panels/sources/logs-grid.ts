@@ -1,7 +1,8 @@
 import type { LogEntryDetails, ReplicatedLogDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
-import { CATEGORICAL_COLOURS, type Tint, type TintedLabel } from '../label.ts'
-import type { GridCell, GridShape } from '../shapes/grid.ts'
+import { formatCount } from '../../../kernel/plural.ts'
+import { CATEGORICAL_COLOURS, struckLabel, type Tint, type TintedLabel } from '../label.ts'
+import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 
 /** A node's Raft log, with what the logs panel shows about the node. */
 export interface RaftLogView extends ReplicatedLogDetails {
@@ -13,13 +14,18 @@ export interface RaftLogView extends ReplicatedLogDetails {
    * servers are up.
    */
   readonly isCutOff?: boolean
+  /** Whether a partition separates this node and those before it from all that come after. */
+  readonly endsSide?: boolean
   readonly tint?: Tint | undefined
 }
 
-/** The entry at a log index, as recorded when a node first committed that index. */
-interface CommittedEntry {
+export interface IndexedEntry {
   readonly index: number
   readonly entry: LogEntryDetails
+}
+
+/** The entry at a log index, as recorded when a node first committed that index. */
+interface CommittedEntry extends IndexedEntry {
   /** The term that the node was in when it committed the entry. It may be later than the entry's own term. */
   readonly commitTerm: number
 }
@@ -29,7 +35,7 @@ interface TermColour {
   readonly tint: Tint
 }
 
-/** What the logs panel draws. `commits`, `termColours` and `refusedVote` are remembered from earlier events. */
+/** What the logs panel draws. `commits`, `termColours`, `held` and `refusedVote` are remembered from earlier events. */
 export interface RaftLogsPanelData {
   readonly logs: readonly RaftLogView[]
   /**
@@ -40,6 +46,10 @@ export interface RaftLogsPanelData {
   readonly termColours: readonly TermColour[]
   /** The latest vote that was refused because the candidate's log was behind. The grid's caption explains it. */
   readonly refusedVote?: { readonly voter: string; readonly candidate: string } | undefined
+  /** The latest clients' entries that each node has ever had, so that an erased one can be shown struck out. */
+  readonly held: ReadonlyMap<NodeId, readonly IndexedEntry[]>
+  readonly detail: 'entries' | 'terms' | 'elections'
+  timerOf(log: RaftLogView): GridRow['timer']
   entryText(entry: LogEntryDetails): string
 }
 
@@ -99,6 +109,17 @@ export const withNewTermColour = (
   return [...termColours, { term, tint: TERM_COLOURS[next % TERM_COLOURS.length]! }].slice(-MAX_TERMS)
 }
 
+/** Adds the log's latest entries from clients to `held`. Returns the same array if nothing is new. */
+export const withHeldEntries = (held: readonly IndexedEntry[], log: ReplicatedLogDetails): readonly IndexedEntry[] => {
+  const added = log.entries
+    .slice(-MAX_COLUMNS)
+    .map((entry, offset, { length }) => ({ index: lastIndex(log) - length + 1 + offset, entry }))
+    .filter(
+      ({ index, entry }) => entry.command && !held.some(old => old.index === index && old.entry.term === entry.term),
+    )
+  return added.length === 0 ? held : [...held, ...added].slice(-2 * MAX_COLUMNS)
+}
+
 /**
  * A caption for a committed entry that is missing from a log that must contain it. A leader of a later term must have
  * the entry (Leader Completeness), and so must any node whose commit index has reached it (State Machine Safety).
@@ -130,6 +151,22 @@ const refusedVoteCaption = ({ logs, refusedVote, entryText }: RaftLogsPanelData)
   }
 }
 
+const votesFor = (logs: readonly RaftLogView[], { node, term }: RaftLogView): number =>
+  logs.filter(voter => voter.term === term && voter.votedFor === node).length
+
+/** A caption for an election in the latest term, unless its candidates are cut off and nobody hears of it. */
+const electionCaption = ({ logs, detail }: RaftLogsPanelData): LogCaption | undefined => {
+  const heard = logs.filter(({ isCutOff }) => !isCutOff)
+  const latest = heard.filter(({ term }) => heard.every(peer => peer.term <= term))
+  const [candidate, rival] = latest.filter(({ role }) => role === 'candidate')
+  if (detail !== 'elections' || candidate === undefined || latest.some(({ role }) => role === 'leader'))
+    return undefined
+  const index = lastIndex(candidate)
+  if (rival) return { index, text: `split vote: ${candidate.node} and ${rival.node} vote for themselves` }
+  const majority = Math.floor(logs.length / 2) + 1
+  return { index, text: `${candidate.node} needs ${majority} of ${logs.length} votes to lead` }
+}
+
 const conflictCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   for (const { index, entry } of commits)
     for (const log of logs) {
@@ -159,7 +196,9 @@ const replicationCaption = ({ logs, commits, entryText }: RaftLogsPanelData): Lo
     }
   }
   const last = commits.at(-1)
-  if (!last?.entry.command) return undefined
+  if (last === undefined) return undefined
+  if (!last.entry.command)
+    return { index: last.index, text: `"${entryText(last.entry)}": a leader's first, empty entry` }
   const verdict = holders(last.index, last.entry) < majority ? 'but' : 'a majority:'
   return { index: last.index, text: `${describeSpread(last.index, last.entry)}, ${verdict} committed` }
 }
@@ -170,28 +209,45 @@ const conflictsWithCommit = (commits: readonly CommittedEntry[], log: Replicated
 }
 
 const cellOf = (
-  { commits, termColours, entryText }: RaftLogsPanelData,
+  { commits, termColours, held, detail, entryText }: RaftLogsPanelData,
   log: RaftLogView,
   index: number,
 ): GridCell | undefined => {
   if (index < log.firstIndex) return { text: 'snapshot', tint: 'dim' }
   const entry = entryAt(log, index)
-  if (entry === undefined) return index <= lastCommitted(commits) ? { text: 'missing', tint: 'dim' } : undefined
+  const erased = held.get(log.node)?.findLast(old => old.index === index && lacksEntry(log, index, old.entry))
+  const struck = erased && struckLabel(entryText(erased.entry))
+  if (entry === undefined)
+    return struck ?? (index <= lastCommitted(commits) ? { text: 'missing', tint: 'dim' } : undefined)
   const conflicts = conflictsWithCommit(commits, log, index)
   const tint = conflicts ? 'bad' : termColours.find(({ term }) => term === entry.term)?.tint
   return {
     text: entryText(entry),
-    detail: { text: `term ${entry.term}` },
+    detail: detail === 'entries' ? undefined : (struck ?? { text: `term ${entry.term}` }),
     filled: true,
     tentative: conflicts || index > lastCommitted(commits),
     tint: log.role === 'down' ? 'dim' : tint,
   }
 }
 
-const headOf = ({ logs }: RaftLogsPanelData, { node, role, term, isCutOff, tint }: RaftLogView): GridCell => ({
+const termLabelOf = ({ logs, detail }: RaftLogsPanelData, log: RaftLogView): TintedLabel | undefined => {
+  const { role, term, votedFor, isCutOff } = log
+  if (detail === 'entries') return undefined
+  if (isCutOff) return { text: `term ${term}, cut off`, tint: 'bad' }
+  if (detail === 'terms' || role === 'down' || votedFor === null) return { text: `term ${term}`, tint: 'dim' }
+  const vote = role === 'follower' ? `voted ${votedFor}` : formatCount(votesFor(logs, log), 'vote')
+  return { text: `term ${term}, ${vote}`, tint: role === 'candidate' ? 'highlight' : 'plain' }
+}
+
+const headOf = ({ logs }: RaftLogsPanelData, { node, role, term, tint }: RaftLogView): GridCell => ({
   text: `${node} ${role === 'leader' && logs.some(peer => peer.role === 'leader' && peer.term > term) ? 'old leader' : role}`,
   tint: role === 'down' ? 'bad' : (tint ?? (role === 'leader' ? 'strong' : 'plain')),
-  detail: isCutOff ? { text: `term ${term}, cut off`, tint: 'bad' } : { text: `term ${term}`, tint: 'dim' },
+})
+
+const rowWithoutCells = (data: RaftLogsPanelData, log: RaftLogView): Omit<GridRow, 'cells'> => ({
+  head: { ...headOf(data, log), detail: termLabelOf(data, log) },
+  timer: data.timerOf(log),
+  wallBelow: log.endsSide ? 'partition' : undefined,
 })
 
 /** The width to reserve for the row headings, so that the columns do not shift when a server is cut off. */
@@ -205,12 +261,17 @@ const captionBelowGrid = (caption: LogCaption | undefined): GridShape['frame'] =
 
 /**
  * Builds a grid of Raft logs aligned by index, with a colour for each term. Its caption explains the first of these
- * that applies: an overwritten committed entry, a refused vote, a conflicting entry, or the progress of replication.
+ * that applies: an overwritten committed entry, a refused vote, an election, a conflicting entry, or the progress of
+ * replication.
  */
 export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
   const { logs, commits } = data
   const caption =
-    lostCommitCaption(data) ?? refusedVoteCaption(data) ?? conflictCaption(data) ?? replicationCaption(data)
+    lostCommitCaption(data) ??
+    refusedVoteCaption(data) ??
+    electionCaption(data) ??
+    conflictCaption(data) ??
+    replicationCaption(data)
   const highestIndex = Math.max(1, ...logs.map(lastIndex))
   const focusIndex = Math.min(highestIndex, caption?.index ?? highestIndex)
   const firstShownIndex = Math.max(1, Math.min(focusIndex - 1, highestIndex - MAX_COLUMNS + 1))
@@ -221,13 +282,15 @@ export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
   return {
     kind: 'grid',
     corner: 'entry',
-    headWidth: ROW_HEADING_WIDTH,
+    ...(data.detail === 'elections'
+      ? { headWidth: 'n1 candidate'.length, timerHeading: 'timer' }
+      : { headWidth: ROW_HEADING_WIDTH }),
     columns: indexes.map(index => ({ text: String(index), tint: index === caption?.index ? 'highlight' : undefined })),
     rows: logs.map(log => {
       // An entry that lost to a committed one, and all after it, must not lie on the committed side of the divider.
       const conflict = indexes.findIndex(index => conflictsWithCommit(commits, log, index))
       const cells = indexes.map(index => cellOf(data, log, index))
-      return { head: headOf(data, log), cells, dividerAfter: conflict < 0 ? undefined : conflict - 1 }
+      return { ...rowWithoutCells(data, log), cells, dividerAfter: conflict < 0 ? undefined : conflict - 1 }
     }),
     frame: captionBelowGrid(caption),
     divider: {

@@ -1,44 +1,58 @@
 import { formatNodeId } from '../../../check/format.ts'
 import type { LogEntryDetails } from '../../../kernel/details.ts'
+import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
+import type { GridRow } from '../shapes/grid.ts'
 import { formatStoredValue } from '../value-text.ts'
+import { type Countdowns, countdownsAfterEvent, longestCountdownUs } from './logs-countdowns.ts'
 import {
   createLogsGrid,
   type RaftLogsPanelData,
   type RaftLogView,
+  withHeldEntries,
   withNewlyCommittedEntries,
   withNewTermColour,
 } from './logs-grid.ts'
 
-type LogsPanelState = Pick<RaftLogsPanelData, 'commits' | 'termColours' | 'refusedVote'>
+interface LogsPanelState extends Pick<RaftLogsPanelData, 'commits' | 'termColours' | 'refusedVote' | 'held'> {
+  readonly countdowns?: Countdowns | undefined
+}
 
-const INITIAL_STATE: LogsPanelState = { commits: [], termColours: [] }
+const INITIAL_STATE: LogsPanelState = { commits: [], termColours: [], held: new Map() }
 
-const observe = (
-  before: LogsPanelState | undefined,
-  { cause, effects }: TraceEvent,
-  run: RunView,
-): LogsPanelState | undefined => {
+const observe = (state: LogsPanelState, event: TraceEvent, run: RunView, hasTimers: boolean): LogsPanelState => {
+  const { cause, effects } = event
+  const countdowns = hasTimers ? countdownsAfterEvent(state.countdowns, event) : undefined
   const log = cause.type === 'act' ? undefined : run.details(cause.node).log
-  if (log === undefined) return before
-  const state = before ?? INITIAL_STATE
-  const [commits, termColours] = [
-    withNewlyCommittedEntries(state.commits, log),
-    withNewTermColour(state.termColours, log),
-  ]
-  if (
-    cause.type === 'deliver' &&
-    effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refusesVote)
-  )
-    return { commits, termColours, refusedVote: { voter: cause.node, candidate: cause.message.from } }
-  // Drop `refusedVote` when a new entry is committed, so that the caption stops describing an old election.
-  if (commits !== state.commits) return { commits, termColours }
-  return termColours === state.termColours ? before : { ...state, termColours }
+  if (cause.type === 'act' || log === undefined)
+    return countdowns === state.countdowns ? state : { ...state, countdowns }
+  const commits = withNewlyCommittedEntries(state.commits, log)
+  const heldBefore = state.held.get(cause.node) ?? []
+  const held = withHeldEntries(heldBefore, log)
+  const isRefusal = effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refusesVote)
+  // A refused vote is forgotten when a new entry is committed, so that the caption stops describing an old election.
+  const earlierRefusal = commits === state.commits ? state.refusedVote : undefined
+  const next: LogsPanelState = {
+    commits,
+    countdowns,
+    termColours: withNewTermColour(state.termColours, log),
+    held: held === heldBefore ? state.held : new Map(state.held).set(cause.node, held),
+    refusedVote:
+      cause.type === 'deliver' && isRefusal ? { voter: cause.node, candidate: cause.message.from } : earlierRefusal,
+  }
+  return Object.entries(next).every(([name, part]) => part === state[name as keyof LogsPanelState]) ? state : next
+}
+
+const timerOf = ({ node, role }: RaftLogView, countdowns: Countdowns | undefined, nowUs: number): GridRow['timer'] => {
+  const countdown = countdowns?.get(node)
+  if (!countdowns || !countdown || role === 'down' || role === 'leader') return undefined
+  const leftUs = Math.max(0, countdown.firesUs - nowUs)
+  return { share: leftUs / longestCountdownUs(countdowns), text: `${formatUsAsSeconds(leftUs, 1)} s left` }
 }
 
 /** The Raft log of every server that has one. For a server that is down, the log is read from its disk. */
@@ -47,12 +61,15 @@ export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): re
     const { log } = run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)
     return log === undefined ? [] : [{ ...log, node }]
   })
-  return logs.map(log => {
+  return logs.map((log, position) => {
     const { node } = log
+    const [above, below] = [logs.slice(0, position + 1), logs.slice(position + 1)]
+    const endsSide =
+      below.length > 0 && above.every(a => below.every(b => run.isCut(a.node, b.node) && run.isCut(b.node, a.node)))
     const linkedPeerCount = logs.filter(peer => peer.node !== node && !run.isCut(node, peer.node)).length
     const isLinkedToMajority = linkedPeerCount + 1 > logs.length / 2
     const role = run.status(node) === 'up' ? run.view(node).role : run.status(node)
-    return { ...log, role, tint: colourOf(node), isCutOff: !isLinkedToMajority }
+    return { ...log, role, tint: colourOf(node), isCutOff: !isLinkedToMajority, endsSide }
   })
 }
 
@@ -74,17 +91,19 @@ export const formatLogEntry = (
 
 /** Creates the data source of a panel that shows the Raft logs of all servers, aligned by index. */
 export const createRaftLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, LogsPanelState> = (
-  { title = 'logs', entries },
+  { title = 'logs', entries, detail = 'terms' },
   lab,
   path,
 ) => {
   requireProtocolInLab('raft', lab, path)
   return {
-    observe,
+    observe: (state, event, run) => observe(state ?? INITIAL_STATE, event, run, detail === 'elections'),
     picture: (run, pageContext, state = INITIAL_STATE) => {
       const data: RaftLogsPanelData = {
         ...state,
         logs: raftLogViewsOf(run, pageContext),
+        detail,
+        timerOf: log => timerOf(log, state.countdowns, run.nowUs),
         entryText: entry => formatLogEntry(entry, run, entries),
       }
       if (data.logs.length > 0) return { title, shapes: [createLogsGrid(data)] }

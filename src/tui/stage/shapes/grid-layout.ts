@@ -30,6 +30,8 @@ export interface PlacedRow {
   readonly dividerAfter?: number | undefined
   /** Whether request and reply arrows (`GridRow.exchange`) run between this row and the next. */
   readonly hasArrowsToNextRow?: boolean
+  readonly timer?: GridRow['timer']
+  readonly wallBelow?: string | undefined
 }
 
 /** The position of a visible grid column. `x` and `width` are in terminal columns. */
@@ -47,6 +49,7 @@ export interface PlacedColumn {
 export interface GridLayout {
   readonly columns: readonly PlacedColumn[]
   readonly gap: number
+  readonly headWidth: number
   readonly header: PlacedRow
   readonly rows: readonly PlacedRow[]
   /** Whether space is kept for boxes around rows, so that nothing moves when one appears. */
@@ -65,10 +68,16 @@ const MIN_WIDTH_FOR_WIDE_GAP = 70
  */
 const MIN_NOTE_WIDTH = 10
 
+const timerWidthFor = (panelWidth: number): number => (panelWidth >= MIN_WIDTH_FOR_WIDE_GAP ? 14 : 5)
+
 type Cells = readonly (GridCell | undefined)[]
 
 const labelsOf = (cell: GridCell | undefined): readonly TintedLabel[] =>
   cell === undefined ? [] : cell.detail === undefined ? [cell] : [cell, cell.detail]
+
+/** A struck `detail` is what the cell used to hold, so it stands below the block rather than on it. */
+const isOnBlock = (cell: GridCell | undefined, label: TintedLabel): boolean =>
+  cell?.filled === true && (label === cell || label.tint !== 'struck')
 
 /**
  * The width of the widest text in the cells, including padding. If `split` is given, it cuts each text into pieces, and
@@ -78,9 +87,9 @@ const widthOf = (cells: Cells, split = (text: string): string[] => [text]): numb
   Math.max(
     0,
     ...cells.flatMap(cell =>
-      labelsOf(cell)
-        .flatMap(({ text }) => split(sanitizeLine(text)))
-        .map(piece => stringWidth(piece) + (cell?.filled ? PADDING : 0)),
+      labelsOf(cell).flatMap(label =>
+        split(sanitizeLine(label.text)).map(piece => stringWidth(piece) + (isOnBlock(cell, label) ? PADDING : 0)),
+      ),
     ),
   )
 
@@ -90,7 +99,7 @@ const placeText = (cell: GridCell | undefined, x: number, width: number): Placed
   filled: cell?.filled,
   tentative: cell?.tentative,
   lines: labelsOf(cell).flatMap(label =>
-    wrapLabel(cell?.filled ? { ...label, tint: cell.tint } : label, width - (cell?.filled ? PADDING : 0)),
+    isOnBlock(cell, label) ? wrapLabel({ ...label, tint: cell?.tint }, width - PADDING) : wrapLabel(label, width),
   ),
 })
 
@@ -197,7 +206,9 @@ const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWi
   // Reserve one space before each column.
   const minSpaces = count
   const reservedForNotes = shape.noteWidth ? shape.noteWidth + 1 : 0
-  const [wantedHeadWidth = 0, ...wantedWidths] = columnWidths(shape, room - minSpaces - reservedForNotes)
+  const [textHeadWidth = 0, ...wantedWidths] = columnWidths(shape, room - minSpaces - reservedForNotes)
+  const timerEnd = shape.timerHeading === undefined ? 0 : (shape.headWidth ?? 0) + 1 + timerWidthFor(panelWidth)
+  const wantedHeadWidth = Math.max(textHeadWidth, timerEnd)
   const omittedAtLeft = shape.sequence?.earlier ?? 0
   const scrolls = omittedAtLeft > 0 || wantedHeadWidth + sum(wantedWidths) + minSpaces > room
   // Widen the row headers of a scrolling grid to fit the label above them, such as `3 earlier`, which says how many
@@ -238,11 +249,14 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
   return {
     columns,
     gap,
+    headWidth,
     header: hasHeader ? place({ text: corner, tint: 'dim' }, shape.columns) : rowOf([]),
     rows: shape.rows.map(row => {
       const rowWithNote = withNote(place(row.head, row.cells), row.note, noteArea)
       return {
         ...withRequestAndReplyArrows(rowWithNote, row.exchange, width),
+        timer: row.timer,
+        wallBelow: row.wallBelow,
         isFramed: row.frame === 'drawn',
         dividerAfter: row.dividerAfter,
       }

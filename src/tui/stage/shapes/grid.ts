@@ -5,6 +5,7 @@ import { Canvas } from '../../canvas.ts'
 import type { Line, TextSpan } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
+import { barText } from '../charts.ts'
 import type { Panel } from '../panel.ts'
 import { type GridLayout, layOutGrid, type PlacedRow } from './grid-layout.ts'
 import { chipOfLabel, textSpanOfLabel, wrapLabel } from './label.ts'
@@ -75,11 +76,36 @@ const drawRow = (canvas: Canvas, { texts }: PlacedRow, top: number, theme: Theme
     for (const [index, label] of lines.entries()) {
       const indent = ' '.repeat(Math.max(0, (width - 2 - stringWidth(label.text)) >> 1))
       const block = tentative ? dashedChip : chipOfLabel
-      const { text, style } = filled
-        ? block({ ...label, text: indent + label.text }, theme, width)
-        : textSpanOfLabel(label)
+      const { text, style } =
+        filled && (label.tint !== 'struck' || lines[0]?.tint === 'struck')
+          ? block({ ...label, text: indent + label.text }, theme, width)
+          : textSpanOfLabel(label)
       canvas.text(centred ? x + ((width - stringWidth(text)) >> 1) : x, top + topOffset + index, text, style)
     }
+}
+
+const drawTimers = (
+  canvas: Canvas,
+  { timerHeading, headWidth: textWidth = 0 }: GridShape,
+  { rows, headWidth }: GridLayout,
+  tops: readonly number[],
+  theme: Theme,
+): void => {
+  const [x, width] = [textWidth + 1, headWidth - textWidth - 1]
+  if (timerHeading === undefined || width < timerHeading.length) return
+  canvas.text(x, 0, timerHeading, 'dim')
+  for (const [index, { timer, texts }] of rows.entries()) {
+    if (timer === undefined || stringWidth(texts[0]?.lines[0]?.text ?? '') > textWidth) continue
+    canvas.text(x, tops[index]!, theme.glyph.shade.repeat(width), 'dim')
+    canvas.text(x, tops[index]!, barText(timer.share, 1, width, theme), 'highlight')
+  }
+}
+
+const drawWalls = (canvas: Canvas, rows: readonly PlacedRow[], tops: readonly number[], { glyph }: Theme): void => {
+  for (const [index, { wallBelow, height }] of rows.entries()) {
+    const wall = `${glyph.double.repeat(2)} ${wallBelow} `.padEnd(canvas.width, glyph.double)
+    if (wallBelow !== undefined) canvas.text(0, tops[index]! + height, wall, 'bad')
+  }
 }
 
 /**
@@ -188,6 +214,8 @@ const drawGrid = (shape: GridShape, layout: GridLayout, width: number, height: n
   drawRow(canvas, layout.header, 0, theme)
   drawRowFrames(canvas, { ...layout, rows }, tops, spacing > 0, theme)
   for (const [index, row] of rows.entries()) drawRow(canvas, row, tops[index]!, theme)
+  drawTimers(canvas, shape, { ...layout, rows }, tops, theme)
+  if (spacing > 0) drawWalls(canvas, rows, tops, theme)
   canvas.text(0, bottom + footer, hidden, 'dim')
   return canvas.lines()
 }
@@ -198,12 +226,12 @@ const describeGrid = ({ corner, columns, rows, frame, divider, sequence }: GridS
     subject === '' ? text : `${subject}: ${text}`
   return [
     ...(sequence?.earlier ? [`Earlier columns left out: ${sequence.earlier}`] : []),
-    ...rows.flatMap(({ head, cells, note, exchange }, at) => {
+    ...rows.flatMap(({ head, cells, note, timer, exchange }, at) => {
       const parts = cells.flatMap((cell, index) =>
         cell?.text ? [name(index) === '' ? cellText(cell) : `${cellText(cell)} under ${name(index)}`] : [],
       )
       const rowSentence = withSubject(cellText(head), {
-        text: [parts.join(', ') || 'empty', note?.text].filter(Boolean).join('; '),
+        text: [parts.join(', ') || 'empty', note?.text, timer && `timer: ${timer.text}`].filter(Boolean).join('; '),
       })
       const next = rows[at + 1]?.head
       if (exchange === undefined || next === undefined) return [rowSentence]

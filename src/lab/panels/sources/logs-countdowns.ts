@@ -1,0 +1,25 @@
+import type { NodeId } from '../../../kernel/ids.ts'
+import type { TraceEvent } from '../../../kernel/trace.ts'
+
+/** A node's current election timer: when it was last reset, and when it will fire. */
+export interface Countdown {
+  readonly fromUs: number
+  readonly firesUs: number
+  /** Whether the timer was last reset by a message from a leader, rather than by an election or a restart. */
+  readonly wasResetByLeader: boolean
+}
+
+export type Countdowns = ReadonlyMap<NodeId, Countdown>
+
+export const countdownsAfterEvent = (
+  before: Countdowns | undefined,
+  { cause, effects, atUs }: TraceEvent,
+): Countdowns | undefined => {
+  const timerSet = effects.findLast(effect => effect.type === 'timer-set' && effect.timer === 'election')
+  if (timerSet?.type !== 'timer-set') return before
+  const wasResetByLeader = cause.type === 'deliver' && ['heartbeat', 'replicate'].includes(cause.message.info.purpose)
+  return new Map(before).set(timerSet.node, { fromUs: atUs, firesUs: timerSet.firesUs, wasResetByLeader })
+}
+
+export const longestCountdownUs = (countdowns: Countdowns): number =>
+  Math.max(1, ...[...countdowns.values()].map(({ fromUs, firesUs }) => firesUs - fromUs))

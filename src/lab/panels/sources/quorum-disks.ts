@@ -1,0 +1,190 @@
+import { formatNodeId } from '../../../check/format.ts'
+import type { NodeId } from '../../../kernel/ids.ts'
+import type { Json } from '../../../kernel/json.ts'
+import { isRead } from '../../../kernel/operation.ts'
+import { formatUsAsSeconds } from '../../../kernel/time.ts'
+import type { TraceEvent } from '../../../kernel/trace.ts'
+import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
+import { requireNode } from '../../definition/resolve-nodes.ts'
+import type { RunView } from '../../run/run-view.ts'
+import { compileCaption } from '../caption.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { struckLabel, type TintedLabel } from '../label.ts'
+import { requireProtocolInLab } from '../require-protocol.ts'
+import type { MachineBox } from '../shapes/boxes.ts'
+import type { GridCell } from '../shapes/grid.ts'
+import { formatStoredValue } from '../value-text.ts'
+import { type ObservedQuorumOperation, overlapOf, quorumOperationsAfterEvent } from './quorum-operations.ts'
+
+interface Contents {
+  readonly memory: Json
+  readonly disk: Json
+}
+
+interface DisksState {
+  readonly operations?: readonly ObservedQuorumOperation[] | undefined
+  /** The last value that each place has held, which is shown struck out once it is gone. */
+  readonly lastHeld: ReadonlyMap<NodeId, Contents>
+  /** When the `listener` last got a message from each node. */
+  readonly heardUs: ReadonlyMap<NodeId, number>
+}
+
+/** A row below the boxes. */
+interface Remark {
+  readonly name: string
+  of(node: NodeId): TintedLabel | undefined
+}
+
+const INITIAL_STATE: DisksState = { lastHeld: new Map(), heardUs: new Map() }
+const BLANK: TintedLabel = { text: '' }
+
+const contentsOf = (run: RunView, node: NodeId, key: string): Contents => {
+  const memory = run.details(node).quorum?.storedValue(key) ?? null
+  const isSynced = run.status(node) !== 'down' && run.spec.nodes.find(({ id }) => id === node)?.syncMs === 0
+  return { memory, disk: isSynced ? memory : (run.detailsAfterRestart(node).quorum?.storedValue(key) ?? null) }
+}
+
+const observe = (
+  before: DisksState | undefined,
+  event: TraceEvent,
+  run: RunView,
+  key: string,
+  listener: NodeId | undefined,
+): DisksState | undefined => {
+  const { cause, effects, atUs } = event
+  const state = before ?? INITIAL_STATE
+  let { lastHeld, heardUs } = state
+  if (cause.type === 'deliver' && cause.node === listener) heardUs = new Map(heardUs).set(cause.message.from, atUs)
+  if (cause.type === 'synced' || (cause.type === 'deliver' && effects.some(({ type }) => type === 'note'))) {
+    const { memory, disk } = contentsOf(run, cause.node, key)
+    const last = lastHeld.get(cause.node)
+    lastHeld = new Map(lastHeld).set(cause.node, {
+      memory: memory ?? last?.memory ?? null,
+      disk: disk ?? last?.disk ?? null,
+    })
+  }
+  const operations = quorumOperationsAfterEvent(state.operations, event, run)
+  const isUnchanged = operations === state.operations && lastHeld === state.lastHeld && heardUs === state.heardUs
+  return isUnchanged ? before : { operations, lastHeld, heardUs }
+}
+
+const valueLabel = (value: Json, { lab }: RunView, { colourOf }: PanelPageContext): TintedLabel => {
+  const text = lab.valueLabels[formatStoredValue(value)] || formatStoredValue(value)
+  return { text, tint: value === null ? 'plain' : (colourOf(text) ?? 'cyan') }
+}
+
+const factOf = (run: RunView, node: NodeId, name: string): string | undefined =>
+  run.view(node).facts.find(({ label }) => label === name)?.value
+
+const statusOf = (run: RunView, node: NodeId): TintedLabel | undefined => {
+  if (run.status(node) !== 'up') return { text: run.status(node), tint: 'bad' }
+  if (run.servers.length > 1 && run.servers.every(peer => peer === node || run.isCut(node, peer)))
+    return { text: 'cut off', tint: 'highlight' }
+  return factOf(run, node, 'copies first') === undefined ? undefined : { text: 'copying', tint: 'highlight' }
+}
+
+const partsOf = (
+  now: Contents,
+  last: Contents | undefined,
+  labelOf: (value: Json) => TintedLabel,
+): readonly GridCell[] =>
+  (['memory', 'disk'] as const).map(place => {
+    if (now[place] !== null) return { ...labelOf(now[place]), filled: true }
+    if (now.memory !== null) return { text: 'syncing', tint: 'highlight' }
+    const lost = last?.[place] ?? null
+    return lost === null ? BLANK : struckLabel(labelOf(lost).text)
+  })
+
+const silenceRemarks = (run: RunView, listener: NodeId, { heardUs }: DisksState): readonly Remark[] => {
+  const suspects = factOf(run, listener, 'suspects')?.split(' ') ?? []
+  const ofOthers =
+    (labelOf: (node: NodeId) => TintedLabel): Remark['of'] =>
+    node =>
+      node === listener ? undefined : labelOf(node)
+  return [
+    {
+      name: `${listener} heard`,
+      of: ofOthers(node => ({ text: `${formatUsAsSeconds(run.nowUs - (heardUs.get(node) ?? 0), 1)} s ago` })),
+    },
+    {
+      name: `${listener} thinks`,
+      of: ofOthers(node => (suspects.includes(node) ? { text: 'dead?', tint: 'bad' } : { text: 'alive', tint: 'ok' })),
+    },
+  ]
+}
+
+/** The key's latest write and the latest read after it, with their present outcomes. */
+const latestWriteAndRead = (
+  run: RunView,
+  key: string,
+  { operations = [] }: DisksState,
+): readonly (ObservedQuorumOperation | undefined)[] => {
+  const current = operations
+    .filter(({ clientOp }) => clientOp.key === key)
+    .map(operation => ({
+      ...operation,
+      clientOp: run.history.findLast(({ id }) => id === operation.clientOp.id) ?? operation.clientOp,
+    }))
+  const write = current.findLast(({ clientOp }) => !isRead(clientOp))
+  const last = current.at(-1)
+  return [write, last === write ? undefined : last]
+}
+
+const quorumRemarks = (
+  [write, read]: readonly (ObservedQuorumOperation | undefined)[],
+  { lastHeld }: DisksState,
+  labelOf: (value: Json) => TintedLabel,
+): readonly Remark[] => [
+  {
+    name: write ? formatNodeId(write.clientOp.client) : '',
+    of: node => {
+      if (write?.quorumMembers.includes(node)) return { text: 'saved' }
+      const hasMissedIt = write?.clientOp.outcome === 'ok' && (lastHeld.get(node)?.memory ?? null) === null
+      return hasMissedIt ? { text: 'missed', tint: 'dim' } : undefined
+    },
+  },
+  {
+    name: read ? formatNodeId(read.clientOp.client) : '',
+    of: node =>
+      read?.clientOp.outcome !== 'fail' && read?.quorumMembers.includes(node)
+        ? labelOf(read.storedValues[node] ?? null)
+        : undefined,
+  },
+]
+
+export const createDisksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'disks'>, DisksState> = (
+  definition,
+  lab,
+  path,
+) => {
+  requireProtocolInLab('quorum', lab, path)
+  const { title = 'replicas', key } = definition
+  const listener =
+    definition.listener === undefined ? undefined : requireNode(definition.listener, lab.nodes, [...path, 'listener'])
+  const caption = compileCaption(definition.caption, lab, path)
+  return {
+    observe: (before, event, run) => observe(before, event, run, key, listener),
+    picture: (run, pageContext, state = INITIAL_STATE) => {
+      const labelOf = (value: Json): TintedLabel => valueLabel(value, run, pageContext)
+      const [write, read] = latestWriteAndRead(run, key, state)
+      const isListening = listener !== undefined && run.servers.includes(listener)
+      const remarks = isListening ? silenceRemarks(run, listener, state) : quorumRemarks([write, read], state, labelOf)
+      const boxes = run.servers.map(
+        (node): MachineBox => ({
+          name: { text: node, tint: pageContext.colourOf(node) ?? 'strong' },
+          status: statusOf(run, node),
+          parts: partsOf(contentsOf(run, node, key), state.lastHeld.get(node), labelOf),
+          remarks: remarks.map(remark => remark.of(node) ?? BLANK),
+          ring: !isListening && overlapOf(write, read)?.includes(node) ? 'in both' : undefined,
+        }),
+      )
+      return {
+        title,
+        shapes: [
+          { kind: 'boxes', partNames: ['memory', 'disk'], remarkNames: remarks.map(({ name }) => name), boxes },
+          ...caption(run, pageContext),
+        ],
+      }
+    },
+  }
+}

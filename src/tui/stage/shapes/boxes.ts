@@ -1,0 +1,101 @@
+import type { TintedLabel } from '../../../lab/panels/label.ts'
+import type { BoxesShape, MachineBox } from '../../../lab/panels/shapes/boxes.ts'
+import { Canvas } from '../../canvas.ts'
+import { type Line, type TextSpan, truncateLine } from '../../line.ts'
+import type { Style, Theme } from '../../theme.ts'
+import { stringWidth } from '../../width.ts'
+import type { Panel } from '../panel.ts'
+import { chipOfLabel, textSpanOfLabel } from './label.ts'
+
+const MIN_BOX_WIDTH = 8
+const ROOMY_BOX_WIDTH = 12
+const MAX_BOX_WIDTH = 24
+/** Kept for the names of the rows if there is room, so that the boxes do not move when a page has other remarks. */
+const HEAD_WIDTH = 10
+
+/** The boxes that fit, preferring those that have a ring or a status. */
+const boxesThatFit = (boxes: readonly MachineBox[], room: number): readonly MachineBox[] => {
+  const weight = ({ ring, status }: MachineBox): number => (ring ? 2 : status ? 1 : 0)
+  const kept = boxes.toSorted((a, b) => weight(b) - weight(a)).slice(0, Math.max(1, Math.floor(room / MIN_BOX_WIDTH)))
+  return boxes.filter(box => kept.includes(box))
+}
+
+const drawBoxes = (shape: BoxesShape, width: number, height: number, hasDividers: boolean, theme: Theme): Line[] => {
+  const { partNames, remarkNames } = shape
+  const { glyph } = theme
+  const canvas = new Canvas(width, height, theme)
+  const longestName = Math.max(...[...partNames, ...remarkNames].map(name => stringWidth(name)))
+  const isRoomy = HEAD_WIDTH + shape.boxes.length * ROOMY_BOX_WIDTH <= width
+  const headWidth = Math.max(longestName, isRoomy ? HEAD_WIDTH : 0)
+  const boxes = boxesThatFit(shape.boxes, width - headWidth)
+  const pitch = Math.min(MAX_BOX_WIDTH, Math.floor((width - headWidth) / boxes.length))
+  const boxWidth = pitch - Math.floor(pitch / 10)
+  const partY = (index: number): number => 1 + index * (hasDividers ? 2 : 1)
+  const bottom = partY(partNames.length - 1) + 1
+  const remarkY = (index: number): number => bottom + 2 + index
+
+  const centre = (x: number, y: number, room: number, span: TextSpan): void => {
+    const fitted = truncateLine([span], room, theme)
+    const text = fitted.map(part => part.text).join('')
+    canvas.text(x + ((room - stringWidth(text)) >> 1), y, text, span.style)
+  }
+  const frame = (x: number, outer: number, top: number, end: number, style: Style): void => {
+    const edge = glyph.horizontal.repeat(Math.max(0, outer - 2))
+    canvas.text(x, top, glyph.topLeft + edge + glyph.topRight, style)
+    for (let y = top + 1; y < end; y++)
+      for (const side of [x, x + outer - 1]) canvas.text(side, y, glyph.vertical, style)
+    canvas.text(x, end, glyph.bottomLeft + edge + glyph.bottomRight, style)
+  }
+  const onEdge = (x: number, y: number, outer: number, label: TintedLabel): void => {
+    const margin = stringWidth(label.text) + 4 <= outer ? ' ' : ''
+    centre(x + 1, y, outer - 2, textSpanOfLabel({ ...label, text: margin + label.text + margin }))
+  }
+
+  for (const [index, name] of partNames.entries()) canvas.text(0, partY(index), name)
+  for (const [index, text] of remarkNames.entries()) canvas.text(0, remarkY(index), textSpanOfLabel({ text }).text)
+  for (const [position, { name, status, parts, remarks, ring }] of boxes.entries()) {
+    const x = headWidth + position * pitch
+    const style = status?.tint ?? 'dim'
+    frame(x, boxWidth, 0, bottom, style)
+    onEdge(x, 0, boxWidth, name)
+    if (status) onEdge(x, bottom, boxWidth, status)
+    for (const [index, part] of parts.entries()) {
+      const divider = glyph.teeLeft + glyph.horizontal.repeat(Math.max(0, boxWidth - 2)) + glyph.teeRight
+      if (hasDividers && index > 0) canvas.text(x, partY(index) - 1, divider, style)
+      centre(x + 1, partY(index), boxWidth - 2, part.filled ? chipOfLabel(part, theme) : textSpanOfLabel(part))
+    }
+    // Where the boxes touch, a ring borrows a column from its left neighbour, which that one's remarks leave free.
+    const [ringX, ringWidth] = pitch === boxWidth ? [x - 1, boxWidth + 1] : [x, boxWidth]
+    for (const [index, remark] of remarks.entries())
+      centre(ringX + 1, remarkY(index), ringWidth - 2, textSpanOfLabel(remark))
+    if (ring === undefined) continue
+    frame(ringX, ringWidth, bottom + 1, remarkY(remarks.length), 'highlight')
+    onEdge(ringX, remarkY(remarks.length), ringWidth, { text: ring, tint: 'highlight' })
+  }
+  if (boxes.length < shape.boxes.length) canvas.text(0, 0, `${shape.boxes.length - boxes.length} more`, 'dim')
+  return canvas.lines()
+}
+
+const describeBox = (
+  { partNames, remarkNames }: BoxesShape,
+  { name, status, parts, remarks, ring }: MachineBox,
+): Line => {
+  const facts = [
+    status?.text,
+    ...parts.map(({ text }, index) => `${partNames[index]}: ${text || 'empty'}`),
+    ...remarks.map(({ text }, index) => text && `${remarkNames[index]}: ${text}`),
+    ring,
+  ]
+  return [textSpanOfLabel({ text: `${[name.text, ...facts].filter(Boolean).join(', ')}.` })]
+}
+
+export const boxesPanel = (shape: BoxesShape): Panel => {
+  const min = shape.partNames.length + shape.remarkNames.length + 4
+  const max = min + shape.partNames.length - 1
+  return {
+    heightRange: () => ({ min, max }),
+    draw: (width, height, theme) =>
+      drawBoxes(shape, width, height >= max ? max : Math.min(min, height), height >= max, theme),
+    describe: () => shape.boxes.map(box => describeBox(shape, box)),
+  }
+}
