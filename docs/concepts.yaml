@@ -140,11 +140,10 @@ failures/asymmetric-partition:
   A follower comes back: [PreVote]
   A partial partition: [partial partition]
 failures/crash:
-  Who is dead?: [heartbeat]
-  Silence is all you hear: [fail-stop]
+  Nuts: [2f + 1]
+  Who is dead?: [heartbeat, fail-stop]
   The disk remembers: [crash-stop, crash-recovery]
   Replace a replica: ["crashes: detecting and handling"]
-  To remember: [2f + 1]
 failures/omission:
   All is well, says the monitor: [omission failure, send and receive omission]
   Two lost sales: ["omissions: detecting"]

@@ -331,7 +331,7 @@ entries:
     term: commit
     says: The point at which a transaction or log entry becomes permanent. A Raft entry is committed once the leader that created it has replicated it to a majority. That commits all earlier entries, too.
     example: Until you sign a contract, either side can walk away. Once it is signed, you need a new contract to undo it.
-    page: onward/raft#a-majority-commits
+    page: onward/raft#written-in-pencil
     see: [majority, term]
     source: Ongaro 2014, section 3.5; PostgreSQL documentation, Glossary
   - id: commit-wait
@@ -1589,7 +1589,7 @@ entries:
     aliases: [fsync, write-ahead logging]
     says: A file to which a database appends each change before it updates the data itself. If the log is forced to disk (fsync) before a write is confirmed, the database can redo that write after a crash.
     example: A shopkeeper notes each sale in a daybook before handing over the goods. If the stock list is lost, it can be rebuilt from the daybook.
-    page: failures/crash#the-disk-remembers
+    page: failures/crash#pull-the-plug
     see: [crash-recovery, durability]
     source: PostgreSQL documentation, Write-Ahead Logging
   - id: witness

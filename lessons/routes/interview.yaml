@@ -112,9 +112,6 @@ stops:
     pages:
       - page: consensus
         scene: A quorum prevents split brain.
-      - page: one-list-three-logs
-        scene: A term is one leader's time in office. This is term 1.
-      - a-majority-commits
       - electing-a-leader
       - how-long-to-wait
       - the-highest-term

@@ -29,105 +29,23 @@ map:
   - "bob       n2     n7   n5"
 cards:
   store: ["{allergy}"]
-cardSets:
-  suspects: { store: ["{suspects} dead?"] }
-words: { no suspects: "", no allergy: "-", unanswered: no answer }
+words: { no allergy: "-", unanswered: no answer }
 colours: { nuts: cyan }
 panels:
-  saved:
-    kind: table
+  replicas:
+    kind: disks
     title: who has the note?
-    aside: a quorum is 2 of 3
-    columns: [n1, n2, n3]
-    rows:
-      - label: allergy
-        cells:
-          - [{ text: "[nuts]", when: n1 has allergy="nuts" }, { text: "-", tint: old }]
-          - [{ text: "[nuts]", when: n2 has allergy="nuts" }, { text: "-", tint: old }]
-          - - { text: "[nuts]", when: n3 has allergy="nuts" }
-            - { text: missed it, when: alice.write ok, tint: old }
-            - { text: "-", tint: old }
-    frames:
-      - columns: [1, 2]
-        label: { text: "a quorum: saved", when: 'alice.write ok and n1,n2 has allergy="nuts"', tint: ok }
-  disks:
-    kind: timeline
-    title: what a crash wipes
-    aside: { text: Bob asks n2 and n3, when: n1 is down and bob.read invoked after crash }
-    axisMs: 2700
-    rows:
-      - label: n1
-        bar:
-          - { text: down, when: n1 is down, tint: bad }
-          - { text: has note, when: n1 has allergy="nuts", tint: cyan }
-      - label: n2 memory
-        bar:
-          - { text: wiped, when: n2 is down, tint: bad }
-          - { text: read from disk, when: did restart and n2 has allergy="nuts", tint: cyan }
-          - { text: note, when: n2 has allergy="nuts", tint: cyan }
-      - label: n2 disk
-        bar:
-          text: has note
-          when: n2 has allergy="nuts" or (n2 is down and alice.write ok and not alice.write ok after crash)
-          tint: cyan
-      - label: n3
-        bar:
-          - { text: down, when: n3 is down, tint: bad }
-          - { text: has note, when: n3 has allergy="nuts", tint: cyan }
-          - { text: missed the note, when: alice.write ok, tint: old }
-      - label: Bob reads
-        marks:
-          - { when: bob.read ok ="nuts", text: the note, sign: ok }
-          - { when: see stale-read by bob, text: nothing, sign: bad }
-  holders:
-    kind: timeline
-    title: who has the note?
-    axisMs: 2700
-    rows:
-      - label: n1
-        bar:
-          - { text: down, when: n1 is down, tint: bad }
-          - { text: has note, when: n1 has allergy="nuts", tint: cyan }
-      - for: n2
-        label: n2
-        bar:
-          - { text: down, when: n2 is down, tint: bad }
-          - { text: has it again, when: did restart and n2 has allergy="nuts", tint: cyan }
-          - { text: note, when: n2 has allergy="nuts", tint: cyan }
-          - { text: empty disk, when: did restart and alice.write ok, tint: lit }
-        marks: [{ note: has copied what the others hold, text: copied to the new disk }]
-      - label: n3
-        bar:
-          - { text: down, when: n3 is down, tint: bad }
-          - { text: has note, when: n3 has allergy="nuts", tint: cyan }
-          - { text: never got it, when: alice.write ok, tint: old }
-      - label: Bob reads
-        marks:
-          - { when: bob.read ok ="nuts", text: the note, sign: ok }
-          - { when: see stale-read by bob, text: nothing, sign: bad }
-    notes:
-      - text: n2 and n3 are a quorum, and neither has it.
-        when: see stale-read by bob and n1 is down and not n2 has allergy="nuts" and not n3 has allergy="nuts"
-        tint: bad
-  silence:
-    kind: timeline
-    title: what n2 hears, and what is true
-    fromMs: 0
-    axisMs: 1000
-    rows:
-      - { label: n1 is, bar: [{ text: crashed, when: n1 is down, tint: bad }, { text: running, tint: cyan }] }
-      - label: at n2
-        bar: { text: suspects n1, when: 'n2 shows suspects=n1 or n2 shows suspects="n1 n3"', tint: lit }
-        marks: [{ when: delivered heartbeat from n1 to n2, text: "" }]
-      - label: n3 is
-        bar:
-          - { text: crashed, when: n3 is down, tint: bad }
-          - { text: "running, cut off", when: not n3 reaches n2, tint: cyan }
-          - { text: running, tint: cyan }
-      - label: at n2
-        bar: { text: suspects n3, when: 'n2 shows suspects=n3 or n2 shows suspects="n1 n3"', tint: lit }
-        marks: [{ when: delivered heartbeat from n3 to n2, text: "" }]
-    notes: ["● a heartbeat arrives at n2"]
+    key: allergy
+    caption:
+      - { text: 'Alice heard "saved", but Bob reads nothing', when: see stale-read by bob, tint: bad }
+      - { text: Bob reads nuts, when: bob.read ok ="nuts" and measure attempts of alice max <= 1, tint: ok }
+      - { text: "Alice had to ask twice, but Bob reads nuts", when: bob.read ok ="nuts", tint: ok }
+      - { text: Bob is waiting for a quorum, when: bob.read open }
+      - { text: Bob gets no answer, when: bob.read unknown or bob.read fail, tint: bad }
+      - { text: 'Alice hears "saved"', when: alice.write ok }
+      - { text: Alice is waiting for a quorum, when: alice.write open }
+      - { text: Alice gets no answer, when: alice.write unknown, tint: bad }
+  silence: { kind: disks, title: who is still there?, key: allergy, listener: n2 }
   survivors:
     kind: gauges
     title: are the survivors a quorum?
@@ -163,24 +81,37 @@ story:
   answered read: "{client} reads: {value}"
   unanswered: "{client} gives up without an answer"
   refused read: n2 is still copying, so it says no
+  after crash: "{node} {loses|lose} power"
+  after restart: "{node} {is|are} back"
   suspect: "{node} {suspects|suspect} {whom}"
   trust: "{node} {hears|hear} {whom} again"
   has copied what the others hold: "{node} has copied the notes"
   stale-read: "{by} does not see the note"
+  lost request: ""
+  lost answer: ""
+  cannot reach: ""
   refused-at-live-node: ""
   diverged: ""
   converged: ""
 keys:
   w:
     do: "drop(replicate to n3)@when(sent replicate to n3) write(alice allergy nuts)"
-    label: note nuts
+    label: Alice writes the note
     tells: Alice notes nuts, and n3 will miss it
-  r: { do: read(bob allergy), label: look it up }
-  e: { do: "crash(n2)@0 restart(n2 disk-lost)@600", label: new disk, tells: "n2 gets a new, empty disk" }
+  r: { do: read(bob allergy), label: Bob reads }
+  e: { do: "crash(n2)@0 restart(n2 disk-lost)@600", label: give n2 an empty disk, tells: "n2 gets a new, empty disk" }
   o: { do: "crash(n2) restart(n2)@600", label: reboot n2, tells: n2 crashes and reboots }
   k: { do: crash(n1), label: kill n1, tells: n1 crashes }
   K: { do: "crash(n1,n3)", label: kill n1 and n3, tells: n1 and n3 crash }
-  p: { do: "cut(n3|others)", label: isolate n3, tells: A partition isolates n3 }
+  p: { do: "cut(n3|others)", label: cut off n3, tells: A partition cuts n3 off }
+  P:
+    do: >-
+      write(alice allergy nuts)
+      crash(servers)@when(knob plug=early and alice.write invoked)+100
+      crash(servers)@when(knob plug=late and alice.write invoked)+600
+      restart(servers)@when(did crash)+200 read(bob allergy)@1600
+    label: write, and pull the plug
+    tells: Alice notes nuts
 knobs:
   size:
     key: n
@@ -199,6 +130,35 @@ knobs:
     values:
       at-once: { label: serves now }
       copies: { label: copies first, set: { store.rejoin: copy-first } }
+  disks:
+    values:
+      instant: {}
+      slow:
+        syncMs: { n1..n2: 200, n3: 500 }
+        network: { latencyMs: 20 }
+        set: { doctor.timeoutMs: 900, doctor.retries: 1 }
+  # The key P cuts the power according to this switch.
+  plug:
+    key: c
+    label: power cut
+    restarts: true
+    values:
+      early: { label: soon }
+      late: { label: late }
+  copies:
+    key: m
+    label: wait for
+    restarts: true
+    values:
+      two: { label: 2 copies }
+      three: { label: 3 copies, set: { store.w: 3 } }
+  saved:
+    key: s
+    label: stored in
+    restarts: true
+    values:
+      memory: { label: memory }
+      disk: { label: disk, set: { store.acknowledge: after-sync } }
 
 predictions:
   - id: amnesia
@@ -252,25 +212,62 @@ predictions:
         truth: not bob.read ok
 
 goals:
-  - id: suspect
-    say: A running machine is suspected
-    why: n2 sees only that the heartbeats of both have stopped. One suspicion is right, and the other is wrong.
+  - id: durable
+    say: Survive the power cut
+    needs: [saved]
+    tradeoff: true
+    why: Alice heard nothing, so she asked again. Waiting for the disk slows every write, but makes "saved" true.
     steps:
-      - { say: n1 is dead and was noticed, when: 'n1 is down and (n2 shows suspects=n1 or n2 shows suspects="n1 n3")' }
-      - { say: n3 runs and seems dead, when: see false-suspicion at n3 }
+      - { say: cut before the fsync ends, when: knob plug=early and did restart }
+      - { say: Bob reads nuts, when: bob.read ok ="nuts", column: kept }
+      - say: saved within 1.2 s
+        when: alice.write ok and measure latency of alice max <= 1200
+        now: "{latency of alice max} ms"
+        column: saved in
+    tips:
+      - What do the replicas still have when the power is back?
+      - More copies in memory do not help, because the power fails in all of them.
+      - Cut the power soon, and wait for 2 copies on disk.
+    solution: { knobs: { disks: slow, saved: disk }, do: P@500 }
+    wrong:
+      - knobs: { disks: slow }
+        do: P@500
+        because: Alice heard "saved" while the note was only in memory.
+      - knobs: { disks: slow, copies: three }
+        do: P@500
+        because: One power cut wipes three memories as easily as two.
+      - knobs: { disks: slow, saved: disk, copies: three }
+        do: P@500
+        because: The note is safe, but Alice has to wait for the slowest disk, which is n3's.
+      - knobs: { disks: slow, plug: late }
+        do: P@500
+        because: That was luck. The disks had finished before the power failed.
+      - knobs: { disks: slow, plug: late, copies: three }
+        do: P@500
+        because: That was luck. The disks had finished before the power failed.
+      - knobs: { disks: slow, plug: late, saved: disk }
+        do: P@500
+        because: Alice now waits 0.2 s longer. What if the power fails sooner?
+      - knobs: { disks: slow, plug: late, saved: disk, copies: three }
+        do: P@500
+        because: Alice now waits for the slowest disk. What if the power fails sooner?
+  - id: suspect
+    say: Make n2 suspect both
+    why: Both are just silent, like a friend on the phone. Is her battery flat, or is she in a tunnel? You can only suspect a crash.
+    steps:
+      - { say: "n1, which is dead", when: 'n1 is down and (n2 shows suspects=n1 or n2 shows suspects="n1 n3")' }
+      - { say: "n3, which is running", when: see false-suspicion at n3 }
     tips:
       - A machine is suspected when nobody hears it for 0.3 s.
       - Silence both machines, and then let time run.
-      - Press k, p and space.
+      - Press k and p, and let time pass with space.
     solution: k@500 p@1000
     wrong:
       - { do: k@500 p@1000 heal@1100, because: "The partition healed in less than 0.3 s." }
   - id: kept
-    needs: [rejoin]
-    say: Bob reads nuts after all
-    why: n2 copied the note from n1 before it answered anybody. The price is that it serves no reads until then.
+    say: Keep the note
+    why: A replica that is running is not yet ready. n1 had the only copy, so it had to stay until n2 had copied it.
     steps:
-      - { say: the note is saved, when: alice.write ok }
       - { say: n2 has a new disk, when: did restart and n2 is up }
       - { say: n1 is down, when: n1 is down }
       - { say: Bob reads nuts, when: 'bob.read ok ="nuts" from n2 after restart and n2 has allergy="nuts"' }
@@ -282,9 +279,9 @@ goals:
       - when: did restart and n1 is down and not n2 has allergy="nuts" and not n3 has allergy="nuts"
         because: n1 is down, and n2 has not copied the note from it.
     tips:
-      - n2 must not answer before it knows what the others know.
+      - Who still has the note once n2's disk is empty?
       - n2 can only copy the note while n1 is still up.
-      - Press g, w and space. Then e and space, until n2 has the note back. Then k and r.
+      - Press e, and space until n2 has the note back. Then k and r.
     solution: { knobs: { rejoin: copies }, do: w@400 e@1000 k@2200 r@2400 }
     wrong:
       - { do: w@400 e@1000 k@2200 r@2400, because: "n2 answered at once, and had forgotten the note." }
@@ -305,17 +302,19 @@ goals:
     why: Three survivors outnumber the two that crashed. To survive f crashes you need 2f + 1 replicas.
     steps:
       - { say: n1 and n3 are down, when: "n1,n3 is down" }
-      - { say: Bob reads nuts, when: 'bob.read ok ="nuts" after crash' }
-      - { say: no replica is wasted, when: bob.read ok after crash and knob size=five }
+      - { say: Bob reads nuts, when: 'bob.read ok ="nuts" after crash', column: Bob reads }
+      - say: no replica is wasted
+        when: did crash and not (knob size=six or knob size=seven)
+        column: no waste
     lost:
-      - when: n1,n3 is down and bob.read unknown and (knob size=three or knob size=four)
+      - when: n1,n3 is down and bob.read unknown and (knob size=two or knob size=three or knob size=four)
         because: The replicas that are left are not more than half, so there is no quorum.
       - when: n1,n3 is down and bob.read ok after crash and (knob size=six or knob size=seven)
         because: That works, but a smaller cluster survives two crashes, too.
     tips:
       - How many are left after the crash, and how many make a quorum?
       - The survivors must outnumber the two that crash.
-      - Press n until there are five. Then w, space, K and r.
+      - Choose five replicas.
     solution: { knobs: { size: five }, do: w@400 K@1200 r@1600 }
     wrong:
       - { do: w@400 K@1200 r@1600, because: "One of three is left, and one is not more than half." }
@@ -326,6 +325,14 @@ goals:
         }
 
 claims:
+  - id: power-cut
+    say: A power cut before the fsync loses a note that was confirmed from memory, however many replicas had it.
+    run: { knobs: { disks: slow }, over: { copies: [two, three] }, do: P@500 }
+    expect: see stale-read by bob
+  - id: synced
+    say: A note that is confirmed from disk survives, whenever the power fails.
+    run: { knobs: { disks: slow, saved: disk }, over: { plug: [early, late], copies: [two, three] }, do: P@500 }
+    expect: alice.write ok and bob.read ok ="nuts"
   - id: unnoticed
     say: Right after a crash nobody has noticed.
     run: { do: "k@800", untilMs: 1000 }

@@ -20,22 +20,32 @@ cards:
 words: { no allergy: "-", unanswered: no answer }
 colours: { nuts: cyan }
 panels:
-  answers: { kind: quorum }
+  replicas:
+    kind: disks
+    title: rack A is n1 and n2, rack B n4 and n5
+    key: allergy
+    caption:
+      - { text: 'Alice heard "saved", but Bob reads nothing', when: see stale-read by bob, tint: bad }
+      - { text: Bob reads nuts, when: bob.read ok ="nuts", tint: ok }
+      - { text: 'Alice hears "saved"', when: alice.write ok }
 story:
   asks write: "{client} sends the note to {at}"
   answered write: "{client}'s note is saved"
   asks read: "{client} asks {at} about allergies"
   answered read: "{client} reads: {value}"
   stale-read: "{by} does not see the note"
+  lost request: ""
+  lost answer: ""
+  cannot reach: ""
   refused-at-live-node: ""
   diverged: ""
   converged: ""
 keys:
-  w: { do: write(alice allergy nuts), label: note nuts }
-  r: { do: read(bob allergy)@10, label: read, tells: Bob is about to serve lunch }
-  a: { do: "crash(n1,n2,n4,n5) restart(n4,n5)", label: "A off, B on", tells: "Rack A is off, rack B is on" }
-  b: { do: "crash(n1,n2,n4,n5) restart(n1,n2)", label: "B off, A on", tells: "Rack B is off, rack A is on" }
-  e: { do: crash(n3) restart(n3 disk-lost), label: wipe n3, tells: "n3 gets a new, empty disk" }
+  w: { do: write(alice allergy nuts), label: Alice writes the note }
+  r: { do: read(bob allergy)@10, label: Bob reads, tells: Bob is about to serve lunch }
+  a: { do: "crash(n1,n2,n4,n5) restart(n4,n5)", label: "rack A off, B on", tells: "Rack A is off, rack B is on" }
+  b: { do: "crash(n1,n2,n4,n5) restart(n1,n2)", label: "rack B off, A on", tells: "Rack B is off, rack A is on" }
+  e: { do: crash(n3) restart(n3 disk-lost), label: give n3 an empty disk, tells: "n3 gets a new, empty disk" }
 
 puzzle:
   say: Prove the vendor wrong
@@ -48,7 +58,7 @@ puzzle:
   tips:
     - How few replicas can the write and the read have in common?
     - Write with one rack and read with the other. Then only n3 is in both quorums.
-    - Press a, w and space. Once the note is saved, press b, e and r.
+    - Press a and w. Once the note is saved, press b, e and r.
   why:
     works: Bob's read is stale, because the two quorums shared only n3, and n3 forgot. Even huge majorities may share just one replica.
     tempting: Wiping n3 is not enough while the read reaches a rack that has the note.

@@ -1,6 +1,6 @@
 items:
   - id: how-many
-    page: two-crashes
+    page: nuts
     kind: single
     stem: A database with majority quorums should go on after any one machine crashes. How many machines does it need?
     misconceptions: [crashes-are-noticed, restarting-is-enough, one-spare-is-enough]
@@ -35,7 +35,7 @@ items:
       - say: Send it all new writes, and use it after a day.
         why: It would still lack the old notes, and some of them are left on one machine only.
   - id: line
-    page: two-crashes-in-a-row
+    page: pull-the-plug
     kind: line
     stem: A machine says SAVED, crashes, and comes back without the note. Which line allows that?
     language: python
@@ -89,7 +89,7 @@ items:
       - say: Back up one, swap all, and restore it to each.
         why: That one replica may have missed a note that the other two had saved.
   - id: frozen-again
-    page: silence-is-all-you-hear
+    page: who-is-dead
     optional: true
     kind: single
     stem: A machine that is silent for one second is suspected. n2 freezes for two seconds, then goes on. What do the others think?
@@ -104,13 +104,13 @@ items:
       - say: That it is dead, for good.
         why: They only suspect it. When they hear its heartbeats again, they stop suspecting it.
   - id: fail-stop
-    page: silence-is-all-you-hear
+    page: who-is-dead
     kind: multiple
     stem: A server has not answered a heartbeat for a minute. What do you know for certain?
     misconceptions: [crashes-are-noticed]
     options:
       - say: It has stopped running.
-        why: Only the fail-stop model promises that. On a real network it may be behind a partition.
+        why: It may be running behind a partition, which sounds just the same.
       - say: It takes no more writes from clients.
         why: Clients on its side of a partition may still reach it.
       - say: It will not come back.

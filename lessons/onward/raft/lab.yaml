@@ -1,5 +1,5 @@
-# Three Raft servers keep a guest list. Their election timeouts are fixed, so that the pages can name who leads:
-# n1 is the first to ask for votes, then n3, then n2. Entries travel one by one, as in Figure 8 of the paper.
+# Three Raft servers keep a guest list. By default their election timeouts are fixed, so that the pages can name who
+# leads: n1 is the first to ask for votes, then n3, then n2. Entries travel one by one, as in Figure 8 of the paper.
 nodes:
   n1: { role: store, config: { electionTimeoutMs: [402, 402] } }
   n2: { role: store, config: { electionTimeoutMs: [1150, 1150] } }
@@ -21,28 +21,9 @@ cards:
   store: ["{role}", "term {currentTerm}"]
 panels:
   logs: { kind: logs, entries: client }
-  timers: { kind: election }
+  list: { kind: logs, entries: client, detail: entries }
+  nodes: { kind: logs, entries: client, detail: elections }
   votes: { kind: votes, entries: client }
-  majorities:
-    kind: table
-    title: two majorities
-    cellWidth: 5
-    columns: [n1, n2, n3]
-    rows:
-      - label: stored Alice's entry
-        cells:
-          # Alice's OK comes from n1, which shows nothing once it is down.
-          - [{ when: alice ok from n1, text: "[yes]", tint: cyan }, { text: "no", tint: old }]
-          - [{ when: n2 has a=A, text: "[yes]", tint: cyan }, { text: "no", tint: old }]
-          - [{ when: n3 has a=A, text: "[yes]", tint: cyan }, { text: "no", tint: old }]
-      - label: elected the new leader
-        cells:
-          - [{ when: n1 is down, text: down, tint: old }, { text: "no", tint: old }]
-          - [{ when: n2 shows votedFor=n2, text: "[yes]", tint: magenta }, { text: "no", tint: old }]
-          - [{ when: n3 shows votedFor=n2, text: "[yes]", tint: magenta }, { text: "no", tint: old }]
-    frames:
-      - columns: [2]
-        label: { when: n2 is leader and n2 has a=A, text: "in both, so the entry survives" }
 story:
   asks write: "{client} signs up at {at}"
   starts an election: "{node} {asks|ask} for votes in term {term}"
@@ -53,11 +34,13 @@ story:
   is denied a vote: "{by} {refuses|refuse} to vote for {node}"
   erases: "{node} {erases|erase} conflicting entries"
   commits earlier entries: "The no-op commits all earlier entries"
-  asks read: "{client} looks for Alice on the list"
-  answered read: "{client} finds {value}"
+  asks read: "{client} asks for the list"
+  answered read: "{client} gets the list"
   stale-read: Alice has an OK, but is not on the list
   applied: "{node} {marks|mark} {client} as committed"
   acked-write-lost: "{by} has an OK, but no entry"
+  bob asks again: ""
+  lost request: ""
   cannot reach: ""
   two-leaders: ""
   refused-at-live-node: ""
@@ -77,6 +60,8 @@ keys:
   k: { do: crash(n1), label: kill n1, tells: n1 dies }
   r: { do: heal restart(n1), label: bring n1 back, tells: n1 is back }
   n: { do: restart(n3), label: bring n3 back, tells: n3 is back }
+  K: { do: crash(n3), label: kill n3, tells: n3 dies }
+  F: { do: crash(leader) read(bob a), label: kill the leader as Bob reads, tells: The leader dies }
 knobs:
   n2-waits:
     values:
@@ -117,6 +102,30 @@ knobs:
           n1.electionTimeoutMs: [2400, 2400]
           n2.electionTimeoutMs: [3000, 3000]
           n3.electionTimeoutMs: [2500, 2500]
+  # n1 keeps its own timeout, so that there is a first leader even without a spread.
+  followers:
+    values:
+      staggered: {}
+      alike:
+        set: { n2..n3.electionTimeoutMs: [500, 500], bob.stick: false, bob.timeoutMs: 50, bob.retries: 100 }
+  minimum:
+    key: m
+    label: minimum
+    initial: medium
+    restarts: true
+    values:
+      short: { label: 0.1 s, set: { n2..n3.electionTimeoutMs: [100, 100] } }
+      medium: { label: 0.5 s }
+      long: { label: 1.5 s, set: { n2..n3.electionTimeoutMs: [1500, 1500] } }
+  spread:
+    key: s
+    label: spread
+    restarts: true
+    values:
+      none: { label: "no" }
+      tiny: { label: +0.01 s, set: { n2..n3.electionSpreadMs: 10 } }
+      medium: { label: +0.3 s, set: { n2..n3.electionSpreadMs: 300 } }
+      wide: { label: +3 s, set: { n2..n3.electionSpreadMs: 3000 } }
 
 predictions:
   - id: behind
@@ -131,7 +140,7 @@ predictions:
       - id: n2-and-the-entry-stays
         say: n2
         why: n2 refuses to vote for n3, but n3 votes for n2.
-        truth: n2 is leader and n3 has a=A
+        truth: n2 is leader and n2 has a=A
       - id: nobody-until-n1-is-back
         say: Nobody
         why: Two of three are enough to elect a leader.
@@ -153,9 +162,59 @@ predictions:
         misconceptions: [majority-means-committed]
       - say: n3 wins, and n2 erases it
         why: n3's log ends in term 2, so n2 votes for it.
-        truth: n3 is leader and n2 shows entries="[1 2 2B 4]" and not alice ok
+        truth: n3 is leader and not n2 shows lastCommand=2 and not alice ok
 
 goals:
+  - id: spread
+    say: A quick, calm failover
+    needs: [minimum, spread]
+    tradeoff: true
+    why: The minimum outlasts the gap between heartbeats, and the spread usually gives one follower a head start.
+    steps:
+      - { say: one election, when: "did crash and measure term = 2 and (n2 is leader or n3 is leader)", now: "term {term}", column: elections }
+      - say: Bob waits < 1 s
+        when: bob ok and measure latency of bob max <= 1000
+        now: "{latency of bob max} ms"
+        column: Bob waits
+    tips:
+      - What happens when both timers run out at the same moment?
+      - One follower needs a head start that is longer than a message takes, 0.02 s.
+      - Choose a minimum of 0.5 s and a spread of 0.3 s.
+    solution: { knobs: { followers: alike, minimum: medium, spread: medium }, do: w@2000 F@3300 }
+    wrong:
+      - knobs: { followers: alike, minimum: short, spread: none }
+        do: w@2000 F@3300
+        because: A timer can run out between two heartbeats, so followers depose healthy leaders.
+      - knobs: { followers: alike, minimum: short, spread: tiny }
+        do: w@2000 F@3300
+        because: A timer can run out between two heartbeats, so followers depose healthy leaders.
+      - knobs: { followers: alike, minimum: short, spread: medium }
+        do: w@2000 F@3300
+        because: A timer can run out between two heartbeats, so followers depose healthy leaders.
+      - knobs: { followers: alike, minimum: short, spread: wide }
+        do: w@2000 F@3300
+        because: A timer can run out between two heartbeats, so followers depose healthy leaders.
+      - knobs: { followers: alike, minimum: medium, spread: none }
+        do: w@2000 F@3300
+        because: Both followers time out together, and each votes for itself, term after term.
+      - knobs: { followers: alike, minimum: medium, spread: tiny }
+        do: w@2000 F@3300
+        because: A message takes 0.02 s, so the second follower times out before it is asked for its vote.
+      - knobs: { followers: alike, minimum: medium, spread: wide }
+        do: w@2000 F@3300
+        because: A clash is unlikely, but so is a short timeout.
+      - knobs: { followers: alike, minimum: long, spread: none }
+        do: w@2000 F@3300
+        because: Both followers time out together, and each votes for itself, term after term.
+      - knobs: { followers: alike, minimum: long, spread: tiny }
+        do: w@2000 F@3300
+        because: A message takes 0.02 s, so the second follower times out before it is asked for its vote.
+      - knobs: { followers: alike, minimum: long, spread: medium }
+        do: w@2000 F@3300
+        because: One election is enough, but the followers wait too long for a dead leader.
+      - knobs: { followers: alike, minimum: long, spread: wide }
+        do: w@2000 F@3300
+        because: One election is enough, but the followers wait too long for a dead leader.
   - id: failover
     say: A quick, calm failover
     needs: [timeout]
@@ -188,13 +247,13 @@ goals:
       - say: n1 erases her entry
         # The last part rules out a request that n1, a follower already, is only passing on.
         when: did heal and alice.write invoked and n1 is follower and n1 shows lastCommand=0 and (delivered replicate to n1 or not alice.write invoked after heal)
-    why: n1 still called itself leader, but had no majority, so Alice got no OK. Nodes reject an old term, and n1 had to adopt the new leader's log.
+    why: Without a majority, n1 could not commit, so Alice got no OK. Then it heard of a newer term, and adopted that leader's log.
     lost:
       - { when: alice ok, because: "A majority stored her entry, so it is committed and every later leader has it." }
     tips:
       - Alice's entry must not reach the other two.
       - Cut n1 off before she signs up. Heal the partition later.
-      - Press p, w and space. When n3 leads, press h.
+      - Press p and w, and space until n3 leads. Then press h.
     solution: p@3100 w@3200 h@5000
     wrong:
       - {
@@ -212,7 +271,7 @@ goals:
     tips:
       - Which entry would make n2 refuse to vote for n3?
       - n2 needs n1's no-op from term 3 before it meets n3.
-      - Press a and space. After the OK, press k and c.
+      - Press a. After the OK, press k and c.
     solution: cut(n1)@1300 write(alice a A)@1310 cut(n3)@1843 drop(replicate to n2)@1843 write(bob b B)@1860 heal(n1|n2)@2100 cut(n1)@2805 drop(replicate to n2)@2805 a@3100 k@4000 c@4000
     wrong:
       - do: cut(n1)@1300 write(alice a A)@1310 cut(n3)@1843 drop(replicate to n2)@1843 write(bob b B)@1860 heal(n1|n2)@2100 cut(n1)@2805 drop(replicate to n2)@2805 k@3100 c@3100
@@ -226,6 +285,16 @@ goals:
         because: Without entry 3, n2 votes for n3. Let n1 live until Alice has her OK.
 
 claims:
+  - id: head-start
+    say: With a spread of 0.3 s, one election is usually enough.
+    run: { knobs: { followers: alike, spread: medium }, do: F@3300, untilMs: 4500 }
+    seeds: 40
+    expect: bob ok and measure term = 2
+    in: [0.7, 1]
+  - id: split
+    say: Without a spread, the vote splits in every term.
+    run: { knobs: { followers: alike }, do: F@3300 }
+    expect: n2,n3 is candidate and measure term >= 8
   - id: better-log
     say: The node with the committed entry wins against the one with the higher term.
     run: { do: o@1500 w@2000 k@3010 h@3020, untilMs: 4800 }

@@ -18,9 +18,10 @@ map:
 cards:
   store: ["{role}", "term {currentTerm}"]
 panels:
-  logs: { kind: logs, entries: client }
+  nodes: { kind: logs, entries: client, detail: elections }
 story:
   asks write: "{client} signs up at {at}"
+  completes the majority: "{by} has {client}'s entry: two of three"
   becomes leader: "{node} leads in term {term}"
   gets a vote: "{by} {votes|vote} for {node}"
   is denied a vote: "{by} {refuses|refuse} to vote for {node}"
@@ -32,8 +33,8 @@ story:
   diverged: ""
   converged: ""
 keys:
-  w: { do: write(alice a A), label: sign up }
-  d: { do: crash(n2) restart(n2 disk-lost), label: wipe n2, tells: n2 restarts with an empty disk }
+  w: { do: write(alice a A), label: Alice signs up }
+  d: { do: crash(n2) restart(n2 disk-lost), label: wipe n2's disk, tells: n2 restarts with an empty disk }
   k: { do: crash(n1) restart(n1)@2000, label: reboot n1, tells: n1 goes down for 2 s }
   o: { do: cut(n3), label: cut off n3, tells: n3 is cut off }
   h: { do: heal, label: heal, tells: The partition heals }
@@ -55,7 +56,7 @@ puzzle:
   tips:
     - Who stops a node that lacks the entry from winning an election?
     - Commit it without n3. Then let n2 forget it before n3 asks for its vote.
-    - Press o, w and space. After the OK, press d and h.
+    - Press o and w. After the OK, press d and h.
   solution: o@1000 w@1000 d@2000 h@2000
   wrong:
     - { do: o@1000 w@1000 k@2000 h@2000, because: "n2 still had the entry, so it refused to vote for n3." }

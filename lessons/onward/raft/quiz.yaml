@@ -1,6 +1,6 @@
 items:
   - id: vote
-    page: the-highest-term
+    page: majorities-overlap
     kind: single
     stem: You are a Raft node, and have not voted yet. Which of these candidates could get your vote?
     code: |
@@ -93,7 +93,7 @@ items:
       - say: It waits until every node is back.
         why: Then one dead node would stop the cluster. A majority is enough.
   - id: followers-needed
-    page: a-majority-commits
+    page: consensus
     kind: estimate
     stem: A Raft cluster has seven nodes, two of which are down. The leader stores a new entry. How many followers must store it before it is committed?
     unit: followers

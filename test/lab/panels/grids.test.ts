@@ -49,6 +49,41 @@ describe('logs', () => {
     expect(grid.rows.map(({ dividerAfter }) => dividerAfter)).toEqual([0, undefined, undefined])
   })
 
+  it('strikes out an entry that was overwritten, or lost with a disk', () => {
+    const session = run(raft, 'p@3100 w@3200 h@5000', 5500)
+    expect(read(session, 'logs')).toMatch(/n1 follower.*no-op \(Alice \(struck out\)\) under entry 2/)
+    expect(read(session.seek({ us: 4_900_000 }), 'logs')).not.toContain('struck out')
+    const wiped = run(raft, 'w@3000 crash(n2)@3500 restart(n2 disk-lost)@3500', 3500)
+    expect(read(wiped, 'logs')).toMatch(/n2 follower.*Alice \(struck out\) under entry 2/)
+  })
+
+  it('mentions no term until a page asks for terms', () => {
+    expect(read(run(raft, 'w@3000', 3500), 'list')).not.toContain('term')
+  })
+
+  it('shows timers and votes on the nodes', () => {
+    const session = run(raft, 'k@3000', 3450)
+    expect(read(session, 'nodes')).toMatch(/n2 follower \(term 2, voted n3\).*n3 leader \(term 2, 2 votes\)/s)
+    expect(read(session.seek({ us: 3_300_000 }), 'nodes')).toMatch(/n2 .*timer: 0.7 s left.*n3 .*timer: 0.1 s left/s)
+    expect(read(run(raft, 'F@3300', 4000, { followers: 'alike' }), 'nodes')).toContain('split vote: n2 and n3')
+  })
+
+  it('keeps the votes of a leader whose voters have moved on to a later term', () => {
+    expect(read(run(raft, 'o@3100 crash(n2)@3100 restart(n2 disk-lost)@3100', 4000), 'nodes')).toContain(
+      'n1 leader (term 1, 2 votes)',
+    )
+  })
+
+  it('draws a partition between the rows, without changing its height', () => {
+    const draw = (script: string): string[] =>
+      panelFromPicture(run(raft, script, 3200).picture('nodes', pageContext)!)
+        .draw(46, 14, createTheme({ colour: false, unicode: false }))
+        .map(plainText)
+    const [whole, cut] = [draw(''), draw('p@3100')]
+    expect(cut.join('\n')).toMatch(/term 1, cut off.*\n== partition =+\nn2 follower +#+\.* /)
+    expect(cut).toHaveLength(whole.length)
+  })
+
   it('needs Raft', () => {
     expect(() => cartWith({ kind: 'logs' })).toThrow('a role that runs raft')
   })
@@ -56,7 +91,8 @@ describe('logs', () => {
 
 describe('elections', () => {
   it('counts down from the last heartbeat, and then counts votes', () => {
-    const session = run(raft, 'k@3000', 3450)
+    const panels = { timers: { kind: 'election' } } as const
+    const session = run(resolveLab({ ...raft.definition, panels }, protocolsByName), 'k@3000', 3450)
     expect(read(session, 'timers')).toMatch(/voted for n3.*n3 leader.*2 of 3 votes/s)
     expect(read(session.seek({ us: 3_410_000 }), 'timers')).toMatch(/last heartbeat 0.5 s ago.*has 1 of 3 votes/s)
   })
@@ -114,6 +150,52 @@ describe('quorum', () => {
     expect(read(session, 'overlap').match(/Sunday v2 under Alice writes.*stand-in/g)).toHaveLength(2)
     expect(read(session, 'overlap')).toContain('stale: no overlap')
     expect(read(session.seek({ us: 1_520_000 }), 'overlap')).toContain('Alice is still waiting')
+  })
+})
+
+describe('disks', () => {
+  const hospital = resolveLabWithBuiltIns(bundledCourse.lesson('failures/crash').lab)
+
+  it('strikes out the memory of a crashed replica, and refills it from the disk', () => {
+    const session = run(hospital, 'w@400 o@1000', 1700)
+    expect(read(session, 'replicas')).toContain('n2, memory: nuts, disk: nuts')
+    expect(read(session.seek({ us: 1_200_000 }), 'replicas')).toContain(
+      'n2, down, memory: nuts (struck out), disk: nuts',
+    )
+  })
+
+  it('rings the replica that is in both quorums, although it has forgotten', () => {
+    const text = read(run(hospital, 'w@400 e@1000 k@2200 r@2400', 3000), 'replicas')
+    expect(text).toContain(
+      'n2, memory: nuts (struck out), disk: nuts (struck out), Alice: saved, Bob: nothing, in both',
+    )
+    expect(text).toContain('n3, memory: empty, disk: empty, Alice: missed, Bob: nothing.')
+  })
+
+  it('rings nobody while a read has no quorum', () => {
+    expect(read(run(hospital, 'w@400 k@800 r@1500', 2000, { size: 'two' }), 'replicas')).not.toContain('in both')
+  })
+
+  it('never shows a note on a disk that had not finished syncing', () => {
+    const session = run(hospital, 'P@500', 1000, { disks: 'slow' })
+    expect(read(session, 'replicas')).toContain('n1, memory: nuts (struck out), disk: empty')
+    expect(read(session.seek({ us: 580_000 }), 'replicas')).toContain('n1, memory: nuts, disk: syncing, Alice: saved')
+  })
+
+  it('counts a coordinator that waits for its disk only after the sync', () => {
+    const session = run(hospital, 'w@1000', 1210, { disks: 'slow', saved: 'disk' })
+    expect(read(session, 'replicas').match(/Alice: saved/g)).toHaveLength(1)
+    expect(read(session.seek({ us: 1_100_000 }), 'replicas')).not.toContain('Alice: saved')
+  })
+
+  it('shows the same suspicion of a dead replica and of one that is cut off', () => {
+    const text = read(run(hospital, 'k@500 p@500', 1000), 'silence')
+    expect(text).toMatch(/n1, down.*heard: 0.5 s ago, n2 thinks: dead\?/)
+    expect(text).toMatch(/n3, cut off.*heard: 0.5 s ago, n2 thinks: dead\?/)
+  })
+
+  it('lets no script change the disks during a run', () => {
+    expect(hospital.knobs.find(({ name }) => name === 'disks')?.canChangeDuringRun).toBe(false)
   })
 })
 

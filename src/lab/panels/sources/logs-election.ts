@@ -7,7 +7,7 @@ import { requireProtocolInLab } from '../require-protocol.ts'
 import type { Gauge } from '../shapes/gauges.ts'
 import { raftLogViewsOf } from './logs.ts'
 import { type Countdown, type Countdowns, countdownsAfterEvent, longestCountdownUs } from './logs-countdowns.ts'
-import type { RaftLogView } from './logs-grid.ts'
+import { type RaftLogView, votesFor } from './logs-grid.ts'
 
 const noteOf = (
   log: RaftLogView,
@@ -15,8 +15,8 @@ const noteOf = (
   countdown: Countdown | undefined,
   nowUs: number,
 ): string => {
-  const { node, role, term, votedFor } = log
-  const votes = `${logs.filter(voter => voter.term === term && voter.votedFor === node).length} of ${formatCount(logs.length, 'vote')}`
+  const { role, votedFor } = log
+  const votes = `${votesFor(logs, log)} of ${formatCount(logs.length, 'vote')}`
   if (role === 'down') return ''
   if (role === 'leader') return `${votes}, sends heartbeats`
   if (role === 'candidate') return `timed out, has ${votes}`

@@ -67,6 +67,7 @@ const TERM_COLOURS: readonly Tint[] = [...CATEGORICAL_COLOURS, 'plain']
 const entryAt = (log: ReplicatedLogDetails, index: number): LogEntryDetails | undefined =>
   log.entries[index - log.firstIndex]
 const lastIndex = (log: ReplicatedLogDetails): number => log.firstIndex + log.entries.length - 1
+const majorityOf = (logs: readonly RaftLogView[]): number => Math.floor(logs.length / 2) + 1
 const lastCommitted = (commits: readonly CommittedEntry[]): number => commits.at(-1)?.index ?? 0
 /**
  * Whether the log lacks the given entry at `index`. Entries are compared by term. An index inside the log's snapshot
@@ -151,7 +152,7 @@ const refusedVoteCaption = ({ logs, refusedVote, entryText }: RaftLogsPanelData)
   }
 }
 
-const votesFor = (logs: readonly RaftLogView[], { node, term }: RaftLogView): number =>
+export const votesFor = (logs: readonly RaftLogView[], { node, term }: RaftLogView): number =>
   logs.filter(voter => voter.term === term && voter.votedFor === node).length
 
 /** A caption for an election in the latest term, unless its candidates are cut off and nobody hears of it. */
@@ -163,7 +164,7 @@ const electionCaption = ({ logs, detail }: RaftLogsPanelData): LogCaption | unde
     return undefined
   const index = lastIndex(candidate)
   if (rival) return { index, text: `split vote: ${candidate.node} and ${rival.node} vote for themselves` }
-  const majority = Math.floor(logs.length / 2) + 1
+  const majority = majorityOf(logs)
   return { index, text: `${candidate.node} needs ${majority} of ${logs.length} votes to lead` }
 }
 
@@ -185,7 +186,7 @@ const replicationCaption = ({ logs, commits, entryText }: RaftLogsPanelData): Lo
     `"${entryText(entry)}" is on ${holders(index, entry)} of ${logs.length}`
   const index = lastCommitted(commits) + 1
   const [next] = logs.flatMap(log => entryAt(log, index) ?? []).sort((a, b) => holders(index, b) - holders(index, a))
-  const majority = Math.floor(logs.length / 2) + 1
+  const majority = majorityOf(logs)
   if (next !== undefined) {
     if (holders(index, next) < majority)
       return { index, text: `${describeSpread(index, next)}: needs ${majority} to commit` }
@@ -235,7 +236,9 @@ const termLabelOf = ({ logs, detail }: RaftLogsPanelData, log: RaftLogView): Tin
   if (detail === 'entries') return undefined
   if (isCutOff) return { text: `term ${term}, cut off`, tint: 'bad' }
   if (detail === 'terms' || role === 'down' || votedFor === null) return { text: `term ${term}`, tint: 'dim' }
-  const vote = role === 'follower' ? `voted ${votedFor}` : formatCount(votesFor(logs, log), 'vote')
+  // A leader won with exactly a majority. Its voters may since have moved on, or lost their disks.
+  const votes = role === 'leader' ? majorityOf(logs) : votesFor(logs, log)
+  const vote = role === 'follower' ? `voted ${votedFor}` : formatCount(votes, 'vote')
   return { text: `term ${term}, ${vote}`, tint: role === 'candidate' ? 'highlight' : 'plain' }
 }
 
@@ -281,11 +284,13 @@ export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
   )
   return {
     kind: 'grid',
-    corner: 'entry',
     ...(data.detail === 'elections'
       ? { headWidth: 'n1 candidate'.length, timerHeading: 'timer' }
-      : { headWidth: ROW_HEADING_WIDTH }),
-    columns: indexes.map(index => ({ text: String(index), tint: index === caption?.index ? 'highlight' : undefined })),
+      : { headWidth: ROW_HEADING_WIDTH, corner: 'entry' }),
+    columns: indexes.map(index => ({
+      text: data.detail === 'elections' ? `entry ${index}` : String(index),
+      tint: index === caption?.index ? 'highlight' : undefined,
+    })),
     rows: logs.map(log => {
       // An entry that lost to a committed one, and all after it, must not lie on the committed side of the divider.
       const conflict = indexes.findIndex(index => conflictsWithCommit(commits, log, index))

@@ -130,13 +130,16 @@ const latestWriteAndRead = (
   return [write, last === write ? undefined : last]
 }
 
+const nameOf = (client: NodeId | undefined): string => (client === undefined ? '' : formatNodeId(client))
+
 const quorumRemarks = (
+  { clients }: RunView,
   [write, read]: readonly (ObservedQuorumOperation | undefined)[],
   { lastHeld }: DisksState,
   labelOf: (value: Json) => TintedLabel,
 ): readonly Remark[] => [
   {
-    name: write ? formatNodeId(write.clientOp.client) : '',
+    name: nameOf(write?.clientOp.client ?? clients[0]),
     of: node => {
       if (write?.quorumMembers.includes(node)) return { text: 'saved' }
       const hasMissedIt = write?.clientOp.outcome === 'ok' && (lastHeld.get(node)?.memory ?? null) === null
@@ -144,7 +147,7 @@ const quorumRemarks = (
     },
   },
   {
-    name: read ? formatNodeId(read.clientOp.client) : '',
+    name: nameOf(read?.clientOp.client ?? clients.at(-1)),
     of: node =>
       read?.clientOp.outcome !== 'fail' && read?.quorumMembers.includes(node)
         ? labelOf(read.storedValues[node] ?? null)
@@ -168,14 +171,19 @@ export const createDisksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'di
       const labelOf = (value: Json): TintedLabel => valueLabel(value, run, pageContext)
       const [write, read] = latestWriteAndRead(run, key, state)
       const isListening = listener !== undefined && run.servers.includes(listener)
-      const remarks = isListening ? silenceRemarks(run, listener, state) : quorumRemarks([write, read], state, labelOf)
+      const remarks = isListening
+        ? silenceRemarks(run, listener, state)
+        : quorumRemarks(run, [write, read], state, labelOf)
       const boxes = run.servers.map(
         (node): MachineBox => ({
           name: { text: node, tint: pageContext.colourOf(node) ?? 'strong' },
           status: statusOf(run, node),
           parts: partsOf(contentsOf(run, node, key), state.lastHeld.get(node), labelOf),
           remarks: remarks.map(remark => remark.of(node) ?? BLANK),
-          ring: !isListening && overlapOf(write, read)?.includes(node) ? 'in both' : undefined,
+          ring:
+            !isListening && read?.clientOp.outcome === 'ok' && overlapOf(write, read)?.includes(node)
+              ? 'in both'
+              : undefined,
         }),
       )
       return {
