@@ -34,7 +34,7 @@ const change = (file: string, from: string, to: string): void => {
 const lineOf = (file: string, text: string): number =>
   readFileSync(join(folder, file), 'utf8').split(text)[0]!.split('\n').length
 
-const FINE = (id: string): string => `ok  ${id}: 1 goal, 1 prediction, 1 claim, 2 questions\n`
+const FINE = (id: string): string => `ok  ${id}: 2 goals, 1 prediction, 1 claim, 2 questions\n`
 const LAB = 'my-track/first-steps/lab.yaml'
 
 describe('lesson new', () => {
