@@ -32,7 +32,7 @@ const MEDIUM = [
   'test/bin/code-cache.test.ts',
   'test/build/{load-error,manual-examples,patches}.test.ts',
   'test/check/{incremental,interruptible-computation,linearization/one-pass,weaker}.test.ts',
-  'test/cli/{class-grade,exercise,explore-command,full-notes,lesson-command,printed-plan,sweep}.test.ts',
+  'test/cli/{class-grade,exercise,explore-command,full-notes,keys-to-goal,lesson-command,printed-plan,sweep}.test.ts',
   'test/compatibility/{lab-hashes,progress,saved-files,teachers-lessons}.test.ts',
   'test/course/{atlas/experiment,incidents,migrations/first-format,story-sentences,workshop-plan}.test.ts',
   'test/exercise/{long-days,our-solutions,replay,slips,stages,supplied,typings}.test.ts',

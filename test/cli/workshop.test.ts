@@ -93,7 +93,7 @@ describe('teach', () => {
   })
 
   it('never lists the winning moves as a mistake', () => {
-    const untimed = text => text.replace(/, (at once|then|\d+ ms later)/g, ',')
+    const untimed = text => text.replace(/, (at the same moment|then)/g, ',')
     const mistakes = lessons.flatMap(one =>
       one.pages.flatMap(page => {
         const lab = resolveLabWithBuiltIns(page.task.kind === 'puzzle' ? one.puzzle : one.lab)

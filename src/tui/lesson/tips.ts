@@ -38,6 +38,7 @@ const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 export interface PlaybackPhrases {
   /** The words that ask the user to start playback, such as "Let it run". */
   readonly play: string
+  readonly playBriefly: string
   /**
    * The words that ask the user to play until a given line of the story appears, such as "Let it run until".
    * `formatAdvice` appends `you read "<line>"`.
@@ -45,16 +46,20 @@ export interface PlaybackPhrases {
   readonly playUntil: string
 }
 
-const LEARNER_PHRASES: PlaybackPhrases = { play: 'Let it run', playUntil: 'Let it run until' }
+const LEARNER_PHRASES: PlaybackPhrases = {
+  play: 'Let it run',
+  playBriefly: 'Let it run for a moment',
+  playUntil: 'Let it run until',
+}
 
-const formatAdvice = (advice: GoalAdvice, { play, playUntil }: PlaybackPhrases): string => {
+const formatAdvice = (advice: GoalAdvice, { play, playBriefly, playUntil }: PlaybackPhrases): string => {
   switch (advice.do) {
     case 'set-knob':
       return `Press ${advice.key}${REPEAT_PHRASES[advice.times] ?? ` ${advice.times} times`}.`
     case 'press': {
       const { key, when } = advice
       if (when === 'now') return `Press ${key}.`
-      return `${when === 'later' ? `${play} for a moment` : `${playUntil} you read "${when.afterLine}"`}. Then press ${key}.`
+      return `${when === 'later' ? playBriefly : `${playUntil} you read "${when.afterLine}"`}. Then press ${key}.`
     }
     case 'wait':
       return `${play}, and watch.`

@@ -1,16 +1,44 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import type { OptionFeedback } from '../../course/quiz/grade.ts'
+import type { Goal } from '../../lab/definition/tasks.ts'
 import type { PressedKey } from '../keymap.ts'
 import { firstOpenGoal } from '../lesson/goal-keys.ts'
 import { type LessonScreenTransition, onEnterKeyInLesson } from '../lesson/lesson-keys.ts'
-import { currentPageOf, type LessonState, type PageTaskState } from '../lesson/lesson-state.ts'
-import { describeGoalAdvice, type PlaybackPhrases } from '../lesson/tips.ts'
+import type { LessonState, PageTaskState } from '../lesson/lesson-state.ts'
+import type { PageControls } from '../lesson/page-controls.ts'
+import { describeGoalAdvice } from '../lesson/tips.ts'
+import { memoizeLast } from '../memoize-last.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
+import { isAtFinalMoment } from '../stage/playback.ts'
+import type { StageRun } from '../stage/stage-run.ts'
+import { describeSwitchesToSet, type Step, stepsToGoal } from './steps-to-goal.ts'
 import type { WorkshopFooter } from './workshop.ts'
 
-const INSTRUCTOR_WORDING: PlaybackPhrases = { play: 'Press space to run', playUntil: 'Press → until' }
+/** Searching takes too long to repeat after every key, so the way to a goal is kept. */
+const waysToGoals = new WeakMap<Goal, readonly Step[]>()
+
+/** The first space may find that nothing happens, and only the second lets time pass. */
+const placeOf = (run: StageRun): string => `${run.session.runCode()} ${run.linedUp} ${isAtFinalMoment(run)}`
+
+const nextKeyToGoal = (run: StageRun, controls: PageControls, goal: Goal): string | undefined => {
+  const place = placeOf(run)
+  const keyOnWay = (): string | undefined => waysToGoals.get(goal)?.find(step => placeOf(step.run) === place)?.key
+  if (keyOnWay() === undefined && !(waysToGoals.has(goal) && run.session.canUndo))
+    waysToGoals.set(goal, stepsToGoal(run, controls, goal) ?? [])
+  return keyOnWay()
+}
+
+const adviceOf = memoizeLast((run: StageRun, controls: PageControls, goal: Goal): string => {
+  const step = describeSwitchesToSet(run, controls, goal)[0] ?? nextKeyToGoal(run, controls, goal)
+  const play = 'Press space to run'
+  if (step !== undefined) return step === 'space' ? `${play}, and watch.` : `Press ${step}.`
+  // The right moment for the next move may lie between two stops, where only the arrows lead.
+  const stepOn = controls.switches.length > 0 ? 'On the time row, press →' : 'Press →'
+  const phrases = { play, playBriefly: `${stepOn} a few times`, playUntil: `${stepOn} until` }
+  return describeGoalAdvice(goal, run.session, controls.moves, phrases) ?? 'Press t for a tip.'
+})
 
 /** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
@@ -31,11 +59,9 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
   if (goal === undefined) return task.kind === 'goal' ? 'The goal is reached. Next: enter turns the page.' : null
   // This text is for the participants, who read the projector and press `#` on their own computers.
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
-  // Wait until the run is paused before advising the instructor which key to press to reach the goal.
-  // `describeGoalAdvice` simulates several runs, which is too slow to repeat on every frame of playback.
-  if (run.playing) return 'Enter jumps to the next stop.'
-  const advice = describeGoalAdvice(goal, run.session, currentPageOf(state).offeredKeys, INSTRUCTOR_WORDING)
-  return `Next: ${advice ?? 'Press t for a tip.'}`
+  // The advice takes several simulations, which is too slow for every frame of playback.
+  if (run.playing) return run.showsResult ? null : 'Enter jumps to the next stop.'
+  return `Next: ${adviceOf(run, state.controls, goal)}`
 }
 
 /**

@@ -9,6 +9,7 @@ import { withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { instructorNotice } from '../../../src/tui/workshop/projector.ts'
 import type { WorkshopRole } from '../../../src/tui/workshop/workshop.ts'
 import { netsplit } from '../../cli/session.ts'
+import { released } from '../../compatibility/samples.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { shopCourse } from '../../support/shop-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -116,10 +117,12 @@ describe('in the room', () => {
 
   it('the projector says which key runs the simulation', () => {
     expect(instructorNotice(at(2).press('d w').lesson, 'stage')).toBe('Next: Press space to run, and watch.')
-    const { lesson } = new Trial(bundledCourse).openLesson('base/soft-state', 5).press('b')
-    expect(instructorNotice(lesson, 'stage')).toBe(
-      `Next: Press → until you read "Bob's booking is confirmed". Then press n.`,
-    )
+  })
+
+  it('the projector says how far to step if the next move belongs between two stops', () => {
+    const course = resolveChosenCourse(released('eeb9ce3/lessons/challenges/debugging'), bundledCourse)
+    const { lesson } = new Trial(course).openPage('challenges/debugging', 'bring-it-back').press('b')
+    expect(instructorNotice(lesson, 'stage')).toBe('Next: Press → until you read "West receives 10". Then press a.')
   })
 
   it('a workshop file chooses and locks pages', () => {
@@ -177,7 +180,7 @@ describe('before and afterwards', () => {
     expect(out).toMatch(
       /partly measured.*0:30 +5 min +Closing.*Page 1\.2: [\w ]+\(goal, 3 min\).*Page 1\.3: [\w ]+\(vote, 3 min\)/s,
     )
-    expect(out).toMatch(/Show +Press w, then \S+ until you read/)
+    expect(out).toMatch(/Show +Press w, then space, then s, then space\./)
     expect(/(\d) RIGHT/.exec(out)?.[1]).toBe('2')
     expect((await command('teach', 'cap', '--minutes', '12')).err).toContain('give at least --minutes')
   })

@@ -5,11 +5,8 @@ import type { Goal, ResolvedRunDefinition } from '../../../lab/definition/tasks.
 import type { ScheduledCommand } from '../../../lab/language/command.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 
-const describePause = ({ when: before }: ScheduledCommand, { when }: ScheduledCommand): string => {
-  if (before.type !== 'at' || when.type !== 'at') return 'then'
-  const ms = Math.round((when.atUs - before.atUs) / 1000)
-  return ms <= 1 ? 'at once' : `${ms} ms later`
-}
+const describePause = ({ when: before }: ScheduledCommand, { when }: ScheduledCommand): string =>
+  before.type === 'at' && when.type === 'at' && when.atUs - before.atUs <= 1000 ? 'at the same moment' : 'then'
 
 const keyOf = ({ do: command }: ScheduledCommand): string => (command.verb === 'key' ? command.key : '')
 
@@ -19,8 +16,8 @@ const pressesOf = (page: Page, { commands }: ResolvedRunDefinition): readonly Sc
     .sort(({ when: a }, { when: b }) => (a.type === 'at' && b.type === 'at' ? a.atUs - b.atUs : 0))
 
 /**
- * Describes what a learner would do on this page to reproduce a run: the knob settings, then the key presses with the
- * simulated time between them. For example, "p (partition), 500 ms later w (write)".
+ * Describes what a learner would do on this page to reproduce a run: the knob settings, then the key presses. For
+ * example, "p (partition), then w (write)".
  */
 export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDefinition): string => {
   const hints = labKeyHints(lab, page.offeredKeys, settingsForEveryKnob(lab, run.settings))

@@ -21,8 +21,9 @@ import {
 
 const KEY_TABLE = [
   ['enter', 'go to the next page; backspace goes back'],
-  ['letters', 'act on the cluster, as listed at the bottom of the screen'],
-  ['space', 'start or pause the simulation'],
+  ['letters', 'make a move, as listed under the picture'],
+  ['arrows', 'choose a switch and change it, or step through time'],
+  ['space', 'play the run to its next stop'],
   ['t  u  !', 'get a tip, undo, restart the run'],
   ['#', 'show DONE; press it twice for HELP'],
   ['V', 'fill the screen with your vote, to hold up'],

@@ -18,9 +18,9 @@ import {
 
 /** What the instructor does in each kind of activity. */
 const GUIDANCE_BY_ACTIVITY = {
-  read: 'Say it in your own words. Then everybody presses enter. Call out the lesson and page numbers, which are at the top of every screen.',
+  read: 'Say it in your own words. If the page has stops, space goes from one to the next. Then everybody presses enter. Call out the lesson and page numbers, which are at the top of every screen.',
   goal: 'Leave the text on the projector and let people try. Go to those who show HELP. When most show DONE, press tab and solve it in front of them: the line above the keys says what to press next. Pressing t after the last tip plays the solution.',
-  vote: 'Read the question out. Everybody presses a number, then V, and holds up the screen. Do not reveal the answer. Say: "Talk to your neighbour, and try to convince them." After a minute or two they press a number again and hold it up with V. Then everybody presses space, and so do you. The page turns when the run ends. Step back through it with the arrow keys, and ask which step decided it.',
+  vote: 'Read the question out. Everybody presses a number, then V, and holds up the screen. Do not reveal the answer. Say: "Talk to your neighbour, and try to convince them." After a minute or two they press a number again and hold it up with V. Then everybody presses space, and so do you. The run stops at the decisive moment, and the right option gets its mark. Step back with the arrow keys, and ask which step decided it.',
   puzzle:
     'Pairs agree on a plan before they press a key. Give the first tip at half time. Then let one pair explain their solution, and another an attempt that failed.',
   exercise: `Pairs share an editor. Play the run that breaks the starter on the projector, and ask what went wrong. Then walk around; there are no DONE and HELP signs here. Keep the last ${WORKSHOP_PLANNING_MINUTES.debrief} minutes to compare solutions.`,
@@ -143,7 +143,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
     ]),
     formatNote([
       'Do',
-      'Seat people in twos or threes. Everybody pastes the line from the handout. Go through its keys: a letter does something to the cluster, but time only passes after space. Have everybody press # to show DONE, and enter to get back.',
+      'Seat people in twos or threes. Everybody pastes the line from the handout. Go through its keys: letters make moves, the arrows change switches, and space plays the run to its next stop, where it waits. Have everybody press # to show DONE, and enter to get back.',
     ]),
     ...plan.schedule.flatMap(activity => [
       underlinedHeading(`${formatWorkshopTime(activity.at)}  ${activityTitle(activity)} (${activity.minutes} min)`),

@@ -14,7 +14,7 @@ import { findRightOptionIndex } from '../../../lab/tasks/prediction.ts'
 import { type GradableQuestion, toGradableQuestions } from '../../../tui/quiz/gradable-question.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
 import { withFullStop } from '../notes/task-blocks.ts'
-import { describeHowToReproduce, describeWrongAttempts } from './describe-attempt.ts'
+import { describeWrongAttempts } from './describe-attempt.ts'
 import { type InstructorNote, instructorNotesForTips, instructorNotesUnderLabel } from './instructor-note.ts'
 import { describeKeysToGoal } from './keys-to-goal.ts'
 import { instructorNotesForIncident } from './task-notes.ts'
@@ -37,12 +37,12 @@ const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null
   ['Show', solutionKeys ?? `Press t ${formatCount(goal.tips.length + 1, 'time')}, and the solution plays by itself.`],
 ]
 
-const puzzleNotes = ({ puzzle }: Lesson, page: Page): readonly InstructorNote[] => {
-  const lab = puzzle && resolveLabWithBuiltIns(puzzle)
+const puzzleNotes = (lesson: Lesson, page: Page): readonly InstructorNote[] => {
+  const lab = lesson.puzzle && resolveLabWithBuiltIns(lesson.puzzle)
   if (!lab?.puzzle) return []
   const { explanation } = lab.puzzle
   return [
-    ...goalNotes(lab, page, lab.puzzle, `${describeHowToReproduce(lab, page, lab.puzzle.solution)}, then space.`),
+    ...goalNotes(lab, page, lab.puzzle, describeKeysToGoal(lesson, lab, page, lab.puzzle)),
     ...instructorNotesUnderLabel(
       'Why',
       explanation ? [explanation.works, explanation.tempting, explanation.production] : [],
