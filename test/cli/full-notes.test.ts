@@ -1,3 +1,5 @@
+import { appendFileSync, cpSync } from 'node:fs'
+import { join } from 'node:path'
 import { lexer, marked } from 'marked'
 import { describe, expect, test } from 'vitest'
 import { playGoalSolution } from '../../src/cli/commands/notes/illustration-runs.ts'
@@ -8,6 +10,7 @@ import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.t
 import { isGoalReached } from '../../src/lab/tasks/goal-parts.ts'
 import { createStageRun } from '../../src/tui/stage/stage-run.ts'
 import { builtCourse } from '../compatibility/built-course.ts'
+import { temporary } from '../e2e/tutor.ts'
 import { netsplit } from './session.ts'
 
 const notesOf = (lesson: Lesson, unicode = true) => renderLessonAsMarkdown(lesson, { unicode, folder: null })
@@ -76,6 +79,37 @@ test('a page that turns a switch and tries again shows both runs', () => {
   const notes = notesOf(withPages('fallacies/secure', 'who-is-asking'))
   expect(notes.match(/^\*Here we .*press z /gm)).toHaveLength(2)
   expect(picturesIn(notes)).toHaveLength(2)
+})
+
+describe("the notes of an author's page", () => {
+  const notesOfPage = async (page: string) => {
+    const folder = temporary()
+    cpSync('lessons/template', folder, { recursive: true })
+    appendFileSync(join(folder, 'my-lessons/first-steps/lesson.md'), `\n## Mine\n${page}\n`)
+    return (await netsplit(['notes', '--full', '--lessons', folder])).out.split('### Mine')[1]
+  }
+
+  test('show the end of a guided run, although no key is in bold', async () => {
+    const notes = await notesOfPage('start: w@700 r@2000\nstop: alice.write#2 ok => She has her OK.\n\nWatch.')
+    expect(notes).toMatch(/She has her OK\.\n\n\*Here we let time run\.\*\n\n```text[^`]*Bob pays \$3/)
+  })
+
+  test.each([
+    ['at-once', true],
+    ['lined-up', false],
+  ])('make the moves in bold as a page with "moves: %s" does', async (moves, isStale) => {
+    const notes = await notesOfPage(`start:\nkeys: p w r\nmoves: ${moves}\n\nPress **p**, **w** and **r**.`)
+    expect(notes).toContain('Bob pays $2')
+    expect(notes.includes('Bob pays the old price')).toBe(isStale)
+  })
+
+  test('repeat the moves under the next value of a switch', async () => {
+    const notes = await notesOfPage('start:\nkeys: w o\n\nPress **w**, and then try **o**.')
+    expect(notes.match(/^\*Here we .*press w /gm)).toEqual([
+      '*Here we press w ',
+      '*Here we choose "OK comes: after copy" (o), then press w ',
+    ])
+  })
 })
 
 test('a solution that begins at time 0 reaches its goal', () => {

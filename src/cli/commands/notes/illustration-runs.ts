@@ -10,7 +10,7 @@ import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { PLAIN_DIRECTION } from '../../../tui/stage/direction.ts'
 import { makeMove, restartWithTurnedKnob } from '../../../tui/stage/lab-keys.ts'
-import { jumpToStop, showResult } from '../../../tui/stage/playback.ts'
+import { jumpToStop, playStageRun, showResult } from '../../../tui/stage/playback.ts'
 import {
   createStageRun,
   restartStageRun,
@@ -28,10 +28,7 @@ export interface IllustrationRun {
 
 const LET_TIME_RUN_PHRASE = 'let time run'
 
-const playUntil = (from: StageRun, untilUs: number): StageRun => {
-  const { session } = jumpToStop(showResult(from))
-  return stageRunWithSession(from, session.nowUs > untilUs ? from.session.advanceTo(untilUs) : session)
-}
+const playToEnd = (run: StageRun): StageRun => jumpToStop(showResult(run))
 
 interface KeyPress {
   readonly letter: string
@@ -88,7 +85,7 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
   // Restore the page's own `script`, the commands that are replayed on a restart. The next page may inherit this run
   // and restart it, and must not then show the goal's solution again.
   const run = stageRunWithSession({ ...solutionRun, script: pageRun.script }, session)
-  return { run, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_TIME_RUN_PHRASE] }
+  return { run, actionPhrases: actionPhrases.length > 0 ? actionPhrases : [LET_TIME_RUN_PHRASE] }
 }
 
 /**
@@ -105,49 +102,56 @@ const keysNamedBy = ({ blocks, offeredKeys }: Page): readonly string[] =>
   )
 
 /**
- * Splits a page's key presses into one list for each run to draw. Some knobs restart the run when they change. So if
- * such a knob's key follows space (which plays the run), it begins the list of a new run. For example, if m is such a
- * knob and w sends a write, "w space m w space" becomes "w space" and "m w space".
+ * Splits a page's key presses into one list for each run to draw. A switch that follows a move or space begins a new
+ * run. For example, if m is a switch and w sends a write, "w space m w space" becomes "w space" and "m w space".
  */
 const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (readonly string[])[] => {
   const isRestartingKnob = (key: string): boolean =>
     lab.knobs.some(knob => knob.key === key && restartsRunWhenPressed(knob))
+  const actsOnRun = (key = ''): boolean => key !== 'u' && !isRestartingKnob(key)
   const starts = keyPresses.flatMap((key, index) =>
-    index === 0 || (isRestartingKnob(key) && keyPresses[index - 1] === 'space') ? index : [],
+    index === 0 || (isRestartingKnob(key) && actsOnRun(keyPresses[index - 1])) ? index : [],
   )
   const keyLists = starts.map((start, index) => keyPresses.slice(start, starts[index + 1]))
   const firstRunActions = keyLists[0]?.filter(key => !isRestartingKnob(key)) ?? []
-  // Repeat `firstRunActions` in any later list that only changes knobs, so that the same experiment is shown with the
-  // new knob values.
+  // As on the screen, a switch repeats the moves under its new setting.
   return keyLists.map((keys, index) =>
-    index > 0 && keys.every(isRestartingKnob) ? [...keys, ...firstRunActions] : keys,
+    index > 0 && keys.every(key => key === 'space' || isRestartingKnob(key))
+      ? [...keys.filter(isRestartingKnob), ...firstRunActions]
+      : keys,
   )
 }
 
 const pressKeys = (keys: readonly string[], from: StageRun): IllustrationRun => {
   const presses: KeyPress[] = []
-  let run = withDirection(from, { ...PLAIN_DIRECTION, moves: 'lined-up' })
+  const { moves, stops } = from.direction
+  let run = withDirection(from, { ...PLAIN_DIRECTION, moves, stops })
   // Skip any final presses of the space key, which plays the run. The run is played to its end after the loop anyway.
   const keysBeforeFinalPlay = keys.slice(0, keys.findLastIndex(key => key !== 'space') + 1)
   for (const key of keysBeforeFinalPlay) {
     const { lab, nowUs, settings } = run.session
     const knob = lab.knobs.find(candidate => candidate.key === key)
-    // Space plays the run. Stop halfway to the end, so that the remaining keys have time to take effect.
-    if (key === 'space') run = playUntil(run, (nowUs + lab.untilUs) / 2)
+    if (key === 'space') run = jumpToStop(playStageRun(run))
     // Treat u (undo) as a restart, because the page may ask the learner to press u repeatedly, while `keys` has only
     // one u.
     else if (key === 'u') run = restartStageRun(run, settings)
     else if (knob !== undefined && restartsRunWhenPressed(knob)) run = restartWithTurnedKnob(run, knob, 1)
-    else run = makeMove(run, key).run
+    else run = jumpToStop(makeMove(run, key).run)
     presses.push({ letter: key, atUs: nowUs })
   }
-  run = playUntil(run, Number.POSITIVE_INFINITY)
+  run = playToEnd(run)
   const undone = keys.includes('u') ? ['undo everything'] : []
   return {
     run,
     actionPhrases: [...undone, ...describeActions(run.session, [...new Set(keys)], presses), LET_TIME_RUN_PHRASE],
   }
 }
+
+/** Whether the page has a run to watch, rather than a moment to look at or one that waits for the learner's moves. */
+const isGuided = ({ task, startScript, jumpToCondition }: Page, { direction }: StageRun): boolean =>
+  task.kind === 'read' &&
+  direction.moves === null &&
+  (direction.stops.length > 0 || (startScript !== null && jumpToCondition === null))
 
 /**
  * Simulates a learner who presses the keys that the page's text shows in bold, and returns the runs to draw. The
@@ -160,5 +164,7 @@ export const pressKeysNamedOnPage = (page: Page, pageRun: StageRun): readonly Il
   const runs: IllustrationRun[] = []
   for (const keys of splitKeysByRun(keysNamedBy(page), pageRun.session.lab))
     runs.push(pressKeys(keys, runs.at(-1)?.run ?? pageRun))
-  return runs.length > 0 ? runs : [{ run: pageRun, actionPhrases: [] }]
+  if (runs.length > 0) return runs
+  const run = isGuided(page, pageRun) ? playToEnd(pageRun) : pageRun
+  return [{ run, actionPhrases: run.session.nowUs > pageRun.session.nowUs ? [LET_TIME_RUN_PHRASE] : [] }]
 }
