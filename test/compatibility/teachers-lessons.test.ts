@@ -51,18 +51,21 @@ describe("a teacher's lesson of 167e87bd", () => {
   })
 })
 
-/** The keys that reach each goal from the top of its page. Goals that need the arrows or a menu are left out. */
+/** The keys that reach each goal from the top of its page. */
 const SOLUTIONS = {
   'f186573/lessons/own/two-sites': { slow: 'm b space' },
   'f186573/lessons/start/how-to-use-the-lab': { 'first-ok': 'w space', refused: 'w w w space' },
   'eeb9ce3/course/my-track/first-steps': { 'old-price': 'p w space r space' },
   'fb10aa24/course/my-track/first-steps': { 'old-price': 'p w space r space' },
-  'eeb9ce3/lessons/challenges/debugging': { shrink: 'd s r space', fix: 'g g r space' },
+  'eeb9ce3/lessons/challenges/debugging': {
+    shrink: 'd s r space',
+    fix: 'g g r space',
+  },
   'eeb9ce3/lessons/challenges/non-determinism': {
     again: 'w space w space w space',
     threads: 'a z b space b space o space',
     guard: 'g g e space',
-    overdraw: 'p s space h space',
+    overdraw: 'p s space space h space',
   },
   'eeb9ce3/lessons/fallacies/topology': { half: 'k w w space', dial: 'f f space', stranger: 'i o space' },
   'eeb9ce3/lessons/pacelc/latency-or-consistency': { 'in-between': 'c w space', 'quick-bets': 'a c c w space' },
@@ -86,4 +89,47 @@ describe.each(Object.entries(SOLUTIONS))("the teacher's lesson %s", (folder, sol
     play(trial, keys)
     expect(goalsReached(trial), trial.rows.join('\n')).toContain(goal)
   })
+})
+
+const openGoal = (release, id, goal) => {
+  const course = resolveChosenCourse(released(release, 'lessons', id), builtCourse)
+  return new Trial(course).openPage(id, course.lesson(id).pages.find(({ task }) => task.goals?.includes(goal)).id)
+}
+
+it('the goal back of eeb9ce3 is reached by stepping with the arrow, as its tip says', () => {
+  const trial = openGoal('eeb9ce3', 'challenges/debugging', 'back').press('b')
+  for (let steps = 0; steps < 10 && !trial.rows.join().includes('West receives 10'); steps++) trial.press('right')
+  play(trial, 'a space')
+  expect(goalsReached(trial), trial.rows.join('\n')).toEqual(['back'])
+})
+
+it('a move that comes too early is not blamed on two others that may come together', () => {
+  const trial = openGoal('eeb9ce3', 'challenges/non-determinism', 'overdraw')
+  play(trial, 'p s space h space')
+  expect(trial.words).toContain('one came at the wrong moment')
+})
+
+// These need the menu of a message, which lesson pages have lacked since eeb9ce3, so only their solution reaches them.
+it.each(['ghost', 'overtaken', 'harmless'])('the goal %s of f186573 is reached by playing its solution', goal => {
+  const trial = openGoal('f186573', 'start/how-to-use-the-lab', goal)
+  play(trial, 't t t')
+  expect(goalsReached(trial)).toEqual([])
+  play(trial, 't')
+  expect(goalsReached(trial), trial.rows.join('\n')).toEqual([goal])
+})
+
+it('the goal silence of f186573 needs a removed feature, and remains as text', () => {
+  const course = resolveChosenCourse(released('f186573/lessons/own/two-sites'), builtCourse)
+  const trial = new Trial(course).openPage('own/two-sites', 'goal-silence-slow-make-it-worse')
+  expect(trial.words).toContain('The goal "Leave Bob without an answer" cannot be run')
+})
+
+it.each([
+  ['d w space p space', 1],
+  ['d w p space', 0],
+])('the puzzle of fb10aa24, played with "%s", is solved %i times', (keys, times) => {
+  const course = resolveChosenCourse(released('fb10aa24/course'), builtCourse)
+  const trial = new Trial(course).openPage('my-track/first-steps', 'your-turn')
+  play(trial, keys)
+  expect(saved(trial, 'puzzle-solved'), trial.rows.join('\n')).toHaveLength(times)
 })

@@ -3,7 +3,7 @@ import type { Goal } from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { runUntilGoalOrEnd } from '../run/run-lab.ts'
 import type { LabSession } from '../session/session.ts'
-import { type TimedLabKeyPress, timedKeyPressesIn } from './puzzle.ts'
+import { commandsOfKeyPresses, type TimedLabKeyPress, timedKeyPressesIn } from './puzzle.ts'
 
 /** Each press advances the clock by 1 µs, so presses that were lined up are not quite simultaneous. */
 const SIMULTANEOUS_US = 100
@@ -35,7 +35,8 @@ const pressesOf = (
 export const explainNearMiss = (goal: Goal, session: LabSession): string | null => {
   const { solution } = goal
   if (Object.entries(solution.settings).some(([knob, value]) => session.settings[knob] !== value)) return null
-  const wanted = pressesOf(solution.commands, session.commands.slice(0, session.commands.length - session.moves.length))
+  const script = session.commands.slice(0, session.commands.length - session.moves.length)
+  const wanted = pressesOf(solution.commands, script)
   const pressed = timedKeyPressesIn(session.moves.map(({ command }) => command)).slice(-wanted.length)
   const keysOf = (presses: readonly TimedLabKeyPress[]): string[] => presses.map(({ key }) => key)
   if (wanted.length < 2 || `${keysOf(wanted).sort()}` !== `${keysOf(pressed).sort()}`) return null
@@ -48,8 +49,18 @@ export const explainNearMiss = (goal: Goal, session: LabSession): string | null 
     return `Those are the right moves, but ${both} overlapped. Let the first one finish.`
   }
   if (`${keysOf(wanted)}` !== `${keysOf(pressed)}`) return null
-  if (wanted.some((_, index) => waitsBefore(wanted, index) && !waitsBefore(pressed, index)))
-    return 'Those are the right moves, but they came at the same moment. Let time pass between them.'
+  if (wanted.some((_, index) => waitsBefore(wanted, index) && !waitsBefore(pressed, index))) {
+    // A solution may have pauses that it does not need.
+    const timeOf = (index: number): number =>
+      index === 0 || waitsBefore(pressed, index) ? wanted[index]!.atUs : timeOf(index - 1)
+    const commands = [
+      ...script,
+      ...commandsOfKeyPresses(wanted.map(({ key }, index) => ({ key, atUs: timeOf(index) }))),
+    ]
+    return goal.id in runUntilGoalOrEnd(session.lab, goal, { ...solution, commands }).goals
+      ? 'Those are the right moves, but one came at the wrong moment.'
+      : 'Those are the right moves, but they came at the same moment. Let time pass between them.'
+  }
   return wanted.every((_, index) => waitsBefore(wanted, index) === waitsBefore(pressed, index))
     ? null
     : 'Those are the right moves, but too much time passed between them.'
