@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { describeKeysToGoal } from '../../src/cli/commands/teach/keys-to-goal.ts'
 import { checkLesson } from '../../src/course/loading/check-lesson.ts'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
@@ -40,6 +41,8 @@ test('the lab of the document can be played, and becomes a lesson in which every
   const { lesson, errors } = checkLesson(files, createLabEvaluator(), rules)
   expect(errors).toEqual([])
   expect(lesson?.pages.map(({ task }) => task.kind)).toEqual(['read', 'goal', 'predict', 'answer', 'questions', 'read'])
+  const played = resolveLabWithBuiltIns(lesson.lab)
+  expect(describeKeysToGoal(lesson, played, lesson.pages[1], played.goals[0])).toBe('Press k, then k, then w.')
 })
 
 /** A lab in which every example makes sense. */

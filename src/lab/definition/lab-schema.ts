@@ -96,7 +96,7 @@ const knob = z.strictObject({
     .literal([true, false, 'on-screen'])
     .exactOptional()
     .describe(
-      'Whether turning it restarts the run and discards the last attempt (default false). With `on-screen`, only its key does, and scripts can still turn it during a run.',
+      'Whether it applies to the whole run, so that turning it starts the run again (default false). With `on-screen`, scripts can still turn it during a run.',
     ),
   values: z
     .record(
@@ -181,7 +181,9 @@ export const labSchema = z.strictObject({
   seed: z.number().int().min(0).exactOptional().describe(`The random seed (default ${labDefaults.seed}).`),
   paceMsPerS: positive
     .exactOptional()
-    .describe(`Only with \`workloads\`: simulated ms per second of playback (default ${labDefaults.paceMsPerS}).`),
+    .describe(
+      `Only with \`workloads\`: simulated ms per second of playback (default ${labDefaults.paceMsPerS}). A lesson plays a long run faster.`,
+    ),
   openAtMs: atLeastZero
     .exactOptional()
     .describe(
