@@ -172,7 +172,7 @@ goals:
         when: measure ok >= 1 and measure messages of phones <= 120
         now: "{messages of phones}"
         column: requests
-      - say: all served in 3 s
+      - say: all done in 3 s
         when: measure ok >= 32 and measure latency max <= 3000
         now: "{latency max} ms"
         column: slowest
@@ -191,7 +191,7 @@ goals:
     say: Get the news to everybody
     why: Each wave serves only four, so 32 phones need 144 requests.
     steps:
-      - { say: all 32 served, when: measure ok of phones >= 32, now: "{ok of phones}", column: served }
+      - { say: phones served, when: measure ok of phones >= 32, now: "{ok of phones} of 32", column: served }
     lost:
       - when: measure unserved of phones >= 1 and not phones.read open
         because: The other phones have used up their retries.
@@ -242,7 +242,7 @@ goals:
         when: phones invoked and measure messages of phones <= 250
         now: "{messages of phones}"
         column: requests
-      - say: all served in 4.5 s
+      - say: all done in 4.5 s
         when: measure ok of phones >= 32 and measure latency max <= 4500
         now: "{latency max} ms"
         column: slowest

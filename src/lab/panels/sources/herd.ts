@@ -11,7 +11,7 @@ import type { Arrivals, LoadShape } from '../shapes/load.ts'
 import type { Mark, MarksShape } from '../shapes/marks.ts'
 
 const INTERVAL_US = 100_000
-const AXIS_LENGTHS_US = [2e6, 5e6, 10e6, 20e6] as const
+const AXIS_LENGTHS_US = [2e6, 4e6, 6e6, 10e6, 20e6] as const
 /** Requests after this time are counted but not drawn, which keeps the state bounded. */
 const MAX_AXIS_US = 60e6
 const MAX_MARKS = 500

@@ -8,7 +8,8 @@ import type { Panel } from '../panel.ts'
 
 /** The totals above the plot, and the time axis below it. */
 const FIXED_ROWS = 2
-const PLOT_ROWS = { min: 3, max: 8 }
+const PLOT_ROWS = { min: 3, narrow: 5, wide: 8 }
+const MIN_WIDE_COLUMNS = 60
 const MAX_WIDTH = 107
 const DESCRIBED_INTERVALS = 12
 
@@ -108,7 +109,10 @@ const describe = ({ arrivals, total, room, outages, intervalUs }: LoadShape): re
 }
 
 export const loadPanel = (shape: LoadShape): Panel => ({
-  heightRange: () => ({ min: FIXED_ROWS + PLOT_ROWS.min, max: FIXED_ROWS + PLOT_ROWS.max }),
+  heightRange: width => ({
+    min: FIXED_ROWS + PLOT_ROWS.min,
+    max: FIXED_ROWS + (width < MIN_WIDE_COLUMNS ? PLOT_ROWS.narrow : PLOT_ROWS.wide),
+  }),
   draw: (stageWidth, height, theme) => {
     const width = Math.min(stageWidth, MAX_WIDTH)
     const plot = drawPlot(shape, width, Math.max(PLOT_ROWS.min, height - FIXED_ROWS), theme)
