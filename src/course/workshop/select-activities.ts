@@ -90,16 +90,18 @@ class WorkshopSelectionBuilder {
    * Selects as many pages from the start of a lesson as the budget allows, excluding the puzzle. The last page is never
    * a prediction, because its answer would be cut off. `withCorePages` also selects the later core pages.
    *
-   * Returns false, and changes nothing, if fewer than `minLessonPart` minutes would be added.
+   * Returns false, and changes nothing, if fewer than `minLessonPart` minutes would be added. An empty plan with room
+   * for that many takes even less, because the next page may be too long for it.
    */
   trySelectFirstPages(entry: NumberedLesson, { withCorePages }: { readonly withCorePages: boolean }): boolean {
     const pagesBeforePuzzle = mainPathWithoutPuzzle(entry.lesson.pages)
+    const { minLessonPart } = WORKSHOP_PLANNING_MINUTES
+    const minAddedMinutes = this.#lessons.size === 0 && this.minutesLeft >= minLessonPart ? 0 : minLessonPart
     return pagesBeforePuzzle
       .toReversed()
       .some(
         ({ task, number }) =>
-          task.kind !== 'predict' &&
-          this.#trySelect(entry, { withCorePages, upToPage: number }, WORKSHOP_PLANNING_MINUTES.minLessonPart),
+          task.kind !== 'predict' && this.#trySelect(entry, { withCorePages, upToPage: number }, minAddedMinutes),
       )
   }
 
