@@ -34,7 +34,7 @@ const MEDIUM = [
   'test/check/{incremental,interruptible-computation,linearization/one-pass,weaker}.test.ts',
   'test/cli/{class-grade,exercise,explore-command,full-notes,keys-to-goal,lesson-command,printed-plan,sweep}.test.ts',
   'test/compatibility/{lab-hashes,progress,saved-files,teachers-lessons}.test.ts',
-  'test/course/{atlas/experiment,incidents,migrations/first-format,story-sentences,workshop-plan}.test.ts',
+  'test/course/{atlas/experiment,incidents,migrations/first-format,story-sentences,takeaways/one-click,workshop-plan}.test.ts',
   'test/exercise/{long-days,our-solutions,replay,slips,stages,supplied,typings}.test.ts',
   'test/lab/explore/{findings,like-the-simulator,state-space}.test.ts',
   'test/lab/staleness/{simulator,tradeoff,wars}.test.ts',

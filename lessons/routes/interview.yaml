@@ -77,12 +77,11 @@ stops:
   - lesson: start/one-click
     title: Retries and idempotency
     pages:
-      - page: lose-one-answer
-        scene: You are halfway, so take a break if you like. Next, what does a retry do to a payment?
-      - page: what-the-shop-knew
-        scene: The shop waits only so long for an answer. That is its timeout.
+      - page: alice-pays
+        scene: You are halfway, so take a break if you like.
       - lose-the-request
-      - one-payment-one-number
+      - page: one-payment-one-number
+        scene: The shop retries when its timeout runs out.
   - lesson: fallacies/backoff
     pages:
       - page: gone-in-a-second

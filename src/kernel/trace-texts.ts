@@ -36,7 +36,7 @@ export const NOTE_TEXTS = {
 } as const
 
 /** The fact labels that code outside the protocols looks for. */
-export const FACT_LABELS = { cpu: 'cpu', queue: 'queue' } as const
+export const FACT_LABELS = { cpu: 'cpu', queue: 'queue', lastKey: 'last key' } as const
 
 /** The prefixes of a reply's label, as in `ok 5`, or `no: ` followed by the reason for the failure. */
 export const REPLY_PREFIXES = { ok: 'ok ', fail: 'no: ' } as const

@@ -11,6 +11,7 @@ import { isGoalReached } from '../../src/lab/tasks/goal-parts.ts'
 import { createStageRun } from '../../src/tui/stage/stage-run.ts'
 import { builtCourse } from '../compatibility/built-course.ts'
 import { temporary } from '../e2e/tutor.ts'
+import { shopCourse } from '../support/shop-course.ts'
 import { netsplit } from './session.ts'
 
 const notesOf = (lesson: Lesson, unicode = true) => renderLessonAsMarkdown(lesson, { unicode, folder: null })
@@ -18,7 +19,7 @@ const picturesIn = (markdown: string): string[] =>
   lexer(markdown).flatMap(token => (token.type === 'code' && token.lang === 'text' ? token.text : []))
 const printed = (text: string) => renderMarkdown([{ kind: 'paragraph', text: [{ text }] }])
 const withPages = (id: string, ...pages: string[]): Lesson => {
-  const lesson = builtCourse.lesson(id)
+  const lesson = (id === 'start/one-click' ? shopCourse : builtCourse).lesson(id)
   return { ...lesson, pages: pages.map(page => findPage(lesson, page)!) }
 }
 

@@ -18,6 +18,6 @@ test('run plays the lab of the first release by that id', async () => {
 
 test('--page takes the id of a page, and lists the ids for a wrong one', async () => {
   const learn = (page: string) => netsplit(['learn', 'start/one-click', '--page', page], { terminal: true })
-  expect((await learn('lose-one-answer')).opened).toMatchObject([{ page: 2 }])
-  expect(await learn('nowhere')).toMatchObject({ exit: 2, err: expect.stringContaining('lose-one-answer') })
+  expect((await learn('lose-the-request')).opened).toMatchObject([{ page: 2 }])
+  expect(await learn('nowhere')).toMatchObject({ exit: 2, err: expect.stringContaining('lose-the-request') })
 })

@@ -244,11 +244,12 @@ it.each(['0', '7', '2.1', '1.1', '3-2', '1x', '1p99', '1.e99', '1.e1.e1', '1..2'
 
 it('list --json has the ids that --page takes', async () => {
   const { pages } = JSON.parse((await netsplit(['list', '--json'])).out).find(({ id }) => id === 'start/one-click')
-  expect(pages.map(({ id }) => id)).toEqual(bundledCourse.lesson('start/one-click').pages.map(({ id }) => id))
-  expect(pages[1]).toEqual({
-    id: 'lose-one-answer',
-    number: 2,
-    title: 'Lose one answer',
+  const present = pages.filter(({ mergedInto }) => mergedInto === undefined)
+  expect(present.map(({ id }) => id)).toEqual(bundledCourse.lesson('start/one-click').pages.map(({ id }) => id))
+  expect(pages[0]).toEqual({
+    id: 'alice-pays',
+    number: 1,
+    title: 'Alice pays',
     kind: 'goal',
     optional: false,
     core: true,

@@ -35,7 +35,7 @@ it("the README's npx line builds a tutor that opens old progress at its page, or
   const terminal = launch({ command: 'npx', args, cwd, env })
   await terminal.runUntil('Continue One click')
   terminal.send('\r')
-  await terminal.runUntil(/what the shop knew/i)
+  await terminal.runUntil('Lose the request')
   terminal.send('q')
   expect((await terminal.exited).exitCode).toBe(0)
   expect(readFileSync(join(config, 'progress.jsonl'), 'utf8')).toContain(OLD_PROGRESS)

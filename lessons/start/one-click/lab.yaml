@@ -19,68 +19,26 @@ cards:
   bank: ["took", "${charged}"]
 words: { nothing: "0", waits: waits, answered: paid ✓, unanswered: gave up }
 panels:
-  receipts:
-    kind: table
-    title: the bank's keys and receipts
-    columns: [shop's key, taken]
-    cellWidth: 7
-    rows:
-      - { label: { text: none yet, tint: old }, cells: ["", ""], when: measure applied of bank = 0 }
-      - label: receipt 1
-        when: measure applied of bank >= 1
-        cells:
-          - - { text: "[{bank.last key}]", when: measure applied of bank = 1, tint: cyan }
-            - { text: kept, when: knob numbers=on }
-            - { text: no key, tint: old }
-          - $30
-        note: { text: answer lost, when: did drop and measure operations = 1 }
-      - label: receipt 2
-        when: measure applied of bank >= 2
-        cells:
-          - - { text: "[{bank.last key}]", when: measure applied of bank = 2, tint: cyan }
-            - { text: kept, when: knob numbers=on }
-            - { text: no key, tint: old }
-          - $30
-        note: { text: same click again, when: measure operations = 1, tint: bad }
-      - label: receipt 3
-        when: measure applied of bank >= 3
-        cells:
-          - - { text: "[{bank.last key}]", when: measure applied of bank = 3, tint: cyan }
-            - { text: kept, when: knob numbers=on }
-            - { text: no key, tint: old }
-          - $30
-        note: { text: same click again, when: measure operations = 1, tint: bad }
-      - label: retry
-        when: >-
-          knob numbers=on and (measure applied of bank = 1 and measure calls of bank >= 2
-          or measure applied of bank = 2 and measure calls of bank >= 3)
-        cells:
-          [{ text: "[{bank.last key}]", when: measure applied of bank = 1, tint: cyan }, { text: nothing, tint: ok }]
-        note: { text: known key, tint: ok }
-      - label: retry
-        when: knob numbers=on and measure operations = 1 and measure calls of bank >= 3
-        cells: [{ text: "[{bank.last key}]", tint: cyan }, { text: nothing, tint: ok }]
-        note: { text: known key, tint: ok }
-    notes:
-      - - { text: "clicks: {operations}, taken: ${bank.charged}", when: see duplicate-applied, tint: bad }
-        - "clicks: {operations}, taken: ${bank.charged}"
-        - "clicks: {operations}, taken: $0"
-      - { text: "round trip: 20 ms, attempts: 3 at most", when: not did link, tint: old }
-  # Compares three runs. The claims "lost-answer", "lost-question" and "slow-answer" check its rows.
-  attempts:
-    kind: table
-    title: one click, seen from both ends
-    columns: [bank, shop, "+ retry"]
-    cellWidth: 8
-    rows:
-      - { label: lost answer, cells: [took $30, { text: silence, tint: lit }, { text: $60, tint: bad }] }
-      - label: lost request
-        cells: [took $0, { text: silence, tint: lit }, { text: $30, tint: ok }]
-      - label: slow answer
-        when: did link
-        cells: [took $30, { text: silence, tint: lit }, { text: $60, tint: bad }]
-    frames:
-      - { columns: [2], label: no difference }
+  payment:
+    kind: attempts
+    title: a ticket for $30
+    caller: shop
+    server: bank
+    request: $30
+    applied: takes $30
+    user:
+      - { text: "Alice has clicked Pay {operations} times", when: measure operations >= 2 }
+      - { text: Alice clicked once and is charged twice, when: measure applied of bank = 2, tint: bad }
+      - { text: "Alice is charged {applied of bank} times", when: see duplicate-applied, tint: bad }
+      - { text: 'Alice sees "paid" after {latency of alice max|ms}', when: alice.add ok }
+      - { text: Alice has given up, when: alice.add unknown }
+      - { text: Alice has clicked Pay and waits, when: alice invoked }
+      - Alice has not clicked Pay yet
+    callerState: "timeout {knob timeout}"
+    serverState:
+      - { text: "total ${bank.charged}", when: see duplicate-applied, tint: bad }
+      - { text: "total ${bank.charged}", tint: strong }
+      - { text: total $0, tint: strong }
 story:
   asks: "{client} clicks Pay"
   answered: "{client} sees: paid"
@@ -89,6 +47,7 @@ story:
   lost answer: "{from}'s answer is lost"
   lost request: "{from}'s request is lost"
   duplicate recognised: The bank recognises the key // The bank recognises {times} retries
+  key expired: The bank forgets the key
   refused-at-live-node: ""
   duplicate-applied: Alice paid twice for one click
 keys:
@@ -96,7 +55,7 @@ keys:
     do: link(bank>shop latencyMs=1200)
     label: slow answers
     tells: The bank's answers take 1.2 s
-  w: { do: add(alice charged 30), label: Alice pays }
+  w: { do: add(alice charged 30), label: Alice clicks Pay }
   d:
     {
       do: drop(reply from bank)@when(sent reply from bank),
@@ -109,15 +68,23 @@ keys:
       label: lose the next request,
       tells: The shop's next request will be lost,
     }
+  x: { do: drop(reply from bank), label: lose the bank's answer, tells: You intercept the bank's answer }
+  f:
+    do: >-
+      drop(request to bank)@when(knob lost=request and sent request to bank)
+      drop(reply from bank)@when(not knob lost=request and sent reply from bank)
+      drop(reply from bank)@when(knob lost=both and sent reply from bank and measure calls of bank >= 2)
+    label: lose what the switch says
+    tells: The network starts to lose messages
 knobs:
   numbers:
     key: i
-    label: idempotency key
+    label: shop sends
     restarts: true
     values:
-      "off": { label: "no" }
+      "off": { label: no key }
       "on":
-        label: "yes"
+        label: a key
         set: { buyer.idempotencyKeys: true, bank.deduplicate: true }
   timeout:
     key: o
@@ -129,6 +96,24 @@ knobs:
       half: { label: 0.5 s, set: { shop.timeoutMs: 500 } }
       second: { label: 1 s }
       long: { label: 2 s, set: { shop.timeoutMs: 2000 } }
+  lost:
+    key: l
+    initial: answer
+    restarts: true
+    values:
+      request: {}
+      answer: {}
+      both: { label: 2 answers }
+  memory:
+    key: m
+    label: key kept
+    initial: always
+    restarts: true
+    values:
+      half: { label: 0.5 s, set: { bank.keyTtlMs: 500 } }
+      one-and-a-half: { label: 1.5 s, set: { bank.keyTtlMs: 1500 } }
+      three: { label: 3 s, set: { bank.keyTtlMs: 3000 } }
+      always: { label: for ever }
 
 predictions:
   - id: lost-question
@@ -161,48 +146,82 @@ predictions:
 goals:
   - id: charged-twice
     say: One click, two charges
-    why: The bank cannot tell a retry from a new payment.
+    why: The shop heard nothing, so it asked again. The bank took that for a new payment.
     steps:
-      - { say: the answer was lost, when: did drop }
-      - { say: the bank charged twice, when: see duplicate-applied }
+      - { say: an answer is lost, when: did drop }
+      - { say: the bank charges twice, when: see duplicate-applied }
+    lost:
+      - { when: alice.add ok and not did drop, because: "The answer arrived, so the shop had no reason to ask again." }
     tips:
       - The bank has to take the money, and the shop must not hear of it.
-      - Lose the bank's answer first, then let Alice pay.
-      - Press d, then w, then space.
-    solution: d@0 w@500
+      - Let Alice pay, and lose the bank's answer before it arrives.
+      - Press w, then x.
+    solution: w@0 x@15
     wrong:
       - { do: w@500, because: "The answer arrives, so the shop has no reason to ask again." }
       - { do: r@0 w@500, because: "The request was lost, so the bank took the money only once." }
   - id: charged-once
     say: One charge, and a quick OK
-    why: The bank knew the key and sent the first receipt again. Retries are harmless now, so the shop can afford a short timeout.
+    why: The bank knows the key, and only repeats its OK. That makes a short timeout safe.
     needs: [numbers, timeout]
     tradeoff: true
     steps:
       - { say: an answer is lost, when: did drop }
-      - { say: the bank charges once, when: measure applied of bank >= 1 and not see duplicate-applied }
-      - say: '"paid" within 0.3 s'
+      - say: at most one charge
+        when: measure applied of bank >= 1 and not see duplicate-applied
+        now: "{applied of bank}"
+        column: charges
+      - say: OK within 0.3 s
         when: did drop and alice.add ok and not alice.add open and measure latency of alice max <= 300
+        now: "{latency of alice max} ms"
+        column: Alice waits
     lost:
       - {
-          when: see duplicate-applied,
+          when: see duplicate-applied and not alice.add open,
           because: "Without a key, the bank treats the retry as a new payment, whatever the timeout.",
         }
       - when: knob timeout=instant and alice.add unknown
         because: An answer takes 20 ms, so the shop used up all three attempts before one could arrive.
       - when: measure latency of alice max >= 301
-        because: One charge, but Alice had to sit out the timeout. Now that retries are safe, try a shorter one.
+        because: One charge, but Alice had to sit out the timeout.
     tips:
       - Alice waits for one timeout, and then for the retry. Which timeouts are longer than a round trip, but short enough?
-      - Turn keys on, and choose a timeout between 20 ms and 280 ms. Only then lose the answer.
-      - Press i, and o until the timeout is 0.1 s. Then press d, w and space.
+      - Send a key, and choose a timeout between 20 ms and 280 ms.
+      - Press i, and o until the timeout is 0.1 s.
     solution: { knobs: { numbers: "on", timeout: tenth }, do: d@0 w@500 }
     wrong:
       - { do: d@0 w@500, because: "Without a key the bank takes the second request for a new payment." }
-      - { knobs: { numbers: "on" }, do: w@500, because: "Nothing was lost, so the shop never had to retry." }
       - knobs: { numbers: "on", timeout: instant }
         do: d@0 w@500
         because: An answer takes 20 ms, so the shop used up all three attempts before one could arrive.
+  - id: remember
+    say: Remember just long enough
+    why: The last retry comes after 2 s. A key has to outlive every retry, not only the first.
+    needs: [lost, memory]
+    tradeoff: true
+    steps:
+      - { say: two answers are lost, when: knob lost=both and measure lost >= 2 }
+      - say: at most one charge
+        when: measure applied of bank >= 1 and not see duplicate-applied
+        now: "{applied of bank}"
+        column: charges
+      - { say: keys expire, when: alice.add ok and not knob memory=always, column: keys expire }
+    lost:
+      - when: see duplicate-applied and not alice.add open
+        because: The bank had forgotten the key, so the retry looked like a new payment.
+      - when: alice.add ok and not knob lost=both
+        because: That works if one message is lost. What if the retry's answer is lost too?
+      - when: alice.add ok and knob memory=always
+        because: That is safe, but the bank's table of keys never stops growing.
+    tips:
+      - The shop retries every second. When does its third attempt arrive?
+      - Lose two answers, and keep the key for more than 2 s.
+      - Press l once and m twice.
+    solution: { knobs: { numbers: "on", lost: both, memory: three }, do: f@0 w@0 }
+    wrong:
+      - knobs: { numbers: "on", lost: both, memory: one-and-a-half }
+        do: f@0 w@0
+        because: The bank had forgotten the key, so the retry looked like a new payment.
 
 claims:
   - id: lost-answer

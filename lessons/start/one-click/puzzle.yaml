@@ -18,30 +18,27 @@ cards:
   bank: ["took ${charged}", "keys: {keys kept}", "for 60 s"]
 words: { nothing: "0", waits: waits, answered: paid ✓, unanswered: gave up }
 panels:
-  receipts:
-    kind: table
-    title: the bank's keys and receipts
-    aside: keys last 60 s
-    columns: [shop's key, taken]
-    cellWidth: 9
-    rows:
-      - { label: { text: none yet, tint: old }, cells: ["", ""], when: measure applied of bank = 0 }
-      - label: receipt 1
-        when: measure applied of bank >= 1
-        cells:
-          - - { text: "[{bank.last key}]", when: measure applied of bank = 1, tint: cyan }
-            - { text: kept, when: measure fact "keys kept" of bank >= 2 }
-            - { text: forgotten, tint: lit }
-          - $30
-        note: { text: answer lost, when: did drop }
-      - label: receipt 2
-        when: measure applied of bank >= 2
-        cells: [[{ text: "[{bank.last key}]", tint: cyan }, { text: forgotten, tint: lit }], $30]
-        note: { text: looks new, when: see duplicate-applied, tint: bad }
-      - label: retry
-        when: measure applied of bank = 1 and measure calls of bank >= 2
-        cells: [{ text: "[{bank.last key}]", tint: cyan }, { text: nothing, tint: ok }]
-        note: { text: known key, tint: ok }
+  payment:
+    kind: attempts
+    title: a ticket for $30
+    caller: shop
+    server: bank
+    request: $30
+    applied: takes $30
+    user:
+      - { text: "Alice has clicked Pay {operations} times", when: measure operations >= 2 }
+      - { text: Alice clicked once and is charged twice, when: measure applied of bank = 2, tint: bad }
+      - { text: "Alice is charged {applied of bank} times", when: see duplicate-applied, tint: bad }
+      - { text: 'Alice sees "paid" after {latency of alice max|ms}', when: alice.add ok }
+      - { text: Alice has given up, when: alice.add unknown }
+      - { text: Alice has clicked Pay and waits, when: alice invoked }
+      - Alice has not clicked Pay yet
+    callerState: [{ text: frozen, when: shop is paused, tint: bad }, timeout 20 s]
+    serverState:
+      - { text: rebooting, when: bank is down, tint: bad }
+      - { text: "total ${bank.charged}", when: see duplicate-applied, tint: bad }
+      - { text: "total ${bank.charged}", tint: strong }
+      - { text: total $0, tint: strong }
 story:
   asks: "{client} clicks Pay"
   answered: "{client} sees: paid"
@@ -51,12 +48,12 @@ story:
   key expired: The bank forgets the key
   duplicate-applied: Alice paid twice for one click
 keys:
-  w: { do: add(alice charged 30), label: pay }
-  p: { do: pause(shop 90000), label: freeze shop 90 s, tells: The shop freezes for 90 s }
-  k: { do: crash(bank) restart(bank)@100, label: reboot bank, tells: The bank reboots }
+  w: { do: add(alice charged 30), label: Alice clicks Pay }
+  p: { do: pause(shop 90000), label: freeze the shop for 90 s, tells: The shop freezes for 90 s }
+  k: { do: crash(bank) restart(bank)@100, label: reboot the bank, tells: The bank reboots }
   d:
     do: drop(reply from bank)@when(sent reply from bank)
-    label: lose answer
+    label: lose the bank's next answer
     tells: The bank's next answer will be lost
 
 puzzle:
@@ -75,7 +72,7 @@ puzzle:
   tips:
     - What does the bank do with a retry whose key it no longer has?
     - Make the shop retry, but more than a minute after the first charge.
-    - Press d, w and space. Once the answer is lost, press p.
+    - Press d and w. Once the answer is lost, press p and space.
   solution: d@0 w@0 p@1000
   wrong:
     - { do: d@0 w@0, because: "The retry came after 20 s, and the bank still had the key." }

@@ -71,7 +71,7 @@ items:
       - line: 8
         why: After three attempts without an answer nobody knows what happened, and this line says so.
   - id: order
-    page: lose-one-answer
+    page: alice-pays
     optional: true
     kind: order
     stem: An answer is lost, and one click becomes two charges. Put the steps in order.

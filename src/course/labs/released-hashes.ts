@@ -160,8 +160,8 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'raft', released: '7ptq152wpqa6', equals: '7ptq152wp7x0' },
   { lab: 'server', released: 'f91yzmnakqjt', equals: 'f91yzmnakqcw' },
   { lab: 'service', released: 'j07z41wapy0g', equals: 'j07z41wap9hs' },
-  { lab: 'start/one-click', released: 'i6zz41jfswu8' },
-  { lab: 'start/one-click/puzzle', released: 'l1gz41jfsh6n' },
+  { lab: 'start/one-click', released: 'i6zz41jfswu8', equals: 'i6zz41jfs8ev' },
+  { lab: 'start/one-click/puzzle', released: 'l1gz41jfsh6n', equals: 'l1gz41jfsqu5' },
   { lab: 'start/why-distribute', released: '9z271zcbxz7a' },
   { lab: 'start/why-distribute/puzzle', released: 'bfb71zjzw2wr' },
 ]

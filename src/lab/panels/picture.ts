@@ -1,4 +1,5 @@
 import type { BoxesShape } from './shapes/boxes.ts'
+import type { ExchangeShape } from './shapes/exchange.ts'
 import type { GaugesShape } from './shapes/gauges.ts'
 import type { GridShape } from './shapes/grid.ts'
 import type { LoadShape } from './shapes/load.ts'
@@ -26,6 +27,7 @@ export type Shape =
   | MarksShape
   | LoadShape
   | ReplicasShape
+  | ExchangeShape
   | TextShape
 
 /** The content of a panel at one moment, as plain data: a title, and shapes one below the other. */

@@ -1,6 +1,7 @@
 import type { Lab } from '../definition/lab.ts'
 import type { PanelDefinition, PanelDefinitionOf } from '../definition/panels/panel-schema.ts'
 import type { PanelDataSource, PanelDataSourceFactory } from './data-source.ts'
+import { createAttemptsDataSource } from './sources/attempts.ts'
 import { createBreakerDataSource } from './sources/breaker.ts'
 import { createBlockchainDataSource } from './sources/chain.ts'
 import { createGaugesDataSource } from './sources/gauges.ts'
@@ -36,6 +37,7 @@ const DATA_SOURCE_FACTORIES: {
   breaker: createBreakerDataSource,
   workers: createWorkersDataSource,
   herd: createHerdDataSource,
+  attempts: createAttemptsDataSource,
   waterfall: createWaterfallDataSource,
   timeline: createTimelineDataSource,
   logs: createRaftLogsDataSource,

@@ -21,7 +21,7 @@ import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { sum } from '../../kernel/sum.ts'
-import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { FACT_LABELS, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type AdmissionRecord, emptyAdmissionRecord } from '../shared/admission-record.ts'
@@ -295,7 +295,7 @@ const view = ({ disk, memory }: ServerState): NodeView => {
       ...(memory.config.inOrder ? [numberFact('held back', heldBack.length)] : []),
       ...(heldBack.length > 0 ? [{ label: 'early', value: `later: ${heldBack.sort().join(' ')}` }] : []),
       ...(memory.config.keyTtlMs > 0 ? [numberFact('keys kept', countKeys(disk))] : []),
-      ...(memory.config.deduplicate && lastKeys.length > 0 ? [textFact('last key', lastKeys.join(' '))] : []),
+      ...(memory.config.deduplicate && lastKeys.length > 0 ? [textFact(FACT_LABELS.lastKey, lastKeys.join(' '))] : []),
       ...workQueueFacts(memory.queue, memory.config),
       ...(memory.config.processingMs > 0 ? [numberFact('takes', memory.config.processingMs / 1000, ' s')] : []),
     ],

@@ -5,6 +5,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { Panel } from './panel.ts'
 import { boxesPanel } from './shapes/boxes.ts'
 import { branchesPanel } from './shapes/branches.ts'
+import { exchangePanel } from './shapes/exchange.ts'
 import { gaugesPanel } from './shapes/gauges.ts'
 import { gridPanel } from './shapes/grid.ts'
 import { loadPanel } from './shapes/load.ts'
@@ -27,6 +28,7 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
     marks: marksPanel,
     load: loadPanel,
     replicas: replicasPanel,
+    exchange: exchangePanel,
     spans: timeSpansPanel,
     text: textPanel,
     states: stateDiagramPanel,

@@ -1,91 +1,95 @@
-import { expect } from 'vitest'
+import type { PGlite } from '@electric-sql/pglite'
+import { afterAll, beforeAll, beforeEach, expect } from 'vitest'
+import { startPostgres } from './postgres.ts'
 import { takeaway } from './takeaway.ts'
 
-interface Receipt {
-  readonly account: string
-  readonly key: string
-  readonly cents: number
+let postgres: PGlite
+
+beforeAll(async () => {
+  postgres = await startPostgres()
+  await postgres.exec(`
+    CREATE TABLE accounts (id text PRIMARY KEY, debited bigint NOT NULL DEFAULT 0);
+    CREATE TABLE receipts (account text, key text, cents bigint NOT NULL, PRIMARY KEY (account, key))`)
+})
+beforeEach(() => postgres.exec("TRUNCATE accounts, receipts; INSERT INTO accounts VALUES ('alice'), ('bob')"))
+afterAll(() => postgres.close())
+
+const queriesOn = connection => {
+  const first = async (sql, ...values) => (await connection.query(sql, values)).rows[0]
+  return {
+    lockAccount: account => first('SELECT FROM accounts WHERE id = $1 FOR UPDATE', account),
+    findReceipt: (account, key) => first('SELECT * FROM receipts WHERE account = $1 AND key = $2', account, key),
+    debit: (account, cents) => first('UPDATE accounts SET debited = debited + $2 WHERE id = $1', account, cents),
+    saveReceipt: ({ account, key, cents }) =>
+      first('INSERT INTO receipts VALUES ($1, $2, $3) RETURNING *', account, key, cents),
+  }
 }
 
-/** A database with row locks, whose transactions see only what is committed. */
-const database = () => {
-  const receipts: Receipt[] = []
-  const debits: Record<string, number> = {}
-  const locks = new Map<string, Promise<void>>()
-  const faults = { crashBeforeCommit: false }
-  const transaction = async (work: (tx: object) => Promise<unknown>): Promise<unknown> => {
-    const writes: (() => void)[] = []
-    let unlock = (): void => {}
-    const finished = new Promise<void>(resolve => {
-      unlock = resolve
-    })
-    try {
-      const result = await work({
-        lockAccount: async (account: string) => {
-          const holder = locks.get(account)
-          locks.set(account, finished)
-          await holder
-        },
-        findReceipt: async (account: string, key: string) =>
-          receipts.find(receipt => receipt.account === account && receipt.key === key),
-        debit: async (account: string, cents: number) => {
-          writes.push(() => {
-            debits[account] = (debits[account] ?? 0) + cents
-          })
-        },
-        saveReceipt: async (receipt: Receipt) => {
-          writes.push(() => receipts.push(receipt))
-          return receipt
-        },
+const db = { transaction: work => postgres.transaction(connection => work(queriesOn(connection))) }
+
+const debits = async () => {
+  const { rows } = await postgres.query('SELECT * FROM accounts WHERE debited > 0')
+  return Object.fromEntries(rows.map(({ id, debited }) => [id, Number(debited)]))
+}
+
+/** Lets the statements of several transactions interleave on the one connection, and stands in for the row lock. */
+const interleavingDatabase = () => {
+  const locks = new Map()
+  return {
+    transaction: async work => {
+      let unlock = () => {}
+      const finished = new Promise<void>(resolve => {
+        unlock = resolve
       })
-      if (faults.crashBeforeCommit) throw new Error('crashed')
-      for (const write of writes) write()
-      return result
-    } finally {
-      unlock()
-    }
+      const lockAccount = account => {
+        const holder = locks.get(account)
+        locks.set(account, finished)
+        return holder
+      }
+      return work({ ...queriesOn(postgres), lockAccount }).finally(unlock)
+    },
   }
-  return { db: { transaction }, debits, faults }
 }
 
 takeaway('start/one-click', 'gives concurrent retries the same receipt, and charges once', async load => {
-  const { db, debits } = database()
-  const { charge } = load({ db })
+  const { charge } = load({ db: interleavingDatabase() })
   const answers = await Promise.all([1, 2, 3].map(() => charge('alice', 'a', 30)))
-  expect(answers).toEqual(Array(3).fill({ account: 'alice', key: 'a', cents: 30 }))
-  expect(debits).toEqual({ alice: 30 })
+  expect(answers).toEqual(Array(3).fill({ account: 'alice', key: 'a', cents: '30' }))
+  expect(await debits()).toEqual({ alice: 30 })
 })
 
 takeaway('start/one-click', 'recognises a late retry after a lost reply, another payment and a restart', async load => {
-  const { db, debits } = database()
   const { charge } = load({ db })
   const lost = await charge('alice', 'a', 30)
   await charge('alice', 'b', 30)
   expect(await load({ db }).charge('alice', 'a', 30)).toEqual(lost)
-  expect(debits).toEqual({ alice: 60 })
+  expect(await debits()).toEqual({ alice: 60 })
 })
 
 takeaway('start/one-click', 'charges once if the first attempt crashes before its commit', async load => {
-  const { db, debits, faults } = database()
-  faults.crashBeforeCommit = true
-  await expect(load({ db }).charge('alice', 'a', 30)).rejects.toThrow('crashed')
-  faults.crashBeforeCommit = false
+  const crashing = {
+    transaction: work =>
+      db.transaction(async tx => {
+        await work(tx)
+        throw new Error('crashed')
+      }),
+  }
+  await expect(load({ db: crashing }).charge('alice', 'a', 30)).rejects.toThrow('crashed')
+  expect(await debits()).toEqual({})
   await load({ db }).charge('alice', 'a', 30)
-  expect(debits).toEqual({ alice: 30 })
+  expect(await debits()).toEqual({ alice: 30 })
 })
 
 takeaway('start/one-click', "never answers with another account's receipt", async load => {
-  const { db, debits } = database()
   const { charge } = load({ db })
   await charge('alice', 'a', 100)
-  expect(await charge('bob', 'a', 99900)).toEqual({ account: 'bob', key: 'a', cents: 99900 })
-  expect(debits).toEqual({ alice: 100, bob: 99900 })
+  expect(await charge('bob', 'a', 99900)).toEqual({ account: 'bob', key: 'a', cents: '99900' })
+  expect(await debits()).toEqual({ alice: 100, bob: 99900 })
 })
 
 takeaway('start/one-click', 'refuses a known key with another amount', async load => {
-  const { db, debits } = database()
   const { charge } = load({ db })
   await charge('alice', 'a', 30)
   await expect(charge('alice', 'a', 40)).rejects.toThrow('key reused')
-  expect(debits).toEqual({ alice: 30 })
+  expect(await debits()).toEqual({ alice: 30 })
 })

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { DeepReadonly } from '../deep-readonly.ts'
+import { attemptsPanelSchema } from './attempts-schema.ts'
 import { blockchainPanelSchema } from './chain-schema.ts'
 import { gaugesPanelSchema } from './gauges-schema.ts'
 import { gossipPanelSchema } from './gossip-schema.ts'
@@ -31,6 +32,7 @@ export const panelSchema = z.discriminatedUnion('kind', [
   breakerPanelSchema,
   workersPanelSchema,
   herdPanelSchema,
+  attemptsPanelSchema,
   waterfallPanelSchema,
   timelinePanelSchema,
   logsPanelSchema,

@@ -1,0 +1,217 @@
+import type { NodeId } from '../../../kernel/ids.ts'
+import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
+import { FACT_LABELS, NOTE_TEXTS, REPLY_PREFIXES } from '../../../kernel/trace-texts.ts'
+import type { Call } from '../../../protocols/shared/call.ts'
+import { envelopesInFlight } from '../../../sim/simulator.ts'
+import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
+import { requireNode } from '../../definition/resolve-nodes.ts'
+import type { RunView } from '../../run/run-view.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
+import { struckLabel, type TintedLabel } from '../label.ts'
+import { compileLiveLabel } from '../live-label.ts'
+import type { ExchangeMessage, ExchangeRow } from '../shapes/exchange.ts'
+
+const MAX_ATTEMPTS = 6
+
+interface Leg {
+  readonly message: MessageRecord
+  readonly fate?: 'arrived' | 'lost'
+}
+
+interface Attempt {
+  readonly request: Leg
+  readonly number: number | undefined
+  readonly isRetry: boolean
+  /** The idempotency key, under the name that the server's notes and timers give it. */
+  readonly key: { readonly name: string; readonly seq: number } | undefined
+  readonly timeout: { readonly name: string; readonly firesUs: number } | undefined
+  readonly timedOut?: boolean
+  readonly result?: 'applied' | 'applied again' | 'recognised'
+  readonly isKeyKept?: boolean
+  readonly isKeyForgotten?: boolean
+  readonly reply?: Leg
+}
+
+interface AttemptsState {
+  readonly attempts: readonly Attempt[]
+  readonly earlier: number
+}
+
+const EMPTY: AttemptsState = { attempts: [], earlier: 0 }
+
+const opOf = ({ request }: Attempt): string | undefined => request.message.info.op
+
+/** The trace has no payloads, so this works only while the message is in flight. */
+const contentOf = ({ id }: MessageRecord, run: RunView): Partial<Pick<Call, 'session' | 'attempt'>> =>
+  Object(envelopesInFlight(run.world).find(({ envelope }) => envelope.record.id === id)?.envelope.content)
+
+const hasNote = ({ effects }: TraceEvent, text: string): boolean =>
+  effects.some(effect => effect.type === 'note' && effect.text === text)
+
+const newAttempt = (message: MessageRecord, before: readonly Attempt[], event: TraceEvent, run: RunView): Attempt => {
+  const { session, attempt } = contentOf(message, run)
+  const timer = event.effects
+    .filter(effect => effect.type === 'timer-set')
+    .find(set => set.timer.startsWith('timeout:'))
+  return {
+    request: { message },
+    number: attempt,
+    isRetry: before.some(earlier => opOf(earlier) === message.info.op),
+    key: session ? { name: `${session.client}#${session.seq}`, seq: session.seq } : undefined,
+    timeout: timer && { name: timer.timer, firesUs: timer.firesUs },
+  }
+}
+
+const withReply = (
+  attempts: readonly Attempt[],
+  message: MessageRecord,
+  event: TraceEvent,
+  run: RunView,
+): readonly Attempt[] => {
+  const { attempt: number } = contentOf(message, run)
+  const ofOperation = attempts.filter(attempt => opOf(attempt) === message.info.op)
+  const answered = ofOperation.find(
+    attempt =>
+      !attempt.reply && (number === undefined ? attempt.request.fate === 'arrived' : attempt.number === number),
+  )
+  if (answered === undefined) return attempts
+  const isApplied = hasNote(event, NOTE_TEXTS.applied)
+  const applied = ofOperation.some(({ result }) => result !== undefined) ? 'applied again' : 'applied'
+  const result = hasNote(event, NOTE_TEXTS.duplicateRecognised) ? 'recognised' : isApplied && applied
+  const isKeyKept = isApplied && run.view(message.from).facts.some(({ label }) => label === FACT_LABELS.lastKey)
+  return attempts.with(attempts.indexOf(answered), {
+    ...answered,
+    reply: { message },
+    isKeyKept,
+    ...(result && { result }),
+  })
+}
+
+const withFate = (attempts: readonly Attempt[], { id }: MessageRecord, fate: 'arrived' | 'lost'): readonly Attempt[] =>
+  attempts.map(attempt => {
+    if (attempt.request.message.id === id) return { ...attempt, request: { ...attempt.request, fate } }
+    return attempt.reply?.message.id === id ? { ...attempt, reply: { ...attempt.reply, fate } } : attempt
+  })
+
+const observe = (
+  state: AttemptsState,
+  event: TraceEvent,
+  run: RunView,
+  caller: NodeId,
+  server: NodeId,
+): AttemptsState => {
+  const { cause, effects } = event
+  let { attempts } = state
+  if (cause.type === 'deliver') attempts = withFate(attempts, cause.message, 'arrived')
+  if (cause.type === 'timer' && cause.node === caller) {
+    const expired = attempts.findLast(({ timeout }) => timeout?.name === cause.timer)
+    attempts = attempts.map(attempt => (attempt === expired ? { ...attempt, timedOut: true } : attempt))
+  }
+  if (cause.type === 'timer' && cause.node === server)
+    attempts = attempts.map(attempt =>
+      attempt.isKeyKept && cause.timer === `forget:${attempt.key?.name}`
+        ? { ...attempt, isKeyForgotten: true }
+        : attempt,
+    )
+  for (const effect of effects) {
+    if (effect.type === 'lost') attempts = withFate(attempts, effect.message, 'lost')
+    if (effect.type !== 'sent') continue
+    const { from, to, info } = effect.message
+    if (from === caller && to === server && info.purpose === 'request')
+      attempts = [...attempts, newAttempt(effect.message, attempts, event, run)]
+    if (from === server && to === caller && info.purpose === 'reply')
+      attempts = withReply(attempts, effect.message, event, run)
+  }
+  const excess = Math.max(0, attempts.length - MAX_ATTEMPTS)
+  return attempts === state.attempts ? state : { attempts: attempts.slice(excess), earlier: state.earlier + excess }
+}
+
+const fateOf = ({ message, fate }: Leg, run: RunView): ExchangeMessage['fate'] => {
+  if (fate !== undefined) return fate
+  const flight = run.messagesInFlight.find(inFlight => inFlight.message.id === message.id)
+  // A message that is no longer in flight waits in the inbox of a frozen node.
+  if (flight === undefined) return 1
+  return flight.arrivesUs === null ? 0.5 : (run.nowUs - message.sentUs) / Math.max(1, flight.arrivesUs - message.sentUs)
+}
+
+const callerCell = ({ request, reply, timeout, timedOut }: Attempt, run: RunView): ExchangeRow['left'] => {
+  if (reply?.fate === 'arrived') return timedOut ? { text: 'late answer' } : { text: 'has answer', tint: 'ok' }
+  if (timedOut) return { text: 'silence', tint: 'highlight' }
+  const { from, sentUs } = request.message
+  const isRunning = run.world.nodes[from]?.timers.some(({ firesUs }) => firesUs === timeout?.firesUs)
+  if (timeout === undefined || !(isRunning || run.status(from) === 'paused')) return undefined
+  return Math.min(1, (run.nowUs - sentUs) / Math.max(1, timeout.firesUs - sentUs))
+}
+
+const keyCell = (
+  { key, isKeyKept, isKeyForgotten }: Attempt,
+  run: RunView,
+  server: NodeId,
+): TintedLabel | undefined => {
+  if (key === undefined || !isKeyKept) return undefined
+  const text = `key ${key.seq}`
+  if (isKeyForgotten) return struckLabel(text)
+  const expiry = run.world.nodes[server]?.timers.find(({ name }) => name === `forget:${key.name}`)
+  if (expiry === undefined) return { text: `keeps ${text}`, tint: 'cyan' }
+  const seconds = (expiry.firesUs - run.nowUs) / 1e6
+  return { text: `${text}: ${seconds.toFixed(seconds < 9.95 ? 1 : 0)} s`, tint: 'cyan' }
+}
+
+export const createAttemptsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'attempts'>, AttemptsState> = (
+  definition,
+  lab,
+  path,
+) => {
+  const { title, request = 'request', applied = 'does it' } = definition
+  const caller = requireNode(definition.caller, lab.nodes, [...path, 'caller'])
+  const server = requireNode(definition.server, lab.nodes, [...path, 'server'])
+  const user = compileLiveLabel(definition.user, lab, [...path, 'user'])
+  const callerState = compileLiveLabel(definition.callerState, lab, [...path, 'callerState'])
+  const serverState = compileLiveLabel(definition.serverState, lab, [...path, 'serverState'])
+
+  const rowsOf = (attempt: Attempt, run: RunView): readonly [ExchangeRow, ExchangeRow] => {
+    const { key, reply, result } = attempt
+    const results = {
+      applied: { text: applied, tint: 'strong' },
+      'applied again': { text: applied, tint: 'bad' },
+      recognised: { text: `knows key ${key?.seq}`, tint: 'ok' },
+    } as const
+    return [
+      {
+        left: { text: attempt.isRetry ? 'retries' : 'asks' },
+        message: {
+          text: key ? `${request}, key ${key.seq}` : request,
+          direction: 'right',
+          fate: fateOf(attempt.request, run),
+        },
+        right: result && results[result],
+      },
+      {
+        left: callerCell(attempt, run),
+        message: reply && {
+          text: reply.message.info.label.startsWith(REPLY_PREFIXES.fail) ? 'no' : 'OK',
+          direction: 'left',
+          fate: fateOf(reply, run),
+        },
+        right: keyCell(attempt, run, server),
+      },
+    ]
+  }
+
+  return {
+    observe: (state = EMPTY, event, run) => observe(state, event, run, caller, server),
+    picture: (run, page, { attempts, earlier } = EMPTY) => ({
+      title,
+      shapes: [
+        {
+          kind: 'exchange',
+          above: user(run, page),
+          left: { name: { text: caller, tint: page.colourOf(caller) }, state: callerState(run, page) },
+          right: { name: { text: server, tint: page.colourOf(server) }, state: serverState(run, page) },
+          attempts: attempts.map(attempt => rowsOf(attempt, run)),
+          earlier,
+        },
+      ],
+    }),
+  }
+}

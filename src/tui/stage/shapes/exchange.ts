@@ -1,0 +1,99 @@
+import { formatPercent } from '../../../kernel/format-number.ts'
+import type { TintedLabel } from '../../../lab/panels/label.ts'
+import type { ExchangeMessage, ExchangeRow, ExchangeShape } from '../../../lab/panels/shapes/exchange.ts'
+import { Canvas } from '../../canvas.ts'
+import { takeColumns } from '../../line.ts'
+import { sanitizeLine } from '../../sanitize.ts'
+import type { Theme } from '../../theme.ts'
+import { stringWidth } from '../../width.ts'
+import type { Panel } from '../panel.ts'
+import { textSpanOfLabel } from './label.ts'
+
+const LEFT_WIDTH = 15
+const RIGHT_WIDTH = 16
+const MAX_WIDTH = 90
+/** The label above the boxes, and their upper and lower edges. */
+const FIXED_ROWS = 3
+const ATTEMPTS = { min: 2, max: 3 }
+
+const drawLabel = (canvas: Canvas, x: number, y: number, label: TintedLabel, room: number, padding = ''): void => {
+  const { text, style } = textSpanOfLabel(label)
+  canvas.text(x, y, `${padding}${takeColumns(text, room)}${padding}`, style)
+}
+
+const drawBox = (canvas: Canvas, x: number, width: number, box: ExchangeShape['left'], { glyph }: Theme): void => {
+  const [edge, bottom] = [glyph.horizontal.repeat(width - 2), canvas.height - 1]
+  canvas.text(x, 1, `${glyph.topLeft}${edge}${glyph.topRight}`)
+  for (let y = 2; y < bottom; y++) canvas.text(x, y, `${glyph.vertical}${' '.repeat(width - 2)}${glyph.vertical}`)
+  canvas.text(x, bottom, `${glyph.bottomLeft}${edge}${glyph.bottomRight}`)
+  drawLabel(canvas, x + 1, 1, { ...box.name, tint: box.name.tint ?? 'strong' }, width - 4, ' ')
+  const padding = stringWidth(box.state?.text ?? '') > width - 4 ? '' : ' '
+  if (box.state) drawLabel(canvas, x + 1, bottom, box.state, width - 2, padding)
+}
+
+const drawMessage = (canvas: Canvas, y: number, message: ExchangeMessage, { glyph }: Theme): void => {
+  const { direction, fate } = message
+  const gap = Math.max(1, canvas.width - LEFT_WIDTH - RIGHT_WIDTH)
+  const text = takeColumns(` ${sanitizeLine(message.text)} `, gap - 2)
+  const shortest = stringWidth(text) + 1
+  const share = fate === 'arrived' ? 1 : fate === 'lost' ? 0.45 : 0.1 + fate * 0.8
+  const length = shortest + Math.floor((gap - shortest) * share)
+  const tail = glyph.horizontal.repeat(Math.max(0, length - shortest - (fate === 'arrived' ? 1 : 0)))
+  const neck = glyph.horizontal.repeat(length - shortest - tail.length)
+  const style = fate === 'lost' ? 'bad' : fate === 'arrived' ? 'plain' : ['message' as const, 'strong' as const]
+  const tip = fate === 'lost' ? glyph.lost : direction === 'right' ? glyph.arrowRight : glyph.arrowLeft
+  const free = gap - length
+  const note = fate === 'lost' && free >= ' lost'.length ? 'lost' : ''
+  if (direction === 'right') {
+    canvas.text(LEFT_WIDTH - 1, y, glyph.teeLeft)
+    canvas.text(LEFT_WIDTH, y, `${tail}${text}${neck}${tip}${note && ` ${note}`}`, style)
+  } else {
+    const arrow = `${note && `${note} `}${tip}${neck}${text}${tail}`
+    canvas.text(LEFT_WIDTH + gap - stringWidth(arrow), y, arrow, style)
+    canvas.text(LEFT_WIDTH + gap, y, glyph.teeRight)
+  }
+}
+
+const drawRow = (canvas: Canvas, y: number, { left, message, right }: ExchangeRow, theme: Theme): void => {
+  if (typeof left === 'number') {
+    const room = LEFT_WIDTH - 4 - 'waits '.length
+    canvas.text(2, y, `waits ${theme.glyph.dot.repeat(room)}`)
+    canvas.text(2 + 'waits '.length, y, theme.glyph.block.repeat(Math.round(left * room)), 'highlight')
+  } else if (left) drawLabel(canvas, 2, y, left, LEFT_WIDTH - 4)
+  if (right) drawLabel(canvas, canvas.width - RIGHT_WIDTH + 2, y, right, RIGHT_WIDTH - 4)
+  if (message) drawMessage(canvas, y, message, theme)
+}
+
+const describeRow = ({ left, message, right }: ExchangeRow, shape: ExchangeShape): string => {
+  const seen = typeof left === 'number' ? `waits, ${formatPercent(left)} of its timeout` : left?.text
+  const fate = typeof message?.fate === 'number' ? 'is on its way' : message?.fate === 'lost' ? 'is lost' : 'arrives'
+  const parts = [
+    seen && `${shape.left.name.text}: ${seen}.`,
+    message && `"${message.text}" ${fate}.`,
+    right && `${shape.right.name.text}: ${right.text}.`,
+  ]
+  return (message?.direction === 'left' ? parts.reverse() : parts).filter(Boolean).join(' ')
+}
+
+export const exchangePanel = (shape: ExchangeShape): Panel => ({
+  heightRange: () => ({ min: FIXED_ROWS + 2 * ATTEMPTS.min, max: FIXED_ROWS + 2 * ATTEMPTS.max }),
+  draw: (width, height, theme) => {
+    const canvas = new Canvas(Math.min(width, MAX_WIDTH), height, theme)
+    const rows = height - FIXED_ROWS
+    const shown = shape.attempts.slice(-Math.max(1, Math.min(ATTEMPTS.max, Math.floor(rows / 2))))
+    const hidden = shape.earlier + shape.attempts.length - shown.length
+    drawBox(canvas, 0, LEFT_WIDTH, shape.left, theme)
+    drawBox(canvas, canvas.width - RIGHT_WIDTH, RIGHT_WIDTH, shape.right, theme)
+    if (shape.above) drawLabel(canvas, 2, 0, shape.above, canvas.width - 2)
+    if (hidden > 0) canvas.text(LEFT_WIDTH + 1, 1, `${hidden} earlier`, 'dim')
+    for (const [index, attempt] of shown.entries())
+      for (const [offset, row] of attempt.entries()) drawRow(canvas, 2 + index * 2 + offset, row, theme)
+    return canvas.lines()
+  },
+  describe: () =>
+    [
+      shape.above?.text,
+      ...shape.attempts.flat().map(row => describeRow(row, shape)),
+      ...[shape.left, shape.right].map(({ name, state }) => state && `${name.text}: ${state.text}.`),
+    ].flatMap(text => (text ? [[textSpanOfLabel({ text })]] : [])),
+})
