@@ -48,7 +48,10 @@ const answerAll = async (terminal: RunningTerminal, items: readonly QuizQuestion
  */
 const solve = async (terminal: RunningTerminal, lesson: Lesson, id: string): Promise<void> => {
   const goal = lesson.lab.goals?.[0]
-  if (goal?.id === id) await press(terminal, 'tttt++++', `✓ ${goal.say.slice(0, 12).trimEnd()}`)
+  if (id === 'charged-twice') {
+    await press(terminal, 'w', 'its OK is on the way')
+    await press(terminal, 'x', '✓ One click, two charges')
+  } else if (goal?.id === id) await press(terminal, 'tttt++++', `✓ ${goal.say.slice(0, 12).trimEnd()}`)
   else await press(terminal, '\r', 'The goal is still open')
 }
 
