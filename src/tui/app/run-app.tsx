@@ -8,6 +8,7 @@ import { keyActionOf } from '../keymap.ts'
 import type { FindingSearchJob, FindingSearchProgress } from '../sandbox/finding-search.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { noticeAfterCopy } from '../share/copy-notice.ts'
+import { prepareTurn } from '../stage/lab-keys.ts'
 import { InkInput } from '../terminal/ink-input.ts'
 import { createInkRenderer } from '../terminal/ink-renderer.ts'
 import type { TerminalKey } from '../terminal/key.ts'
@@ -84,6 +85,15 @@ const opensScreen = (effect: AppEffect): boolean =>
 
 /** Whether an effect runs outside the queue of effects, so that it neither waits for the others nor delays them. */
 const skipsQueue = ({ type }: AppEffect): boolean => type === 'quit' || type === 'copy' || type === 'export-run'
+
+/** Works ahead on the likeliest next key, which turns the chosen switch. False if there is nothing to do. */
+const prepareNextKey = (model: AppModel): boolean => {
+  const screen = currentScreen(model)
+  if (screen.kind !== 'lesson') return false
+  const { run, controls, chosenRow, task } = screen.state
+  const knob = controls.switches[chosenRow]
+  return knob !== undefined && !run.playing && task.kind !== 'puzzle' && prepareTurn(run, knob)
+}
 
 const currentPageId = (model: AppModel): string | null => {
   const screen = currentScreen(model)
@@ -184,13 +194,7 @@ export const runApp = (
       for await (const runs of ports.sweep(job, signal)) if (!signal.aborted) dispatch({ type: 'sweep-progress', runs })
   }
   const syncTickTimer = (): void => {
-    if (isScreenComputing(model))
-      // Node reads the keyboard between two of these.
-      nextSlice ??= setImmediate(() => {
-        nextSlice = undefined
-        lastTickMs = performance.now()
-        if (isScreenComputing(model)) dispatch({ type: 'tick', elapsedMs: 0 })
-      })
+    nextSlice ??= setImmediate(computeSlice)
     if (!isScreenPlaying(model)) {
       clearInterval(tickTimer)
       tickTimer = undefined
@@ -198,6 +202,15 @@ export const runApp = (
       lastTickMs = performance.now()
       tickTimer = setInterval(tick, 1000 / FRAMES_PER_S)
     }
+  }
+  // Node reads the keyboard between two slices.
+  const computeSlice = (): void => {
+    nextSlice = undefined
+    if (isScreenComputing(model)) {
+      lastTickMs = performance.now()
+      dispatch({ type: 'tick', elapsedMs: 0 })
+    } else if (typeAheadGuard.phase.startsWith('delaying') || prepareNextKey(model))
+      nextSlice = setImmediate(computeSlice)
   }
   const tick = (): void => {
     const nowMs = performance.now()

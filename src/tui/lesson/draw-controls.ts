@@ -86,11 +86,13 @@ export const drawControls = (state: LessonState, columns: number, isPacked: bool
 }
 
 /** What time is doing, in a few words. */
-export const describeTime = ({ run, verdict, task }: LessonState): string => {
+export const describeTime = ({ run, verdict, task, hasSeenEnd }: LessonState): string => {
   const { playing, schedule, playedMs, linedUp, direction, showsResult } = run
   if (isComputing(run)) return showsResult ? '' : 'playing'
   if (playing) return schedule !== null && frameAt(schedule, playedMs).skips ? 'skipping ahead' : 'playing'
   if (linedUp > 0) return `${formatCount(linedUp, 'move')} lined up`
+  const isGuided = direction.moves === null && direction.stops.length > 0 && task.kind !== 'answer'
+  if (isGuided && !hasSeenEnd) return run.forecast === null ? 'space plays' : 'space goes on'
   const isOver = verdict?.kind === 'lost' || (run.forecast?.end === 'reached' && isAtEnd(run))
   return direction.moves !== null && !isOver && !(task.kind === 'puzzle' && task.phase !== 'open') ? 'your move' : ''
 }

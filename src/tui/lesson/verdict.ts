@@ -28,7 +28,9 @@ export const verdictOnMissedGoal = (state: LessonState, goal: Goal, mistake: str
     return { kind: whyUnreachable === null ? 'open' : 'lost', text: withSwitchAdvice(reason ?? missing) }
   if (whyUnreachable !== null || advice?.do === 'restart')
     return { kind: 'lost', text: `${reason ?? missing} Press u to go back.` }
-  return session.canUndo ? { kind: 'open', text: reason ?? missing } : null
+  // Somebody who is on the way to the solution needs no remark.
+  if (!session.canUndo || (reason === null && advice?.do === 'press')) return null
+  return { kind: 'open', text: reason ?? missing }
 }
 
 /** Returns to the last moment at which the goal could still be reached, or else to the start. */

@@ -31,7 +31,7 @@ export interface Forecast {
   readonly end: 'reached' | 'lost' | 'decisive' | 'horizon' | null
 }
 
-const EVENTS_PER_SLICE = 400
+const EVENTS_PER_SLICE = 64
 const MAX_EVENTS = 200_000
 /** Time alone can meet a condition, so conditions are also tested this many times on the way to the horizon. */
 const PROBES = 16

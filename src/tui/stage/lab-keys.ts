@@ -10,12 +10,14 @@ import { isOutOfReach } from './direction.ts'
 import { startForecast } from './forecast.ts'
 import {
   isAtFinalMoment,
+  isComputing,
   isSteady,
   jumpToStop,
   letTimePass,
   playStageRun,
   replayStageRun,
   showResult,
+  tickStageRun,
 } from './playback.ts'
 import {
   pauseStageRun,
@@ -133,8 +135,22 @@ export const restartWithTurnedKnob = (run: StageRun, knob: Knob, direction: 1 | 
   return restartStageRun(run, { ...initialSettings, [knob.name]: value })
 }
 
+/** For a run, what turning a switch forward leads to, as far as `prepareTurn` has computed it. */
+const preparedTurns = new WeakMap<StageRun, { readonly knob: Knob; readonly turned: StageRun }>()
+
+/** Computes one slice of the result of turning a switch forward, ahead of need. False once there is no more to do. */
+export const prepareTurn = (run: StageRun, knob: Knob): boolean => {
+  const isStarted = preparedTurns.get(run)?.knob === knob
+  const turned = turnSwitch(run, knob, 1)
+  if (isStarted && !isComputing(turned)) return false
+  preparedTurns.set(run, { knob, turned: isStarted ? tickStageRun(turned, 0) : turned })
+  return true
+}
+
 /** Turns a switch, repeats the learner's moves under the new setting, and shows how that run ends. */
 export const turnSwitch = (run: StageRun, knob: Knob, direction: 1 | -1): StageRun => {
+  const prepared = preparedTurns.get(run)
+  if (prepared?.knob === knob && direction === 1) return prepared.turned
   const fresh = restartWithTurnedKnob(run, knob, direction)
   const hasMoved = run.session.moves.length > 0
   if (isSteady(fresh)) return run.playing ? playStageRun(fresh) : fresh

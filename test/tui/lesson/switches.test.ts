@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { isScreenComputing } from '../../../src/tui/app/model.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
+import { prepareTurn } from '../../../src/tui/stage/lab-keys.ts'
 import { screenText } from '../app/screen-text.ts'
 import { keyMessage } from '../app/trial.ts'
 import { openToy } from './toy-lesson.ts'
@@ -43,6 +44,13 @@ it('the key shows before the run is simulated, beside the picture of the last se
   const [model] = updateApp(openToy(PLAY).model, keyMessage('right'))
   expect(isScreenComputing(model)).toBe(true)
   expect(screenText(model).join('\n')).toMatch(/waited █+ 200 ms.*\[middle\].*● 0\.20 s/s)
+})
+
+it.each([1, 2, 99])('a result that was computed ahead for %i slices is the same result', slices => {
+  const trial = openToy(PLAY)
+  const { run, controls } = trial.lesson
+  for (let slice = 0; slice < slices; slice++) prepareTurn(run, controls.switches[0])
+  expect(trial.press('right').rows).toEqual(openToy(PLAY).press('right').rows)
 })
 
 it('each setting has one row among the tries, in the order in which they were first made', () => {
