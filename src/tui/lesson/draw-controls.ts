@@ -88,7 +88,10 @@ export const drawControls = (state: LessonState, columns: number, isPacked: bool
 /** What time is doing, in a few words. */
 export const describeTime = ({ run, verdict, task, hasSeenEnd }: LessonState): string => {
   const { playing, schedule, playedMs, linedUp, direction, showsResult } = run
-  if (isComputing(run)) return showsResult ? '' : 'playing'
+  const day = task.kind === 'puzzle' && task.scenarioResults.length > 0 && `day ${task.scenarioIndex + 1}`
+  if (day && task.testing === null) return playing ? `playing ${day}` : day
+  if (showsResult) return 'space replays'
+  if (isComputing(run)) return 'playing'
   if (playing) return schedule !== null && frameAt(schedule, playedMs).skips ? 'skipping ahead' : 'playing'
   if (linedUp > 0) return `${formatCount(linedUp, 'move')} lined up`
   const isGuided = direction.moves === null && direction.stops.length > 0 && task.kind !== 'answer'

@@ -9,7 +9,14 @@ import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
 import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.ts'
 import { applyRunControlAction, makeMove, onLabKey, type RunAfterKeyPress, turnSwitch } from '../stage/lab-keys.ts'
-import { isAtFinalMoment, isComputing, jumpToStop, playStageRun, tickStageRun } from '../stage/playback.ts'
+import {
+  isAtFinalMoment,
+  isComputing,
+  jumpToStop,
+  playStageRun,
+  replayStageRun,
+  tickStageRun,
+} from '../stage/playback.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import { currentGoalOf, firstOpenGoal, onGoalRunChanged, showNextTip } from './goal-keys.ts'
 import { currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
@@ -50,8 +57,13 @@ const onRunChanged = (
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonScreenTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
   const run = tickStageRun(state.run, elapsedMs)
-  const foundNothing = isComputing(state.run) && !run.playing && !run.showsResult && run.session.moves.length === 0
-  return onRunChanged(state, { run, ...(foundNothing && { notice: 'Nothing happens by itself here.' }) }, progress)
+  const { session, direction } = run
+  const hasJustMoved = session.moves.at(-1)?.atUs === session.nowUs
+  const foundNothing = isComputing(state.run) && !run.playing && !run.showsResult && !hasJustMoved
+  if (!foundNothing || state.task.kind === 'predict') return onRunChanged(state, { run }, progress)
+  const isOver = direction.moves === null && run.story.length > 0 && session.nowUs > run.setupEndUs
+  const result = isOver ? { run: replayStageRun(run) } : { run, notice: 'Nothing happens by itself here.' }
+  return onRunChanged(state, result, progress)
 }
 
 /**

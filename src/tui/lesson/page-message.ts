@@ -44,10 +44,14 @@ const stopSentence = (state: LessonState): Line | null => {
   return stop === undefined ? null : inlinesToSpans(stop.blocks.flatMap(inlinesOfBlock).flat())
 }
 
-const promptAtStop = ({ run }: LessonState): Line | null =>
-  run.direction.moves === null || run.playing || !currentForecastOf(run)?.end || isAtFinalMoment(run)
-    ? null
-    : [...line('Time stands still. Make a move, or press '), ...line('space', 'key'), ...line('.')]
+const promptOf = ({ run, task }: LessonState): Line | null => {
+  const withSpace = (text: string): Line => [...line(`${text} `), ...line('space', 'key'), ...line('.')]
+  if (run.playing) return null
+  if (task.kind === 'puzzle' && task.puzzle.kind === 'hold')
+    return task.scenarioResults.length === 0 ? withSpace('Set the switches, then press') : null
+  const isAtStop = run.direction.moves !== null && currentForecastOf(run)?.end && !isAtFinalMoment(run)
+  return isAtStop ? withSpace('Time stands still. Make a move, or press') : null
+}
 
 const tipOf = ({ task }: LessonState): Line | null => {
   const tip = task.kind === 'puzzle' ? task.puzzle.tips[task.tipsShown - 1] : task.kind === 'goal' && task.tipText
@@ -65,5 +69,5 @@ export const pageMessageOf = (state: LessonState, theme: Theme): Line | null => 
   const tip = tipOf(state)
   const moves = linedUpMoves(state)
   if (tip !== null && moves !== null) return [...moves.slice(0, -3), ...tip]
-  return moves ?? (verdict?.text === '' ? tip : null) ?? stopSentence(state) ?? tip ?? waiting ?? promptAtStop(state)
+  return moves ?? tip ?? stopSentence(state) ?? waiting ?? promptOf(state)
 }

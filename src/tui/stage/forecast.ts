@@ -53,17 +53,16 @@ const conditionsToWatch = ({ stops, goals, moves, at }: Direction): readonly Con
 const keysIn = (commands: readonly ScheduledCommand[]): string => `${timedKeyPressesIn(commands).map(({ key }) => key)}`
 
 /**
- * A run stops where its goal is lost. It goes on to a dead end that the author has named if its final numbers are
- * shown, or if the author has an explanation of these moves, because that may tell of later events.
+ * A run stops where its goal is lost, unless its final numbers are shown. If the author has an explanation of these
+ * moves, which may tell of later events, it goes on to a dead end that the author has named.
  */
 const lossTestOf = (direction: Direction, { commands }: LabSession): ((run: RunView) => boolean) => {
   const isForeseen = direction.goals.some(({ wrongAttempts }) =>
     wrongAttempts.some(attempt => keysIn(attempt.commands) !== '' && keysIn(attempt.commands) === keysIn(commands)),
   )
-  return run =>
-    isOutOfReach(direction, run) &&
-    (!(direction.showsWholeRun || isForeseen) ||
-      openGoalsOf(direction, run).every(({ deadEnds }) => deadEnds.some(({ when }) => conditionHolds(when, run))))
+  const isAtDeadEnd = (run: RunView): boolean =>
+    openGoalsOf(direction, run).every(({ deadEnds }) => deadEnds.some(({ when }) => conditionHolds(when, run)))
+  return run => !direction.showsWholeRun && isOutOfReach(direction, run) && (!isForeseen || isAtDeadEnd(run))
 }
 
 /** `before` is the run before the learner's latest move, which may itself have met a stop. */

@@ -67,6 +67,12 @@ describe('a guided run', () => {
     expect(trial.press('enter').words).toMatch(/^Next/)
   })
 
+  it('space on a later page, which only shows how the run ended, plays it again', () => {
+    const trial = openToy('## Act\nkeys: w\n\n## Look\n').press('w space enter enter')
+    expect([trial.lesson.page, nowMs(trial)]).toEqual([1, 200.001])
+    expect(trial.press('space').lesson.run).toMatchObject({ playing: true, session: { nowUs: 0 } })
+  })
+
   it('refuses a stop without a sentence, or with a wrong name, at its line', () => {
     expect(refusal(() => openToy('## A\nstop: alice ok\n'))).toMatch(/lesson.md:12.*a condition, => and a sentence/)
     expect(refusal(() => openToy('## A\nstop: carol ok => No.\n'))).toMatch(/lesson.md:12.*carol/)
