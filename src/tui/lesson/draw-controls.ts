@@ -4,7 +4,7 @@ import type { Knob } from '../../lab/definition/lab.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { type Line, line, lineWidth, truncateLine } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import { currentForecastOf, isComputing } from '../stage/playback.ts'
+import { currentForecastOf, isAtFinalMoment, isComputing } from '../stage/playback.ts'
 import { frameAt } from '../stage/schedule.ts'
 import type { StageRun } from '../stage/stage-run.ts'
 import { finalMomentOf } from '../stage/stops.ts'
@@ -96,7 +96,10 @@ export const describeTime = ({ run, verdict, task, hasSeenEnd }: LessonState): s
   if (linedUp > 0) return `${formatCount(linedUp, 'move')} lined up`
   const isGuided = direction.moves === null && direction.stops.length > 0 && task.kind !== 'answer'
   if (isGuided && !hasSeenEnd) return run.forecast === null ? 'space plays' : 'space goes on'
-  const isOver = verdict?.kind === 'lost' || (run.forecast?.end === 'reached' && isAtEnd(run))
+  const forecast = currentForecastOf(run)
+  const isOnItsWay = forecast?.end === 'reached' || (direction.goals.length === 0 && Boolean(forecast?.end))
+  if (direction.moves !== null && isOnItsWay && !isAtFinalMoment(run)) return 'space goes on'
+  const isOver = verdict?.kind === 'lost' || forecast?.end === 'reached'
   return direction.moves !== null && !isOver && !(task.kind === 'puzzle' && task.phase !== 'open') ? 'your move' : ''
 }
 
@@ -105,8 +108,6 @@ const endUsOf = (run: StageRun): number => {
   const finalUs = forecast?.end ? (finalMomentOf(forecast)?.us ?? 0) : 0
   return Math.max(run.session.nowUs, finalUs, run.story.at(-1)?.atUs ?? 0)
 }
-
-const isAtEnd = (run: StageRun): boolean => run.session.nowUs >= endUsOf(run)
 
 const MAX_BAR_COLUMNS = 32
 /** Room for "  time ", the seconds and "2 moves lined up". */
