@@ -58,7 +58,7 @@ export const explainNearMiss = (goal: Goal, session: LabSession): string | null 
       ...commandsOfKeyPresses(wanted.map(({ key }, index) => ({ key, atUs: timeOf(index) }))),
     ]
     return goal.id in runUntilGoalOrEnd(session.lab, goal, { ...solution, commands }).goals
-      ? 'Those are the right moves, but one came at the wrong moment.'
+      ? null
       : 'Those are the right moves, but they came at the same moment. Let time pass between them.'
   }
   return wanted.every((_, index) => waitsBefore(wanted, index) === waitsBefore(pressed, index))

@@ -7,7 +7,7 @@ import { isOutOfReach, openGoalsOf } from '../stage/direction.ts'
 import { isAtFinalMoment, playStageRun } from '../stage/playback.ts'
 import { createStageRun, type StageRun, withDirection } from '../stage/stage-run.ts'
 import type { Verdict } from './attempt.ts'
-import { currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
+import { type LessonState, withTaskChanges } from './lesson-state.ts'
 import { explainWrongAttempt, goalTipText } from './tips.ts'
 import { isSameSetting, tryOfGoal, withTry } from './tries.ts'
 import { verdictOnMissedGoal } from './verdict.ts'
@@ -26,7 +26,7 @@ const refreshTip = (state: LessonState): LessonState => {
   const goal = firstOpenGoal(state)
   if (task.kind !== 'goal' || task.tipsShown === 0 || goal === undefined || run.playing) return state
   return withTaskChanges(state, task, {
-    tipText: goalTipText(goal, task.tipsShown, run.session, currentPageOf(state).offeredKeys, state.openingSettings),
+    tipText: goalTipText(goal, task.tipsShown, state),
   })
 }
 

@@ -203,7 +203,9 @@ export const drawPageStage = (
   ].filter(block => block.length > 0)
   const above = blocks.flatMap((block, index) => (index > 0 && plan.gap ? [blankLine, ...block] : block))
   const storyRoom = Math.min(rows, visibleRows) - above.length
-  if (!isLive || storyRoom < 1 || panels.some(({ section }) => section === 'story')) return above
+  // Without a heading, a sentence would look like one more try.
+  const minStoryRoom = plan.triesRows > 0 ? MIN_STORY_ROWS : 1
+  if (!isLive || storyRoom < minStoryRoom || panels.some(({ section }) => section === 'story')) return above
   const gap = rows - above.length > MIN_STORY_ROWS - plan.gap ? [blankLine] : []
   return [...above, ...gap, ...drawStoryIn(state, columns, storyRoom - gap.length, theme)]
 }

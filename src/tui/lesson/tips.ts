@@ -1,11 +1,14 @@
 import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
-import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { adviceForGoal, type GoalAdvice } from '../../lab/tasks/advice.ts'
 import { attemptGoal, whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
+import { jumpToStop, playStageRun } from '../stage/playback.ts'
+import type { StageRun } from '../stage/stage-run.ts'
+import type { LessonState } from './lesson-state.ts'
+import type { PageControls } from './page-controls.ts'
 
 /**
  * Whether a text mentions a keyboard key, as in `Press p.` The letter s in "n1's" or "2 s" is not a mention. To tell
@@ -31,38 +34,18 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog 
 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
-/**
- * The wording for "start playback" in generated advice on how to reach a goal. A learner sees "Let it run", whereas an
- * instructor sees "Press space to run".
- */
-export interface PlaybackPhrases {
-  /** The words that ask the user to start playback, such as "Let it run". */
-  readonly play: string
-  readonly playBriefly: string
-  /**
-   * The words that ask the user to play until a given line of the story appears, such as "Let it run until".
-   * `formatAdvice` appends `you read "<line>"`.
-   */
-  readonly playUntil: string
-}
-
-const LEARNER_PHRASES: PlaybackPhrases = {
-  play: 'Let it run',
-  playBriefly: 'Let it run for a moment',
-  playUntil: 'Let it run until',
-}
-
-const formatAdvice = (advice: GoalAdvice, { play, playBriefly, playUntil }: PlaybackPhrases): string => {
+const formatAdvice = (advice: GoalAdvice, hasSwitches: boolean): string => {
   switch (advice.do) {
     case 'set-knob':
       return `Press ${advice.key}${REPEAT_PHRASES[advice.times] ?? ` ${advice.times} times`}.`
     case 'press': {
       const { key, when } = advice
       if (when === 'now') return `Press ${key}.`
-      return `${when === 'later' ? playBriefly : `${playUntil} you read "${when.afterLine}"`}. Then press ${key}.`
+      const howFar = when === 'later' ? 'a few times' : `until you read "${when.afterLine}"`
+      return `${hasSwitches ? 'On the time row, press' : 'Press'} → ${howFar}. Then press ${key}.`
     }
     case 'wait':
-      return `${play}, and watch.`
+      return 'Press space, and watch.'
     case 'restart':
       return 'It is easier from the beginning. Press ! to start again.'
   }
@@ -94,45 +77,32 @@ export const explainWrongAttempt = (goal: Goal, session: LabSession): string | n
   return hasAvoidedDeadEnd ? null : knownMistake.because
 }
 
-/**
- * The text of the goal's n-th tip, counting from 1. If the learner has already done what the tip says, they are told
- * the next step of the goal's solution instead. `offeredKeys` are the lab's keyboard keys that work on this page, and
- * `openingSettings` are the knob settings with which the page opened.
- */
-export const goalTipText = (
-  goal: Goal,
-  tipNumber: number,
-  session: LabSession,
-  offeredKeys: readonly string[],
-  openingSettings: KnobSettings,
-): string => {
+/** The goal's n-th tip, counting from 1. Somebody who has already done what it says is told the next step instead. */
+export const goalTipText = (goal: Goal, tipNumber: number, state: LessonState): string => {
+  const { run, controls, openingSettings } = state
+  const { session } = run
   const tip = goal.tips[tipNumber - 1] ?? ''
   const wanted = settingsForEveryKnob(session.lab, goal.solution.settings)
-  const knobsToChange = session.lab.knobs.filter(
-    ({ key, name }) => offeredKeys.includes(key ?? '') && openingSettings[name] !== wanted[name],
-  )
+  const knobsToChange = controls.switches.filter(({ name }) => openingSettings[name] !== wanted[name])
   const hasCorrectedKnobs =
     knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
   // If the learner has already followed the tip, tell them what to do next instead. Tips before the last can be vague
   // ("Try another setting"), so they also count as followed once the knobs have the right values.
   const isEarlyTip = tipNumber < goal.tips.length
   const hasFollowedTip = hasUsedKeyFromTip(tip, goal, session) || (isEarlyTip && hasCorrectedKnobs)
-  return hasFollowedTip ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip
+  return hasFollowedTip ? (describeGoalAdvice(goal, run, controls) ?? tip) : tip
 }
 
 /**
- * Describes what to do next to reach the goal, such as "Press p twice." Unlike a tip, which the author writes, this
- * advice is worked out from the goal's solution and the run so far. Null if the solution gives no usable advice.
- *
- * `offeredKeys` are the lab's keyboard keys that work on this page. `playbackPhrases` are the words for "play the run",
- * which differ on an instructor's screen.
+ * What to do next, such as "Press p twice.", worked out from the goal's solution and the run so far. Null if unknown.
  */
-export const describeGoalAdvice = (
-  goal: Goal,
-  session: LabSession,
-  offeredKeys: readonly string[],
-  playbackPhrases: PlaybackPhrases = LEARNER_PHRASES,
-): string | null => {
-  const advice = adviceForGoal(goal, session, offeredKeys)
-  return advice === null ? null : formatAdvice(advice, playbackPhrases)
+export const describeGoalAdvice = (goal: Goal, run: StageRun, { switches, moves }: PageControls): string | null => {
+  const keys = [...switches.flatMap(({ key }) => key ?? []), ...moves]
+  const advice = adviceForGoal(goal, run.session, keys)
+  if (advice?.do !== 'press' || advice.when === 'now') return advice && formatAdvice(advice, switches.length > 0)
+  // The moment for the move may lie between two stops, where only the arrows lead.
+  const { session } = jumpToStop(playStageRun(run))
+  const there = session.nowUs > run.session.nowUs ? adviceForGoal(goal, session, keys) : null
+  const isInTime = there?.do === 'press' && there.key === advice.key
+  return isInTime ? 'Press space to let time pass.' : formatAdvice(advice, switches.length > 0)
 }

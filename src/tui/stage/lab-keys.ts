@@ -169,7 +169,10 @@ export const issueMove = (run: StageRun, move: Command): RunAfterKeyPress => {
   const issuedCommand = nextSession.commands.at(-1)
   const logEntry = nextSession.commandLog.find(({ command }) => command === issuedCommand)
   return logEntry?.state === 'skipped' && logEntry.why !== null
-    ? { run, notice: `Nothing happened: ${logEntry.why.replace(/\.$/, '')}.` }
+    ? {
+        run,
+        notice: `Nothing happened: ${logEntry.why.replace(/^no message .*/, 'no such message is on its way right now').replace(/\.$/, '')}.`,
+      }
     : { run: afterMove(run, nextSession) }
 }
 

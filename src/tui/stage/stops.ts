@@ -100,8 +100,14 @@ const decisionsOf = ({ start, ahead, direction, firstMet, beats }: Forecast): re
   })
 }
 
-const pageStopsOf = ({ direction, firstMet }: Forecast): readonly (Moment | null)[] =>
-  direction.stops.map(condition => firstMet.get(condition) ?? null)
+/** A stop may ask for a move, so a replay or a shown solution passes the stops that come before its last move. */
+const pageStopsOf = ({ direction, firstMet, start, end }: Forecast): readonly (Moment | null)[] => {
+  const moves = end === 'reached' ? start.commands : start.moves.map(({ command }) => command)
+  const lastMoveUs = direction.moves === null ? 0 : Math.max(0, ...timedKeyPressesIn(moves).map(({ atUs }) => atUs))
+  return direction.stops
+    .map(condition => firstMet.get(condition) ?? null)
+    .map(stop => (stop && stop.us >= lastMoveUs ? stop : null))
+}
 
 /** Whether the run is going to reach its goal, or has all the moves of the solution and only has to show its end. */
 const needsNoFurtherMove = ({ end, direction, start }: Forecast): boolean => {

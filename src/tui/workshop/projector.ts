@@ -32,12 +32,8 @@ const nextKeyToGoal = (run: StageRun, controls: PageControls, goal: Goal): strin
 
 const adviceOf = memoizeLast((run: StageRun, controls: PageControls, goal: Goal): string => {
   const step = describeSwitchesToSet(run, controls, goal)[0] ?? nextKeyToGoal(run, controls, goal)
-  const play = 'Press space to run'
-  if (step !== undefined) return step === 'space' ? `${play}, and watch.` : `Press ${step}.`
-  // The right moment for the next move may lie between two stops, where only the arrows lead.
-  const stepOn = controls.switches.length > 0 ? 'On the time row, press →' : 'Press →'
-  const phrases = { play, playBriefly: `${stepOn} a few times`, playUntil: `${stepOn} until` }
-  return describeGoalAdvice(goal, run.session, controls.moves, phrases) ?? 'Press t for a tip.'
+  if (step !== undefined) return step === 'space' ? 'Press space to run, and watch.' : `Press ${step}.`
+  return describeGoalAdvice(goal, run, controls) ?? 'Press t for a tip.'
 })
 
 /** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */

@@ -87,12 +87,6 @@ export class Trial {
     return this
   }
 
-  /** Forgets what was saved after the first `count` events, for a test that has tried something out. */
-  forgetEventsSince(count: number): void {
-    this.events.length = count
-    this.#events = this.#events.slice(0, count)
-  }
-
   /** The words of the screen as one text, whatever their line breaks: the left pane, then the notice. */
   get words(): string {
     const { size, terminalSize } = this.model

@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import type { Goal } from '../../../src/lab/definition/tasks.ts'
-import { adviceForGoal } from '../../../src/lab/tasks/advice.ts'
 import { isMidRun } from '../../../src/tui/lesson/lesson-keys.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
+import { describeGoalAdvice } from '../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { shopCourse } from '../../support/shop-course.ts'
 import { Trial } from '../app/trial.ts'
-import { follow } from './follow-advice.ts'
 
 const course = bundledCourse
 
@@ -33,7 +32,7 @@ it('a tip tells the next step once what it names has been done', () => {
   const trial = atGoal('start/one-click').press('t t t')
   expect(hint(trial)).toBe('Press d, then w, then space.')
   expect(hint(trial.press('d'))).toBe('Press w.')
-  expect(hint(trial.press('w'))).toBe('Let it run, and watch.')
+  expect(hint(trial.press('w'))).toBe('Press space, and watch.')
   expect(hint(trial.press('!'))).toBe('Press d, then w, then space.')
   // A payment that went well is no reason to start again.
   expect(hint(trial.press('w space').play())).toBe('Press d.')
@@ -69,22 +68,38 @@ it('a wrong attempt does not explain a run that has the same keys but avoids its
 const isReached = ({ lesson }: Trial, { id }: Goal): boolean =>
   lesson.task.kind === 'goal' && lesson.task.reached.includes(id)
 
+/** Does what a piece of advice says, as it is written. */
+const follow = (trial: Trial, advice: string): void => {
+  const [, key, times] =
+    /[Pp]ress (\S+?)(?: (twice|three times|four times|\d times))?[.,]?(?: and watch\.| to .*)?$/.exec(advice)
+  if (advice.includes('→')) {
+    const cue = /you read "(.*)"/.exec(advice)?.[1]
+    const { eventCount } = trial.lesson.run.session
+    const isThere = () => trial.lesson.run.session.story.some(({ index, text }) => index >= eventCount && text === cue)
+    while (trial.lesson.chosenRow < trial.lesson.controls.switches.length) trial.press('down')
+    for (let step = 0; step < (cue ? 30 : 2) && !isThere(); step++) trial.press('right')
+    if (cue === undefined) return
+  }
+  const count = { twice: 2, 'three times': 3, 'four times': 4 }[times] ?? Number.parseInt(times ?? '1', 10)
+  for (let press = 0; press < count; press++) trial.press(key)
+  if (trial.lesson.run.playing) trial.press('enter')
+}
+
 describe('whoever follows the steps reaches every goal', () => {
   it.each(allLessons(course.index).map(({ id }) => id))('of %s', id => {
-    const trial = new Trial(course).openLesson(id)
     const failed: string[] = []
     for (const [index, page] of course.lesson(id).pages.entries()) {
       if (page.task.kind !== 'goal') continue
-      if (page.optional) trial.openLesson(id, index + 1)
-      while (trial.lesson.page < index && trial.lesson.task.kind !== 'questions') next(trial)
-      const { task } = trial.lesson
-      for (const goal of task.kind === 'goal' ? task.goals : []) {
-        for (let steps = 0; steps < 15 && !isReached(trial, goal); steps++) {
-          const advice = adviceForGoal(goal, trial.lesson.run.session, currentPageOf(trial.lesson).offeredKeys)
+      const trial = new Trial(course).openLesson(id, index + 1)
+      for (const goal of trial.lesson.task.goals) {
+        const steps: string[] = []
+        while (steps.length < 20 && !isReached(trial, goal)) {
+          const advice = describeGoalAdvice(goal, trial.lesson.run, trial.lesson.controls)
           if (advice === null) break
+          steps.push(advice)
           follow(trial, advice)
         }
-        if (!isReached(trial, goal)) failed.push(goal.id)
+        if (!isReached(trial, goal)) failed.push(`${goal.id}: ${steps.slice(0, 9).join(' ')}`)
         trial.press('!')
       }
     }
