@@ -11,10 +11,12 @@ import { inheritsRun, initialLessonStateAt } from './lesson-state.ts'
  * Runs a goal's solution up to the moment when the goal is reached. The commands are issued one by one, so that the
  * learner can undo them.
  */
-export const sessionWithGoalSolved = (lab: Lab, goal: Goal): LabSession => {
-  const { settings, seed, commands, untilUs } = goal.solution
+export const sessionWithGoalSolved = (lab: Lab, goal: Goal, untilUs = goal.solution.untilUs): LabSession => {
+  const { settings, seed, commands } = goal.solution
+  // A command that is issued before the nodes have booted would be skipped.
+  const booted = LabSession.create(lab, { settings, seed }).advanceTo(0)
   return commands
-    .reduce((session, command) => session.issueCommand(command), LabSession.create(lab, { settings, seed }))
+    .reduce((session, command) => session.issueCommand(command), booted)
     .advanceTo(untilUs, { isAt: (_, view) => isGoalReached(goal, view) })
 }
 

@@ -1,4 +1,6 @@
-import { createStageRun, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
+import { puzzleTimeLimitUs } from '../../lab/tasks/puzzle.ts'
+import { createStageRun, restartStageRun, type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
 import { sessionWithGoalSolved } from './expected-run.ts'
 import type { LessonState } from './lesson-state.ts'
 import { createPuzzleRun } from './puzzle-state.ts'
@@ -17,8 +19,17 @@ export const finalRunsOf = ({ task, lab, run }: LessonState): readonly StageRun[
     return [advanceRunTo(createStageRun(lab, task.prediction.run), task.prediction.run.untilUs)]
   if (task.kind === 'answer') return []
   if (task.kind !== 'puzzle') return [advanceRunTo(run, Math.min(lab.untilUs, run.session.nowUs + MAX_PLAYED_US))]
-  if (task.puzzle.kind === 'break') return [stageRunWithSession(fresh, sessionWithGoalSolved(task.lab, task.puzzle))]
+  if (task.puzzle.kind === 'break') {
+    const untilUs = puzzleTimeLimitUs(task.lab) ?? task.lab.untilUs + MAX_PLAYED_US
+    return [stageRunWithSession(fresh, sessionWithGoalSolved(task.lab, task.puzzle, untilUs))]
+  }
   return task.puzzle.scenarios.map(({ run: { untilUs } }, scenarioIndex) =>
     advanceRunTo(createPuzzleRun({ ...task, scenarioIndex }, task.puzzle.solution.settings, run), untilUs),
   )
 }
+
+/** The page's run, not yet played, with the switches of each solution. */
+export const runsWithSolutionSettingsOf = ({ task, run }: LessonState): readonly StageRun[] =>
+  (task.kind === 'goal' ? task.goals : task.kind === 'puzzle' ? [task.puzzle] : []).map(({ solution }) =>
+    restartStageRun(run, settingsForEveryKnob(run.session.lab, solution.settings)),
+  )

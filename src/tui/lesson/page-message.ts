@@ -44,11 +44,13 @@ const stopSentence = (state: LessonState): Line | null => {
   return stop === undefined ? null : inlinesToSpans(stop.blocks.flatMap(inlinesOfBlock).flat())
 }
 
-const promptOf = ({ run, task }: LessonState): Line | null => {
+const promptOf = ({ run, task, tries, controls }: LessonState): Line | null => {
   const withSpace = (text: string): Line => [...line(`${text} `), ...line('space', 'key'), ...line('.')]
   if (run.playing) return null
   if (task.kind === 'puzzle' && task.puzzle.kind === 'hold')
     return task.scenarioResults.length === 0 ? withSpace('Set the switches, then press') : null
+  const isFirstTry = task.kind === 'goal' && task.reached.length === 0 && run.showsResult && tries.length <= 1
+  if (isFirstTry && controls.switches.length > 0) return line('That is one try. Turn a switch with the arrow keys.')
   const isAtStop = run.direction.moves !== null && currentForecastOf(run)?.end && !isAtFinalMoment(run)
   return isAtStop ? withSpace('Time stands still. Make a move, or press') : null
 }

@@ -14,7 +14,7 @@ import { MIN_STORY_ROWS, storyPanel } from '../stage/story-panel.ts'
 import { storyRows } from '../stage/story-rows.ts'
 import { createTheme, type Theme } from '../theme.ts'
 import { drawControls, drawTimeBar } from './draw-controls.ts'
-import { finalRunsOf } from './final-runs.ts'
+import { finalRunsOf, runsWithSolutionSettingsOf } from './final-runs.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { pageStageOptions, shownRunOf } from './page-run.ts'
 import { columnsOf, drawTries, type TriesTable } from './tries.ts'
@@ -67,11 +67,12 @@ const rangeOf = (panels: readonly Panel[], width: number): Required<HeightRange>
 
 const samples = new WeakMap<Page, readonly StageRun[]>()
 
-/** Runs whose pictures the page must have room for. One with background clients would take too long to simulate. */
+/** Runs whose pictures the page must have room for. Those with background clients would take too long to play. */
 const sampleRunsOf = (state: LessonState): readonly StageRun[] => {
   const page = currentPageOf(state)
-  const canGrow = page.showList.some(entry => entry.startsWith('panel=')) && workloadEndUsOf(state.run.session) === 0
-  if (!samples.has(page)) samples.set(page, canGrow ? [state.run, ...finalRunsOf(state)] : [])
+  if (!page.showList.some(entry => entry.startsWith('panel='))) return []
+  const runsOf = workloadEndUsOf(state.run.session) === 0 ? finalRunsOf : runsWithSolutionSettingsOf
+  if (!samples.has(page)) samples.set(page, [state.run, ...runsOf(state)])
   return samples.get(page) ?? []
 }
 

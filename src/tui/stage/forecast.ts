@@ -7,6 +7,7 @@ import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { isBackgroundTraffic, isEventVisibleOnMap } from '../../lab/story/background-traffic.ts'
+import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { isSettledTrue } from '../../lab/tasks/unreachable-goal.ts'
 import { type Direction, isOutOfReach, openGoalsOf } from './direction.ts'
@@ -20,6 +21,8 @@ export interface Forecast {
   /** The run as far as it has been simulated. */
   readonly ahead: LabSession
   readonly horizonUs: number
+  /** Whether the run goes on after its goal is lost, for the sake of its final numbers. */
+  readonly playsPastLoss: boolean
   /** Time passes up to here even if nothing happens. */
   readonly minUs?: number
   readonly beats: readonly Beat[]
@@ -53,8 +56,8 @@ const conditionsToWatch = ({ stops, goals, moves, at }: Direction): readonly Con
 const keysIn = (commands: readonly ScheduledCommand[]): string => `${timedKeyPressesIn(commands).map(({ key }) => key)}`
 
 /**
- * A run stops where its goal is lost, unless its final numbers are shown. If the author has an explanation of these
- * moves, which may tell of later events, it goes on to a dead end that the author has named.
+ * A run stops where its goal is lost. If the author has an explanation of these moves, which may tell of later events,
+ * it goes on to a dead end that the author has named.
  */
 const lossTestOf = (direction: Direction, { commands }: LabSession): ((run: RunView) => boolean) => {
   const isForeseen = direction.goals.some(({ wrongAttempts }) =>
@@ -62,7 +65,7 @@ const lossTestOf = (direction: Direction, { commands }: LabSession): ((run: RunV
   )
   const isAtDeadEnd = (run: RunView): boolean =>
     openGoalsOf(direction, run).every(({ deadEnds }) => deadEnds.some(({ when }) => conditionHolds(when, run)))
-  return run => !direction.showsWholeRun && isOutOfReach(direction, run) && (!isForeseen || isAtDeadEnd(run))
+  return run => isOutOfReach(direction, run) && (!isForeseen || isAtDeadEnd(run))
 }
 
 /** `before` is the run before the learner's latest move, which may itself have met a stop. */
@@ -84,10 +87,11 @@ export const startForecast = (
     start,
     ahead: start,
     horizonUs: untilUs ?? Math.max(nowUs, moves.at(-1)?.atUs ?? 0) + lengthUs - (isOpenEnded ? 0 : nowUs),
+    playsPastLoss: direction.showsWholeRun,
     beats: [],
     firstMet: new Map(met.map(condition => [condition, conditionHolds(condition, before) ? null : momentOf(start)])),
     truth: null,
-    end: isReached ? 'reached' : isLost(start) && !isLost(before) ? 'lost' : null,
+    end: isReached ? 'reached' : !direction.showsWholeRun && isLost(start) && !isLost(before) ? 'lost' : null,
   }
 }
 
@@ -110,7 +114,7 @@ export const extendForecast = (forecast: Forecast): Forecast => {
   const watched = conditionsToWatch(direction)
   const openGoals = openGoalsOf(direction, start)
   const isLost = lossTestOf(direction, start)
-  const canBeLost = !isLost(start)
+  const canBeLost = !forecast.playsPastLoss && !isLost(start)
   let { truth, end } = forecast
   let entries = forecast.ahead.storyEntries
 
@@ -154,6 +158,15 @@ export const extendForecast = (forecast: Forecast): Forecast => {
     const isOver = ahead.ended || ahead.nowUs >= lastUs || (ahead.nowUs >= horizonUs && !isUnfinished(ahead))
     end = judge(ahead) ?? (isOver ? 'horizon' : null)
   }
+  // A goal that is met only after one of its dead ends does not count, so such a run has to stop at the dead end.
+  const hasPassedDeadEnd = (): boolean =>
+    openGoals.some(
+      goal =>
+        isGoalReached(goal, ahead) &&
+        goal.deadEnds.some(({ when }) => conditionHolds(when, ahead) && !conditionHolds(when, start)),
+    )
+  if (end === 'reached' && forecast.playsPastLoss && hasPassedDeadEnd())
+    return { ...startForecast(start, direction, showsBackgroundTraffic), playsPastLoss: false }
   if (ahead.eventCount - start.eventCount >= MAX_EVENTS) end ??= 'horizon'
   return { ...forecast, ahead, beats, firstMet, truth, end }
 }

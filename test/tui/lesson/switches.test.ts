@@ -14,6 +14,8 @@ it('a page of switches opens with the result of its setting, and with no verdict
   expect(text(trial)).toMatch(/❯ d distance +\[far\] middle {2}near/)
   expect(text(trial)).toMatch(/your tries +answers +wait *\n.*▸ far, 1 s +✓ 1 +✗ 200 ms/)
   expect(trial.lesson.verdict).toBeNull()
+  expect(text(trial)).toContain('That is one try.')
+  expect(text(trial.press('o'))).not.toContain('That is one try.')
 })
 
 it('the arrows choose a row and turn it both ways, and a letter steps forward', () => {

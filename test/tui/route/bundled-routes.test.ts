@@ -1,28 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import { pagesOfRoute } from '../../../src/course/route/route.ts'
 import { statusOfRoute } from '../../../src/course/route/route-progress.ts'
-import { adviceForGoal } from '../../../src/lab/tasks/advice.ts'
 import { isMidRun } from '../../../src/tui/lesson/lesson-keys.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
-import { follow } from '../lesson/follow-advice.ts'
 import { missing, overfull, saidBy } from '../lesson/on-screen.ts'
+import { solveByKeys } from '../lesson/solve-by-keys.ts'
 import { answer } from '../quiz/answering.ts'
 
-const MAX_STEPS = 15
-
-/** Follows the tips, from the run with which the page has opened. Returns the goals that this does not reach. */
+/** Solves each goal by keys, from the run with which the page has opened. Returns the goals that this does not reach. */
 const reachGoals = (trial: Trial): readonly string[] => {
   const open = () => {
     const { task } = trial.lesson
     return task.kind === 'goal' ? task.goals.filter(({ id }) => !task.reached.includes(id)) : []
   }
-  for (let steps = 0; steps < MAX_STEPS; steps++) {
-    const [goal] = open()
-    const advice = goal && adviceForGoal(goal, trial.lesson.run.session, currentPageOf(trial.lesson).offeredKeys)
-    if (advice) follow(trial, advice)
-  }
+  for (const _ of open()) if (open().length > 0) solveByKeys(trial)
   return open().map(({ id }) => `${id} is not reached`)
 }
 
