@@ -48,7 +48,10 @@ describe('the tutor', () => {
     terminal.send('\r')
     await terminal.runUntil('The answer goes missing')
     terminal.send('3')
-    await terminal.runUntil('You said')
+    await terminal.runUntil('✓ 3 ?, since she heard nothing')
+    await terminal.runUntil('Watch her lane until she gives up')
+    expect(terminal.screen()).toContain('Alice gives up without an answer')
+    expect(terminal.line(0)).toContain('3/10')
   })
 })
 
@@ -154,15 +157,15 @@ describe('keys', () => {
   })
 })
 
-it('a paused screen is sent not one byte while another one plays for a second of its own time', async () => {
+it('a screen that waits at a stop is sent not one byte while another one plays for a second of its own time', async () => {
   const paused = await openLesson()
   paused.send('w  ')
-  await paused.runUntil(/what happened .*‖/)
+  await paused.runUntil(/1\.00 s +your move/)
   const playing = await openLesson()
   // The frame after the last key has come whole when the next lesson stands.
   const before = paused.bytes
   playing.send('w++ ')
-  await playing.runUntil(/what happened .* [1-9]\.\d+ s/)
+  await playing.runUntil(/time .* [1-9]\.\d+ s/)
   expect(paused.bytes).toBe(before)
 })
 

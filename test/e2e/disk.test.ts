@@ -16,7 +16,7 @@ const predict = async (terminal: RunningTerminal): Promise<void> => {
   terminal.send('\r')
   await terminal.runUntil('The answer goes missing')
   terminal.send('3')
-  await terminal.runUntil(/to the end|You said/)
+  await terminal.runUntil(/playing|✓ 3 /)
 }
 
 it('what the screen has acknowledged survives kill -9', async () => {
@@ -66,7 +66,7 @@ it('a damaged journal is named in one sentence, and the rest of it is used', asy
   await again.runUntil(/has\s+one\s+damaged\s+line/)
   expect(again.screen()).toContain('Continue Letters on trial')
   again.send('\r')
-  await again.runUntil(/[23]\/11/)
+  await again.runUntil(/[23]\/10/)
   expect(again.screen()).not.toContain('damaged')
 })
 

@@ -56,7 +56,7 @@ it('a learner watches the starter fail, slips, repairs it in an editor, and star
 it('the last page of a lesson leads to its exercise, and back', async () => {
   const { pages } = openCompiledCourse('dist/content').lesson('start/one-click')
   const { terminal, press } = open(['learn', 'start/one-click', '--page', `${mainPath(pages).at(-1)?.id}`])
-  await terminal.runUntil('e coding exercise (writes to netsplit-exercises/)')
+  await terminal.runUntil('e: coding exercise (writes to netsplit-exercises/)')
   await press('e', 'You run the shop')
   await press('\x1b', 'coding exercise')
 })

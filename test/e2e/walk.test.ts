@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
+import { plainParagraphsOf } from '../../src/cli/commands/teach/page-notes.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { questionsOnPage } from '../../src/course/lesson/main-path.ts'
+import type { Page } from '../../src/course/lesson/page.ts'
 import { openCompiledCourse } from '../../src/course/loading/load.ts'
 import type { QuizQuestion } from '../../src/course/quiz/quiz-question.ts'
 import { displayedPageCount, pagePosition } from '../../src/course/workshop/counted-pages.ts'
@@ -55,23 +57,35 @@ const solve = async (terminal: RunningTerminal, lesson: Lesson, id: string): Pro
   else await press(terminal, '\r', 'The goal is still open')
 }
 
+/** Answers, and lets the run go from stop to stop until the right option has its mark. Ends on the answer's page. */
+const predict = async (terminal: RunningTerminal, answer: Page): Promise<void> => {
+  const isMarked = (): boolean => /^ *✓ \d /m.test(terminal.screen())
+  await press(terminal, '1', /space (play|pause)/)
+  terminal.send('++++')
+  await terminal.runUntil('space play')
+  while (!isMarked()) {
+    const atStop = terminal.screen()
+    terminal.send(' ')
+    await terminal.runUntil(() => terminal.screen() !== atStop && terminal.screen().includes('space play'))
+  }
+  const firstWords = plainParagraphsOf(answer.blocks)[0].slice(0, 16).trimEnd()
+  // An answer with a picture of its own waits for enter.
+  if (!terminal.screen().includes(firstWords)) await press(terminal, '\r', firstWords)
+}
+
 /** Does what the page asks for, and turns it. */
 const turn = async (terminal: RunningTerminal, lesson: Lesson, index: number): Promise<void> => {
   const task = lesson.pages[index]?.task
+  if (task?.kind === 'predict') return predict(terminal, lesson.pages[index + 1])
   // The first lesson ends at home, and any other leads to the next.
   const end = lesson.id === 'start/one-click' ? 'Start here' : ' 1/'
   const { position, count } = pagePosition(lesson, lesson.pages[index])
-  const offersMore = task?.kind !== 'predict' && position === count && index + 1 < lesson.pages.length
+  const offersMore = position === count && index + 1 < lesson.pages.length
   const nextPlace = offersMore ? 'Move on' : position === count ? end : ` ${position + 1}/${count}`
-  // An answer has the number of its prediction, so only its title shows that the page has turned.
-  const after = task?.kind === 'predict' ? lesson.pages[index + 1].title : nextPlace
-  // The page turns by itself once the run is over; enter goes to its end.
-  if (task?.kind === 'predict') await press(terminal, '1', /to the end|You said/)
   if (task?.kind === 'goal') await solve(terminal, lesson, task.goals[0] ?? '')
   if (task?.kind === 'puzzle') await press(terminal, '\r', 'skip the puzzle')
   if (task?.kind === 'questions') await answerAll(terminal, questionsOnPage(lesson.pages[index], lesson.quiz))
-  if (task?.kind !== 'predict' || !terminal.screen().includes(after)) terminal.send('\r')
-  await terminal.runUntil(after)
+  await press(terminal, '\r', nextPlace)
   if (!offersMore) return
   await press(terminal, '\x1b[B', 'Read on from')
   await press(terminal, '\r', 'going deeper  ')
