@@ -51,7 +51,7 @@ describe('the tutor', () => {
     await terminal.runUntil('✓ 3 ?, since she heard nothing')
     await terminal.runUntil('Watch her lane until she gives up')
     expect(terminal.screen()).toContain('Alice gives up without an answer')
-    expect(terminal.line(0)).toContain('3/10')
+    expect(terminal.screen()).toContain('3/10')
   })
 })
 

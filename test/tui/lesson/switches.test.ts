@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { isScreenComputing } from '../../../src/tui/app/model.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
+import { onEnterKeyInLesson } from '../../../src/tui/lesson/lesson-keys.ts'
+import { initialLessonStateAt } from '../../../src/tui/lesson/lesson-state.ts'
 import { prepareTurn } from '../../../src/tui/stage/lab-keys.ts'
 import { screenText } from '../app/screen-text.ts'
 import { keyMessage } from '../app/trial.ts'
@@ -16,6 +18,13 @@ it('a page of switches opens with the result of its setting, and with no verdict
   expect(trial.lesson.verdict).toBeNull()
   expect(text(trial)).toContain('That is one try.')
   expect(text(trial.press('o'))).not.toContain('That is one try.')
+})
+
+it('enter is not lost while a page computes the result that it opens with', () => {
+  const { lesson: opened, model } = openToy(PLAY)
+  const computing = initialLessonStateAt(opened.lesson, opened.lab, opened.page, model.progress, null)
+  expect(computing.run.playing).toBe(true)
+  expect(onEnterKeyInLesson(computing, model.progress).notice).toMatch(/^The goal is still open/)
 })
 
 it('the arrows choose a row and turn it both ways, and a letter steps forward', () => {
