@@ -39,6 +39,18 @@ panels:
       - { text: "total ${bank.charged}", when: see duplicate-applied, tint: bad }
       - { text: "total ${bank.charged}", tint: strong }
       - { text: total $0, tint: strong }
+  # Compares three runs. The claims "lost-answer", "lost-question" and "slow-answer" check its rows.
+  silences:
+    kind: table
+    title: one click, seen from both ends
+    columns: [bank, shop, "+ retry"]
+    cellWidth: 8
+    rows:
+      - { label: lost answer, cells: [took $30, { text: silence, tint: lit }, { text: $60, tint: bad }] }
+      - { label: lost request, cells: [took $0, { text: silence, tint: lit }, { text: $30, tint: ok }] }
+      - { label: slow answer, cells: [took $30, { text: silence, tint: lit }, { text: $60, tint: bad }] }
+    frames:
+      - { columns: [2], label: no difference }
 story:
   asks: "{client} clicks Pay"
   answered: "{client} sees: paid"
@@ -146,7 +158,7 @@ predictions:
 goals:
   - id: charged-twice
     say: One click, two charges
-    why: The shop heard nothing, so it asked again. The bank took that for a new payment.
+    why: The shop heard nothing, so it asked again. To the bank, that was a new payment.
     steps:
       - { say: an answer is lost, when: did drop }
       - { say: the bank charges twice, when: see duplicate-applied }
@@ -154,15 +166,15 @@ goals:
       - { when: alice.add ok and not did drop, because: "The answer arrived, so the shop had no reason to ask again." }
     tips:
       - The bank has to take the money, and the shop must not hear of it.
-      - Let Alice pay, and lose the bank's answer before it arrives.
-      - Press w, then x.
-    solution: w@0 x@15
+      - Let Alice pay, and lose the bank's answer.
+      - Press w, then d.
+    solution: w@0 d@5
     wrong:
       - { do: w@500, because: "The answer arrives, so the shop has no reason to ask again." }
       - { do: r@0 w@500, because: "The request was lost, so the bank took the money only once." }
   - id: charged-once
     say: One charge, and a quick OK
-    why: The bank knows the key, and only repeats its OK. That makes a short timeout safe.
+    why: The bank finds its receipt for this key and resends the OK. So a short timeout is safe.
     needs: [numbers, timeout]
     tradeoff: true
     steps:
@@ -190,33 +202,32 @@ goals:
       - Press i, and o until the timeout is 0.1 s.
     solution: { knobs: { numbers: "on", timeout: tenth }, do: d@0 w@500 }
     wrong:
-      - { do: d@0 w@500, because: "Without a key the bank takes the second request for a new payment." }
+      - { do: d@0 w@500, because: "Without a key the bank treats the retry as a new payment." }
       - knobs: { numbers: "on", timeout: instant }
         do: d@0 w@500
         because: An answer takes 20 ms, so the shop used up all three attempts before one could arrive.
   - id: remember
     say: Remember just long enough
     why: The last retry comes after 2 s. A key has to outlive every retry, not only the first.
-    needs: [lost, memory]
+    needs: [memory]
     tradeoff: true
     steps:
-      - { say: two answers are lost, when: knob lost=both and measure lost >= 2 }
       - say: at most one charge
         when: measure applied of bank >= 1 and not see duplicate-applied
         now: "{applied of bank}"
         column: charges
-      - { say: keys expire, when: alice.add ok and not knob memory=always, column: keys expire }
+      - say: keys expire
+        when: alice.add ok and measure lost >= 2 and not knob memory=always
+        column: keys expire
     lost:
       - when: see duplicate-applied and not alice.add open
         because: The bank had forgotten the key, so the retry looked like a new payment.
-      - when: alice.add ok and not knob lost=both
-        because: That works if one message is lost. What if the retry's answer is lost too?
       - when: alice.add ok and knob memory=always
         because: That is safe, but the bank's table of keys never stops growing.
     tips:
       - The shop retries every second. When does its third attempt arrive?
-      - Lose two answers, and keep the key for more than 2 s.
-      - Press l once and m twice.
+      - Keep the key for more than 2 s.
+      - Press m until the key is kept for 3 s.
     solution: { knobs: { numbers: "on", lost: both, memory: three }, do: f@0 w@0 }
     wrong:
       - knobs: { numbers: "on", lost: both, memory: one-and-a-half }

@@ -67,7 +67,7 @@ describe('the attempts panel', () => {
     expect(read(run('s@0 w@0', 1300))).toContain('"OK" arrives. shop: late answer.')
   })
 
-  it('strikes out a key that the server has forgotten', () => {
+  it('shows that the server forgot a key between the attempts where it did', () => {
     const settings = { numbers: 'on', lost: 'both', memory: 'one-and-a-half' }
     expect(draw(run('f@0 w@0', 2100, settings), 10)).toMatchInlineSnapshot(`
       "
@@ -75,14 +75,23 @@ describe('the attempts panel', () => {
         Alice clicked once and is charged twice
       ╭ shop ───────╮               ╭ bank ────────╮
       │ asks        ├─ $30, key 1 ─▶│ takes $30    │
-      │ silence     │ lost ✗ OK ────┤ ―key 1―      │
+      │ silence     │ lost ✗ OK ────┤ keeps key 1  │
       │ retries     ├─ $30, key 1 ─▶│ knows key 1  │
-      │ silence     │ lost ✗ OK ────┤              │
+      │ silence     │ lost ✗ OK ────┤ forgot key 1 │
       │ retries     ├─ $30, key 1 ─▶│ takes $30    │
       │ has answer  │◀─ OK ─────────┤ key 1: 1.4 s │
       ╰ timeout 1 s ╯               ╰ total $60 ───╯
       "
     `)
+  })
+
+  it('shows every time that the server forgot a key', () => {
+    const text = read(run('f@0 w@0', 2100, { numbers: 'on', lost: 'both', memory: 'half' }))
+    expect(text.match(/forgot key 1/g)).toHaveLength(2)
+  })
+
+  it('says that the server resends its answer to a retry that it recognises', () => {
+    expect(read(run('d@0 w@0', 2000, { numbers: 'on' }))).toContain('bank: resends OK.')
   })
 
   it('keeps counting down a key after the server restarts', () => {

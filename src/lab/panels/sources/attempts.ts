@@ -7,7 +7,7 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
-import { struckLabel, type TintedLabel } from '../label.ts'
+import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { ExchangeMessage, ExchangeRow } from '../shapes/exchange.ts'
 
@@ -29,6 +29,8 @@ interface Attempt {
   readonly result?: 'applied' | 'applied again' | 'recognised'
   readonly isKeyKept?: boolean
   readonly isKeyForgotten?: boolean
+  /** Whether this was the last attempt that the server answered before it forgot the key. */
+  readonly isLastWithKey?: boolean
   readonly reply?: Leg
 }
 
@@ -93,6 +95,15 @@ const withFate = (attempts: readonly Attempt[], { id }: MessageRecord, fate: 'ar
     return attempt.reply?.message.id === id ? { ...attempt, reply: { ...attempt.reply, fate } } : attempt
   })
 
+const withKeyForgotten = (attempts: readonly Attempt[], timer: string): readonly Attempt[] => {
+  const answered = attempts.filter(({ key, reply }) => reply && timer === `forget:${key?.name}`)
+  return attempts.map(attempt =>
+    answered.includes(attempt) && !attempt.isKeyForgotten
+      ? { ...attempt, isKeyForgotten: true, isLastWithKey: attempt === answered.at(-1) }
+      : attempt,
+  )
+}
+
 const observe = (
   state: AttemptsState,
   event: TraceEvent,
@@ -107,12 +118,7 @@ const observe = (
     const expired = attempts.findLast(({ timeout }) => timeout?.name === cause.timer)
     attempts = attempts.map(attempt => (attempt === expired ? { ...attempt, timedOut: true } : attempt))
   }
-  if (cause.type === 'timer' && cause.node === server)
-    attempts = attempts.map(attempt =>
-      attempt.isKeyKept && cause.timer === `forget:${attempt.key?.name}`
-        ? { ...attempt, isKeyForgotten: true }
-        : attempt,
-    )
+  if (cause.type === 'timer' && cause.node === server) attempts = withKeyForgotten(attempts, cause.timer)
   for (const effect of effects) {
     if (effect.type === 'lost') attempts = withFate(attempts, effect.message, 'lost')
     if (effect.type !== 'sent') continue
@@ -134,6 +140,8 @@ const fateOf = ({ message, fate }: Leg, run: RunView): ExchangeMessage['fate'] =
   return flight.arrivesUs === null ? 0.5 : (run.nowUs - message.sentUs) / Math.max(1, flight.arrivesUs - message.sentUs)
 }
 
+const answerText = ({ message }: Leg): string => (message.info.label.startsWith(REPLY_PREFIXES.fail) ? 'no' : 'OK')
+
 const callerCell = ({ request, reply, timeout, timedOut }: Attempt, run: RunView): ExchangeRow['left'] => {
   if (reply?.fate === 'arrived') return timedOut ? { text: 'late answer' } : { text: 'has answer', tint: 'ok' }
   if (timedOut) return { text: 'silence', tint: 'highlight' }
@@ -143,16 +151,18 @@ const callerCell = ({ request, reply, timeout, timedOut }: Attempt, run: RunView
   return Math.min(1, (run.nowUs - sentUs) / Math.max(1, timeout.firesUs - sentUs))
 }
 
-const keyCell = (
-  { key, isKeyKept, isKeyForgotten }: Attempt,
+const serverCell = (
+  { key, reply, result, isKeyKept, isKeyForgotten, isLastWithKey }: Attempt,
   run: RunView,
   server: NodeId,
 ): TintedLabel | undefined => {
-  if (key === undefined || !isKeyKept) return undefined
+  if (key === undefined) return undefined
   const text = `key ${key.seq}`
-  if (isKeyForgotten) return struckLabel(text)
+  if (isLastWithKey) return { text: `forgot ${text}`, tint: 'highlight' }
+  if (reply && result === 'recognised') return { text: `resends ${answerText(reply)}` }
+  if (!isKeyKept) return undefined
   const expiry = run.world.nodes[server]?.timers.find(({ name }) => name === `forget:${key.name}`)
-  if (expiry === undefined) return { text: `keeps ${text}`, tint: 'cyan' }
+  if (isKeyForgotten || expiry === undefined) return { text: `keeps ${text}`, tint: 'cyan' }
   const seconds = (expiry.firesUs - run.nowUs) / 1e6
   return { text: `${text}: ${seconds.toFixed(seconds < 9.95 ? 1 : 0)} s`, tint: 'cyan' }
 }
@@ -189,11 +199,11 @@ export const createAttemptsDataSource: PanelDataSourceFactory<PanelDefinitionOf<
       {
         left: callerCell(attempt, run),
         message: reply && {
-          text: reply.message.info.label.startsWith(REPLY_PREFIXES.fail) ? 'no' : 'OK',
+          text: answerText(reply),
           direction: 'left',
           fate: fateOf(reply, run),
         },
-        right: keyCell(attempt, run, server),
+        right: serverCell(attempt, run, server),
       },
     ]
   }
