@@ -145,7 +145,7 @@ entries:
   - id: bft
     term: Byzantine fault tolerance (BFT)
     aliases: [3f + 1]
-    says: The ability to work correctly although some nodes lie or misbehave in any other way. If messages can be delayed for an unknown time, agreeing despite f such nodes takes at least 3f + 1.
+    says: The ability to work correctly although some nodes lie or misbehave in any other way. If messages can be delayed for an unknown time, agreeing despite f such nodes takes at least 3f + 1, so that any two quorums can share an honest node.
     example: Three generals cannot cope with one traitor if messages are unsigned, because an honest one cannot tell which of the other two is lying. Four can.
     page: failures/byzantine#byzantine-fault-tolerance
     see: [byzantine-fault, pbft]
@@ -1213,11 +1213,11 @@ entries:
   - id: quorum
     term: quorum
     aliases: [R + W > N, read quorum, write quorum]
-    says: Enough nodes to complete an operation, usually chosen so that quorums overlap. With N replicas, a read that asks R meets every write stored on W if R + W > N. If f nodes may lie, quorums must share f + 1, so that one is honest.
+    says: Enough nodes to complete an operation, often more than half, so that any two quorums overlap. If writes go to W of N replicas and reads ask R, they overlap whenever R + W > N.
     example: You leave a note with two of three friends. Anybody who asks any two of them reaches at least one who has it.
     page: base/tunable-consistency#they-share-a-copy
     see: [majority, byzantine-fault]
-    source: DeCandia et al. 2007, section 4.5; Decentralized Thoughts, The threshold adversary, 2019
+    source: DeCandia et al. 2007, section 4.5
   - id: race-condition
     term: race condition
     aliases: [race]

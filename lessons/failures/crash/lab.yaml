@@ -37,9 +37,16 @@ panels:
     title: who has the note?
     key: allergy
     caption:
+      - { text: All three have lost power, when: "knob disks=slow and n1,n2,n3 is down", tint: bad }
+      - text: 'Power cut after 0.1 s: a "saved" note is gone'
+        when: knob disks=slow and knob plug=early and see stale-read by bob
+        tint: bad
+      - text: "Power cut after 0.1 s: Alice had to ask again"
+        when: knob disks=slow and knob plug=early and did restart and measure attempts of alice max >= 2
+      - text: "Power cut after 0.6 s: the note was on disk"
+        when: knob disks=slow and knob plug=late and did restart and n1,n2 has allergy="nuts"
       - { text: 'Alice heard "saved", but Bob reads nothing', when: see stale-read by bob, tint: bad }
-      - { text: Bob reads nuts, when: bob.read ok ="nuts" and measure attempts of alice max <= 1, tint: ok }
-      - { text: "Alice had to ask twice, but Bob reads nuts", when: bob.read ok ="nuts", tint: ok }
+      - { text: Bob reads nuts, when: bob.read ok ="nuts", tint: ok }
       - { text: Bob is waiting for a quorum, when: bob.read open }
       - { text: Bob gets no answer, when: bob.read unknown or bob.read fail, tint: bad }
       - { text: 'Alice hears "saved"', when: alice.write ok }
@@ -87,6 +94,7 @@ story:
   trust: "{node} {hears|hear} {whom} again"
   has copied what the others hold: "{node} has copied the notes"
   stale-read: "{by} does not see the note"
+  acked-write-lost: ""
   lost request: ""
   lost answer: ""
   cannot reach: ""
@@ -218,10 +226,13 @@ goals:
     tradeoff: true
     why: Alice heard nothing, so she asked again. Waiting for the disk slows every write, but makes "saved" true.
     steps:
-      - { say: cut before the fsync ends, when: knob plug=early and did restart }
+      - { say: cut the power soon, when: knob plug=early and did restart }
       - { say: Bob reads nuts, when: bob.read ok ="nuts", column: kept }
-      - say: saved within 1.2 s
-        when: alice.write ok and measure latency of alice max <= 1200
+      - say: not slowed by n3
+        # n3's fsync takes 500 ms, and a second attempt starts after 900 ms.
+        when: >-
+          alice.write ok and (measure latency of alice max <= 500
+          or (measure attempts of alice max >= 2 and measure latency of alice max <= 1400))
         now: "{latency of alice max} ms"
         column: saved in
     tips:
@@ -253,7 +264,7 @@ goals:
         because: Alice now waits for the slowest disk. What if the power fails sooner?
   - id: suspect
     say: Make n2 suspect both
-    why: Both are just silent, like a friend on the phone. Is her battery flat, or is she in a tunnel? You can only suspect a crash.
+    why: To n2, dead and cut off look alike. When a friend falls silent on the phone, is her battery flat, or is she in a tunnel?
     steps:
       - { say: "n1, which is dead", when: 'n1 is down and (n2 shows suspects=n1 or n2 shows suspects="n1 n3")' }
       - { say: "n3, which is running", when: see false-suspicion at n3 }
@@ -268,7 +279,8 @@ goals:
     say: Keep the note
     why: A replica that is running is not yet ready. n1 had the only copy, so it had to stay until n2 had copied it.
     steps:
-      - { say: n2 has a new disk, when: did restart and n2 is up }
+      - say: n2 has a new disk
+        when: did restart and n2 is up and not (n2 shows "copies first"="0 of 2" or n2 shows "copies first"="1 of 2")
       - { say: n1 is down, when: n1 is down }
       - { say: Bob reads nuts, when: 'bob.read ok ="nuts" from n2 after restart and n2 has allergy="nuts"' }
     lost:
@@ -276,12 +288,14 @@ goals:
           when: did restart and not alice.write invoked,
           because: "The note has to be saved before the disk is replaced.",
         }
+      - when: n1 is down and not did restart
+        because: Too early. After the swap, n2 will need n1's copy of the note.
       - when: did restart and n1 is down and not n2 has allergy="nuts" and not n3 has allergy="nuts"
         because: n1 is down, and n2 has not copied the note from it.
     tips:
       - Who still has the note once n2's disk is empty?
       - n2 can only copy the note while n1 is still up.
-      - Press e, and space until n2 has the note back. Then k and r.
+      - Press e. Once n2 has finished copying, press k and r.
     solution: { knobs: { rejoin: copies }, do: w@400 e@1000 k@2200 r@2400 }
     wrong:
       - { do: w@400 e@1000 k@2200 r@2400, because: "n2 answered at once, and had forgotten the note." }
@@ -299,7 +313,7 @@ goals:
     needs: [size]
     tradeoff: true
     say: Survive two crashes cheaply
-    why: Three survivors outnumber the two that crashed. To survive f crashes you need 2f + 1 replicas.
+    why: With four, two would be left, and half is not more than half. So f crashes need f + 1 survivors, or 2f + 1 replicas.
     steps:
       - { say: n1 and n3 are down, when: "n1,n3 is down" }
       - { say: Bob reads nuts, when: 'bob.read ok ="nuts" after crash', column: Bob reads }

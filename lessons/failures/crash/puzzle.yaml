@@ -60,7 +60,7 @@ puzzle:
     - Write with one rack and read with the other. Then only n3 is in both quorums.
     - Press a and w. Once the note is saved, press b, e and r.
   why:
-    works: Bob's read is stale, because the two quorums shared only n3, and n3 forgot. Even huge majorities may share just one replica.
+    works: Bob misses the note, because the two quorums shared only n3, and n3 forgot. Even huge majorities may share just one replica.
     tempting: Wiping n3 is not enough while the read reaches a rack that has the note.
     production: Let a replica with a new disk answer no reads until it has copied the others.
     at: see stale-read by bob

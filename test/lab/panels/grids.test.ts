@@ -158,7 +158,7 @@ describe('disks', () => {
 
   it('strikes out the memory of a crashed replica, and refills it from the disk', () => {
     const session = run(hospital, 'w@400 o@1000', 1700)
-    expect(read(session, 'replicas')).toContain('n2, memory: nuts, disk: nuts')
+    expect(read(session, 'replicas')).toContain('n2, rebooted, memory: nuts, disk: nuts')
     expect(read(session.seek({ us: 1_200_000 }), 'replicas')).toContain(
       'n2, down, memory: nuts (struck out), disk: nuts',
     )
@@ -167,9 +167,29 @@ describe('disks', () => {
   it('rings the replica that is in both quorums, although it has forgotten', () => {
     const text = read(run(hospital, 'w@400 e@1000 k@2200 r@2400', 3000), 'replicas')
     expect(text).toContain(
-      'n2, memory: nuts (struck out), disk: nuts (struck out), Alice: saved, Bob: nothing, in both',
+      'n2, new disk, memory: nuts (struck out), disk: nuts (struck out), Alice: saved, Bob: nothing, in both',
     )
     expect(text).toContain('n3, memory: empty, disk: empty, Alice: missed, Bob: nothing.')
+  })
+
+  it('marks a replica as rebooted only once it is back, and briefly if its box is narrow', () => {
+    const session = run(hospital, 'o@500', 1200, { size: 'five' })
+    const draw = (width: number): string =>
+      panelFromPicture(session.picture('replicas', pageContext)!)
+        .draw(width, 12, createTheme({ colour: false, unicode: true }))
+        .flatMap(spans => spans.map(({ text }) => text))
+        .join('')
+    expect(read(session.seek({ us: 400_000 }), 'replicas')).not.toContain('rebooted')
+    expect(draw(80).match(/rebooted/g)).toHaveLength(1)
+    expect(draw(46).match(/back/g)).toHaveLength(1)
+  })
+
+  it.each([
+    [{ plug: 'early' }, 'after 0.1 s: a "saved" note is gone'],
+    [{ plug: 'early', saved: 'disk' }, 'after 0.1 s: Alice had to ask again'],
+    [{ plug: 'late' }, 'after 0.6 s: the note was on disk'],
+  ])('still tells of the power cut at the end of the run with %j', (knobs, caption) => {
+    expect(read(run(hospital, 'P@500', 3000, { disks: 'slow', ...knobs }), 'replicas')).toContain(caption)
   })
 
   it('rings nobody while a read has no quorum', () => {
@@ -178,7 +198,7 @@ describe('disks', () => {
 
   it('never shows a note on a disk that had not finished syncing', () => {
     const session = run(hospital, 'P@500', 1000, { disks: 'slow' })
-    expect(read(session, 'replicas')).toContain('n1, memory: nuts (struck out), disk: empty')
+    expect(read(session, 'replicas')).toContain('n1, rebooted, memory: nuts (struck out), disk: empty')
     expect(read(session.seek({ us: 580_000 }), 'replicas')).toContain('n1, memory: nuts, disk: syncing, Alice: saved')
   })
 

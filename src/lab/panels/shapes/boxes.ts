@@ -5,6 +5,8 @@ export interface MachineBox {
   readonly name: TintedLabel
   /** Written on the lower edge, whose colour the whole box takes. */
   readonly status?: TintedLabel | undefined
+  /** Replaces the text of `status` in a box that is too narrow for it. */
+  readonly shortStatus?: string | undefined
   /** One for each of `BoxesShape.partNames`. */
   readonly parts: readonly GridCell[]
   /** One for each of `BoxesShape.remarkNames`. */

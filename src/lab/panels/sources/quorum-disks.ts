@@ -21,12 +21,15 @@ interface Contents {
   readonly disk: Json
 }
 
+type Status = Pick<MachineBox, 'status' | 'shortStatus'>
+
 interface DisksState {
   readonly operations?: readonly ObservedQuorumOperation[] | undefined
   /** The last value that each place has held, which is shown struck out once it is gone. */
   readonly lastHeld: ReadonlyMap<NodeId, Contents>
   /** When the `listener` last got a message from each node. */
   readonly heardUs: ReadonlyMap<NodeId, number>
+  readonly restarts: ReadonlyMap<NodeId, Status>
 }
 
 /** A row below the boxes. */
@@ -35,7 +38,9 @@ interface Remark {
   of(node: NodeId): TintedLabel | undefined
 }
 
-const INITIAL_STATE: DisksState = { lastHeld: new Map(), heardUs: new Map() }
+const INITIAL_STATE: DisksState = { lastHeld: new Map(), heardUs: new Map(), restarts: new Map() }
+const REBOOTED: Status = { status: { text: 'rebooted', tint: 'plain' }, shortStatus: 'back' }
+const NEW_DISK: Status = { status: { text: 'new disk', tint: 'plain' }, shortStatus: 'wiped' }
 const BLANK: TintedLabel = { text: '' }
 
 const contentsOf = (run: RunView, node: NodeId, key: string): Contents => {
@@ -53,7 +58,9 @@ const observe = (
 ): DisksState | undefined => {
   const { cause, effects, atUs } = event
   const state = before ?? INITIAL_STATE
-  let { lastHeld, heardUs } = state
+  let { lastHeld, heardUs, restarts } = state
+  if (cause.type === 'start' && cause.restarted)
+    restarts = new Map(restarts).set(cause.node, cause.diskKept ? REBOOTED : NEW_DISK)
   if (cause.type === 'deliver' && cause.node === listener) heardUs = new Map(heardUs).set(cause.message.from, atUs)
   if (cause.type === 'synced' || (cause.type === 'deliver' && effects.some(({ type }) => type === 'note'))) {
     const { memory, disk } = contentsOf(run, cause.node, key)
@@ -64,8 +71,12 @@ const observe = (
     })
   }
   const operations = quorumOperationsAfterEvent(state.operations, event, run)
-  const isUnchanged = operations === state.operations && lastHeld === state.lastHeld && heardUs === state.heardUs
-  return isUnchanged ? before : { operations, lastHeld, heardUs }
+  const isUnchanged =
+    operations === state.operations &&
+    lastHeld === state.lastHeld &&
+    heardUs === state.heardUs &&
+    restarts === state.restarts
+  return isUnchanged ? before : { operations, lastHeld, heardUs, restarts }
 }
 
 const valueLabel = (value: Json, { lab }: RunView, { colourOf }: PanelPageContext): TintedLabel => {
@@ -76,11 +87,12 @@ const valueLabel = (value: Json, { lab }: RunView, { colourOf }: PanelPageContex
 const factOf = (run: RunView, node: NodeId, name: string): string | undefined =>
   run.view(node).facts.find(({ label }) => label === name)?.value
 
-const statusOf = (run: RunView, node: NodeId): TintedLabel | undefined => {
-  if (run.status(node) !== 'up') return { text: run.status(node), tint: 'bad' }
+const statusOf = (run: RunView, node: NodeId, { restarts }: DisksState): Status | undefined => {
+  if (run.status(node) !== 'up') return { status: { text: run.status(node), tint: 'bad' } }
   if (run.servers.length > 1 && run.servers.every(peer => peer === node || run.isCut(node, peer)))
-    return { text: 'cut off', tint: 'highlight' }
-  return factOf(run, node, 'copies first') === undefined ? undefined : { text: 'copying', tint: 'highlight' }
+    return { status: { text: 'cut off', tint: 'highlight' } }
+  if (factOf(run, node, 'copies first') !== undefined) return { status: { text: 'copying', tint: 'highlight' } }
+  return restarts.get(node)
 }
 
 const partsOf = (
@@ -177,7 +189,7 @@ export const createDisksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'di
       const boxes = run.servers.map(
         (node): MachineBox => ({
           name: { text: node, tint: pageContext.colourOf(node) ?? 'strong' },
-          status: statusOf(run, node),
+          ...statusOf(run, node, state),
           parts: partsOf(contentsOf(run, node, key), state.lastHeld.get(node), labelOf),
           remarks: remarks.map(remark => remark.of(node) ?? BLANK),
           ring:

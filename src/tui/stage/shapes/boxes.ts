@@ -53,12 +53,15 @@ const drawBoxes = (shape: BoxesShape, width: number, height: number, hasDividers
 
   for (const [index, name] of partNames.entries()) canvas.text(0, partY(index), name)
   for (const [index, text] of remarkNames.entries()) canvas.text(0, remarkY(index), textSpanOfLabel({ text }).text)
-  for (const [position, { name, status, parts, remarks, ring }] of boxes.entries()) {
+  for (const [position, { name, status, shortStatus, parts, remarks, ring }] of boxes.entries()) {
     const x = headWidth + position * pitch
     const style = status?.tint ?? 'dim'
     frame(x, boxWidth, 0, bottom, style)
     onEdge(x, 0, boxWidth, name)
-    if (status) onEdge(x, bottom, boxWidth, status)
+    if (status) {
+      const fits = stringWidth(status.text) <= boxWidth - 2
+      onEdge(x, bottom, boxWidth, fits ? status : { ...status, text: shortStatus ?? status.text })
+    }
     for (const [index, part] of parts.entries()) {
       const divider = glyph.teeLeft + glyph.horizontal.repeat(Math.max(0, boxWidth - 2)) + glyph.teeRight
       if (hasDividers && index > 0) canvas.text(x, partY(index) - 1, divider, style)
