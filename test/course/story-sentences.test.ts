@@ -24,6 +24,7 @@ it.each(courseLabs)('the story of $id says what a person would say', ({ lab, run
   expect(matching(/^\s*$/), 'a line needs words').toEqual([])
   expect(matching(/\((twice|\d+ times)\)$/), 'give the sentence a plural after " // "').toEqual([])
   expect(matching(/^\w+(, \w+)* and \w+ \w+s\b|^\d+ \w+s \w+s\b/), 'give the verb a plural: {gets|get}').toEqual([])
+  expect(matching(/^Repair the network$/), 'a story tells, and gives no orders').toEqual([])
   for (const name of groupNames)
     expect(matching(new RegExp(`\\b${name} \\w+s\\b`)), `list ${name} under "crowds"`).toEqual([])
 })

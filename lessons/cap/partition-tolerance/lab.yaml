@@ -38,7 +38,7 @@ colours: { $20: cyan, $30: magenta }
 panels:
   prices:
     kind: replicas
-    title: each price, with its timestamp in ms
+    title: each office's price
     nodes: n1..n3
     holds: ["{*.price}", { text: no price, tint: old }]
     overwritten: price
@@ -55,9 +55,29 @@ panels:
           - { text: ✗ refused, when: bob.write fail, tint: bad }
     caption:
       - { text: A partition cuts n1 off., when: faulty, tint: bad }
+      - { text: The partition has healed., when: did cut }
+  timestamps:
+    kind: replicas
+    title: t = when the price was set, in ms
+    nodes: n1..n3
+    holds: ["{*.price}", { text: no price, tint: old }]
+    overwritten: price
+    timestamps: true
+    above:
+      n1:
+        - [{ text: Alice sets $20, when: alice.write invoked, tint: cyan }, Alice]
+        - - { text: "✓ OK, sees {alice.answer}", when: alice.write ok and alice.read ok, tint: plain }
+          - { text: ✓ OK, when: alice.write ok, tint: ok }
+          - { text: ✗ refused, when: alice.write fail, tint: bad }
+      n3:
+        - [{ text: Bob sets $30, when: bob.write invoked, tint: magenta }, Bob]
+        - - { text: "✓ OK, sees {bob.answer}", when: bob.write ok and bob.read ok, tint: plain }
+          - { text: ✓ OK, when: bob.write ok, tint: ok }
+          - { text: ✗ refused, when: bob.write fail, tint: bad }
+    caption:
+      - { text: A partition cuts n1 off., when: faulty, tint: bad }
       - { text: "$30 was set later, so Alice's $20 is gone.", when: alice.write ok and n1 has price=30, tint: lit }
       - { text: "$20 was set later, so Bob's $30 is gone.", when: bob.write ok and n3 has price=20, tint: lit }
-      - { text: n1 has caught up., when: alice.write fail and n1 has price=30 }
       - { text: The partition has healed., when: did cut }
   triangle:
     kind: still
@@ -204,37 +224,45 @@ goals:
     solution: p@300 w@500 b@600
     wrong:
       - { do: w@300 b@500, because: "The offices reach each other, so they all get the newer price." }
-  - id: keep-every-ok
-    say: Lose no confirmed price
+  - id: repair
+    say: Repair the difference
+    needs: [notes]
+    why: The offices agree again. But Alice had an OK, and her $20 has been thrown away.
+    steps:
+      - { say: one price everywhere, when: did cut and calm and servers has price=30, column: one price }
+    tips:
+      - Who would tell n1 of the price that it missed?
+      - Nobody does, unless the offices compare their data.
+      - Turn anti-entropy on.
+    solution: { knobs: { notes: "on" }, do: p@0 w@20 b@100 heal@700, untilMs: 2000 }
+    wrong:
+      - { do: p@0 w@20 b@100 heal@700, because: "Nobody sends the lost prices again." }
+  - id: one-ok
+    say: Never confirm two prices
     tradeoff: true
-    needs: [offices, notes]
-    why: Only one side can have two of the three offices. Bob can work, but Alice is refused.
+    needs: [offices]
+    why: Only one side can have two of the three offices. Alice is refused, with or without anti-entropy.
     steps:
       - { say: somebody gets an OK, when: measure ok >= 1, now: "{ok} of 2", column: get an OK }
-      - say: every OK holds everywhere
-        when: >-
-          alice.write returned and bob.write returned and did cut and calm
-          and (not alice.write ok or servers has price=20) and (not bob.write ok or servers has price=30)
-        column: OKs hold
+      - say: no conflicting OKs
+        when: alice.write returned and bob.write returned and measure ok <= 1
+        column: no conflict
     tips:
       - How many offices can Alice reach, and how many can Bob?
-      - Only one of them may get an OK. Afterwards, n1 has to catch up.
-      - Choose 2 offices, and turn anti-entropy on.
-    solution: { knobs: { offices: two, notes: "on" }, do: p@200 w@800 b@900 heal@1500, untilMs: 3000 }
+      - Ask for more offices than Alice can reach, but no more than Bob can.
+      - Choose 2 offices.
+    solution: { knobs: { offices: two }, do: p@200 w@800 b@900, untilMs: 2000 }
     wrong:
       - knobs: { offices: three }
-        do: p@200 w@800 b@900 heal@1500
+        do: p@200 w@800 b@900
         because: Neither side has three offices, so nobody can set a price.
+      - { do: p@200 w@800 b@900, because: "Both get an OK, but only one of their prices can stay." }
       - knobs: { offices: three, notes: "on" }
-        do: p@200 w@800 b@900 heal@1500
+        do: p@200 w@800 b@900
         because: Neither side has three offices, so nobody can set a price.
-      - knobs: { offices: two }
-        do: p@200 w@800 b@900 heal@1500
-        because: Only Bob has an OK, but nobody ever tells n1 his price.
       - knobs: { notes: "on" }
-        do: p@200 w@800 b@900 heal@1500
-        because: Both get an OK, but only one price can stay.
-      - { do: p@200 w@800 b@900 heal@1500, because: "Both get an OK, and the offices differ for good." }
+        do: p@200 w@800 b@900
+        because: Both get an OK. Anti-entropy cannot cross the partition either.
   - id: together
     say: One price again
     needs: [notes]

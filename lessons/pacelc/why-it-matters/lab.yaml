@@ -72,6 +72,34 @@ story:
   false-suspicion: ""
   refused-at-live-node: ""
 panels:
+  shop:
+    kind: replicas
+    title: who waits for whom
+    aside: { text: Chicago is cut off, when: faulty }
+    nodes: n1..n3
+    holds:
+      - { text: 1 like, when: knob traffic=likes and * has likes=1 }
+      - { text: "{*.likes} likes", when: knob traffic=likes }
+      - { text: 0 likes, when: knob traffic=likes }
+      - { text: cut off, when: "faulty and not * reaches n2", tint: bad }
+      - { text: replica, tint: old }
+    requests:
+      - { of: eu1, kind: write, label: like }
+      - { of: us1, kind: read, label: see likes }
+      - { of: eu2, kind: write, label: log in }
+      - { of: us2, kind: read, label: check login }
+      - { of: eu3, kind: write, label: add item }
+      - { of: us3, kind: read, label: check out }
+      - { of: eu4, kind: write, label: edit bill }
+      - { of: pia, kind: read, label: send bill }
+    columns:
+      - heading: ""
+        text:
+          - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
+          - { text: stale, when: see stale-read by *, tint: lit }
+          - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
+          - { text: instant, when: "* ok", tint: ok }
   likes:
     kind: replicas
     title: who waits for whom
@@ -82,68 +110,60 @@ panels:
       - { of: eu1, kind: write, label: like }
       - { of: us1, kind: read, label: see likes }
     columns:
-      - { heading: wait, text: "{latency of * max|ms}" }
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
-          - { text: OK, when: "* ok", tint: ok }
+          - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
+          - { text: instant, when: "* ok", tint: ok }
+    caption:
+      - { text: "2 + 2 > 3, so they overlap in Lisbon.", when: knob likes=two-two }
+      - { text: "3 + 1 > 3, so they overlap in Chicago.", when: knob likes=all-one }
+      - { text: "1 + 3 > 3, so they overlap in Berlin.", when: knob likes=one-all }
+      - "1 + 1 < 3, so a read can miss a write."
   logins:
     kind: replicas
     title: who waits for whom
     aside: { text: Chicago is cut off, when: faulty }
     nodes: n1..n3
-    holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
+    holds:
+      - { text: cut off, when: "faulty and not * reaches n2", tint: bad }
+      - { text: replica, tint: old }
     requests:
       - { of: eu1, kind: write, label: like }
       - { of: us1, kind: read, label: see likes }
       - { of: eu2, kind: write, label: log in }
       - { of: us2, kind: read, label: check login }
     columns:
-      - { heading: wait, text: "{latency of * max|ms}" }
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
-          - { text: OK, when: "* ok", tint: ok }
-  shop:
-    kind: replicas
-    title: who waits for whom
-    aside: { text: Chicago is cut off, when: faulty }
-    nodes: n1..n3
-    holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
-    requests:
-      - { of: eu1, kind: write, label: like }
-      - { of: us1, kind: read, label: see likes }
-      - { of: eu2, kind: write, label: log in }
-      - { of: us2, kind: read, label: check login }
-      - { of: eu3, kind: write, label: add item }
-      - { of: us3, kind: read, label: check out }
-    columns:
-      - { heading: wait, text: "{latency of * max|ms}" }
-      - heading: ""
-        text:
-          - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
-          - { text: stale, when: see stale-read by *, tint: lit }
-          - { text: OK, when: "* ok", tint: ok }
+          - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
+          - { text: instant, when: "* ok", tint: ok }
   billing:
     kind: replicas
     title: who waits for whom
     aside: { text: Chicago is cut off, when: faulty }
     nodes: n1..n3
-    holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
+    holds:
+      - { text: cut off, when: "faulty and not * reaches n2", tint: bad }
+      - { text: replica, tint: old }
     requests:
       - { of: eu3, kind: write, label: add item }
       - { of: us3, kind: read, label: check out }
-      - { of: eu4, kind: write, label: edit }
-      - { of: pia, kind: read, label: invoice }
+      - { of: eu4, kind: write, label: edit bill }
+      - { of: pia, kind: read, label: send bill }
     columns:
-      - { heading: wait, text: "{latency of * max|ms}" }
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
-          - { text: OK, when: "* ok", tint: ok }
+          - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
+          - { text: instant, when: "* ok", tint: ok }
 charts:
   - title: the day so far
     table:
@@ -209,7 +229,7 @@ knobs:
     values:
       all: {}
       likes: { without: [eu2, us2, eu3, us3, eu4, pia] }
-      no-billing: { without: [eu4, pia] }
+      carts-and-billing: { without: [eu1, us1, eu2, us2] }
 
 predictions:
   - id: logins
@@ -254,63 +274,60 @@ goals:
     needs: [likes]
     why: Nobody waits for another city, so the partition stops nobody. In return, Chicago shows a stale count.
     lost:
-      - when: knob day=over and measure latency of us1 max >= 11
+      - when: did heal and measure latency of us1 max >= 11
         because: Chicago waits for another city, and sees no likes in the partition.
-      - when: knob day=over and measure latency of eu1 max >= 11
+      - when: did heal and measure latency of eu1 max >= 11
         because: A like waits for Chicago, so nobody can like anything in the partition.
     steps:
       - say: no wait over 10 ms
-        when: knob day=over and measure latency of likes max <= 10
+        when: did heal and measure latency of likes max <= 10
         now: "{latency of likes max} ms"
         column: longest wait
       - say: no failed requests
-        when: knob day=over and measure operations of likes >= 1 and measure unserved of likes = 0
+        when: did heal and measure operations of likes >= 1 and measure unserved of likes = 0
         now: "{unserved of likes}"
         column: failed
     tips:
       - A request that needs only one replica never has to wait for another city.
       - One replica is enough for a like, and one is enough to see the likes.
       - Choose W1 R1.
-    solution: { knobs: { traffic: likes, likes: one-one }, do: e@3400 }
+    solution: { knobs: { traffic: likes, likes: one-one } }
     wrong:
-      - { knobs: { traffic: likes }, do: e@3400, because: "Waiting for two replicas means waiting for another city." }
-      - { knobs: { traffic: likes, likes: all-one }, do: e@3400, because: "Now nobody can like anything during the partition." }
-      - { knobs: { traffic: likes, likes: one-all }, do: e@3400, because: "Now nobody sees the likes during the partition." }
-  - id: whole-shop
-    say: Meet every need
+      - { knobs: { traffic: likes }, because: "Waiting for two replicas means waiting for another city." }
+      - { knobs: { traffic: likes, likes: all-one }, because: "Now nobody can like anything during the partition." }
+      - { knobs: { traffic: likes, likes: one-all }, because: "Now nobody sees the likes during the partition." }
+  - id: carts-and-billing
+    say: Decide who waits
     tradeoff: true
-    needs: [likes, logins, carts]
-    why: No single setting would do. Logging in and checking out now do the waiting, and fail in the partition.
+    needs: [carts, balances]
+    why: Adding is instant because the checkout waits. Billing needs only Berlin and Lisbon, so it carries on without Chicago.
     lost:
-      - when: knob day=over and measure latency of likes max >= 11
-        because: Likes wait for another city, although a stale count would do.
-      - when: knob day=over and measure latency of us2 max >= 11
-        because: Every login check waits for another city.
-      - when: knob day=over and see stale-read by us2
-        because: A login check asks only Chicago, which lacks the latest logins.
-      - when: knob day=over and measure latency of eu3 max >= 11
+      - when: did heal and measure latency of eu3 max >= 11
         because: Adding an item waits for another city.
-      - when: knob day=over and see stale-read by us3
+      - when: did heal and see stale-read by us3
         because: The checkout asks only Chicago, which lacks the latest items.
+      - when: did heal and measure unserved of balances >= 1
+        because: Billing waits for Chicago, so the partition stops it in Europe too.
+      - when: did heal and see stale-read by pia
+        because: Lisbon sends a bill before the latest edit has arrived.
     steps:
-      - say: no stale login or cart
-        when: knob day=over and not see stale-read by us2,us3
-        now: "{stale-reads of us2,us3}"
-        column: stale
-      - say: the three are instant
-        when: knob day=over and measure latency of likes,us2,eu3 max <= 10 and measure unserved of likes,us2,eu3 = 0
-        now: "{latency of likes,us2,eu3 max} ms"
-        column: wait
+      - say: "carts: instant adding, never stale"
+        when: did heal and measure latency of eu3 max <= 10 and measure unserved of eu3 = 0 and not see stale-read by us3
+        column: carts
+      - say: "billing: works in the partition, never stale"
+        when: did heal and measure unserved of balances = 0 and not see stale-read by pia
+        column: billing
     tips:
       - For each kind of data, can the writer afford to wait? Can the reader?
-      - Adding an item can only afford W1. How many replicas must the checkout ask to be sure of finding it?
-      - Choose W1 R1 for likes, W3 R1 for logins and W1 R3 for carts.
-    solution: { knobs: { traffic: no-billing, likes: one-one, logins: all-one, carts: one-all }, do: e@3400 }
+      - Both need W + R > 3. Adding an item can only afford W1, and billing must not need Chicago.
+      - Choose W1 R3 for carts, and W2 R2 for billing.
+    solution: { knobs: { traffic: carts-and-billing, carts: one-all } }
     wrong:
-      - { knobs: { traffic: no-billing }, do: e@3400, because: "With W2 R2, every request waits for another city." }
-      - knobs: { traffic: no-billing, likes: one-one, logins: one-one, carts: one-one }
-        do: e@3400
-        because: Everything is instant, but only likes can afford stale reads.
+      - { knobs: { traffic: carts-and-billing }, because: "Adding an item waits for another city." }
+      - knobs: { traffic: carts-and-billing, carts: one-all, balances: one-one }
+        because: Lisbon sends a bill before the latest edit has arrived.
+      - knobs: { traffic: carts-and-billing, carts: one-all, balances: one-all }
+        because: Billing waits for Chicago, so the partition stops it in Europe too.
   - id: carts
     say: Always accept an item
     needs: [carts]

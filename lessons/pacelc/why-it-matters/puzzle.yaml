@@ -39,6 +39,7 @@ panels:
     nodes: n1..n3
     holds: "{*.price}"
     overwritten: price
+    timestamps: true
     above:
       n1:
         - [{ text: Alice sets $9, when: alice.write invoked, tint: cyan }, Alice]

@@ -16,6 +16,8 @@ import { formatSentence, toPlaceholderValues } from './sentence.ts'
 import { NO_CUT_LINKS, type Story, type StoryContext, type StoryLine, withActionEntry } from './story.ts'
 import { storyLinesWithFindings } from './story-lines.ts'
 
+const HEALED = 'The network is repaired'
+
 /**
  * What the screen calls a node: `Alice`, `n1`, `the bank`. A server's id with a digit reads as a name, so it gets no
  * "the".
@@ -85,7 +87,7 @@ export const storyAfterCommand = (run: RunState, command: Command, event: TraceE
   // because the learner may issue a command that is equal to a scripted command.
   const isByLearner = ![...lab.script, ...run.constants.commands].some(scripted => scripted.do === command)
   const defaultText = isHealOfAllLinks(command)
-    ? 'The network is repaired'
+    ? HEALED
     : formatSentence(isByLearner && isImperative(description) ? `You ${description}` : description, {})
   const text = key?.storyTextOverride ?? describeKnobChange(run.constants, run.settings, command) ?? defaultText
   if (text === '') return run.story
@@ -177,7 +179,9 @@ export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly Sched
         return {
           ...line,
           kind: 'action',
-          text: keyBinding?.storyTextOverride ?? formatSentence(describeCommand(first), {}),
+          text:
+            keyBinding?.storyTextOverride ??
+            (isHealOfAllLinks(first) ? HEALED : formatSentence(describeCommand(first), {})),
         }
       }
       const template =

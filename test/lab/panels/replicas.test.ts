@@ -24,13 +24,14 @@ describe('replicas with wires', () => {
 
   it('strikes out the price with the earlier timestamp, and brings it back on rewinding', () => {
     const session = run(offices, SPLIT, 1500, { notes: 'on' })
-    expect(read(session, 'prices')).toContain('n1: $30 t=100, $20 t=20 (struck out).')
-    expect(read(session.seek({ us: 150_000 }), 'prices')).toContain('n1: $20 t=20.')
+    expect(read(session, 'timestamps')).toContain('n1: $30 t=100, $20 t=20 (struck out).')
+    expect(read(session.seek({ us: 150_000 }), 'timestamps')).toContain('n1: $20 t=20.')
+    expect(read(session, 'prices')).toContain('n1: $30, $20 (struck out).')
   })
 
   it('shows the timestamp of a wrong clock, because that is the one that decides', () => {
     const session = run(offices, `clock(n1 stepMs=500)@0 ${SPLIT}`, 1500, { notes: 'on' })
-    expect(read(session, 'prices')).toContain('n3: $20 t=520, $30 t=100 (struck out).')
+    expect(read(session, 'timestamps')).toContain('n3: $20 t=520, $30 t=100 (struck out).')
   })
 
   it('draws the wall only while the partition lasts', () => {
@@ -44,11 +45,15 @@ describe('replicas with wires', () => {
     expect(rows).not.toContain('┃')
   })
 
-  it('keeps a lost write in its place until the receiver has caught up', () => {
-    const columnOfLoss = ms => draw(run(offices, SPLIT, ms), 'prices')[8].indexOf('✗ $30')
-    expect(columnOfLoss(150)).toBeGreaterThan(0)
-    expect(columnOfLoss(3000)).toBe(columnOfLoss(150))
-    expect(read(run(offices, SPLIT, 3000, { notes: 'on' }), 'prices')).not.toContain('was lost')
+  it('marks a write that a partition swallowed, until the link heals', () => {
+    expect(draw(run(offices, SPLIT, 699), 'prices').join('')).toContain('✗ $30')
+    expect(read(run(offices, SPLIT, 701), 'prices')).not.toContain('was lost')
+  })
+
+  it('marks a write that a working link lost, until the receiver has caught up', () => {
+    const script = 'w@20 drop(replicate to n3)@25'
+    expect(read(run(offices, script, 3000), 'prices')).toContain('"$20" from n1 to n3 was lost')
+    expect(read(run(offices, script, 3000, { notes: 'on' }), 'prices')).not.toContain('was lost')
   })
 
   it('keeps its height, and stays within a stage of any size', () => {
@@ -64,15 +69,21 @@ describe('replicas with wires', () => {
 describe('replicas with requests', () => {
   it('reaches as far as W and R, and agrees with the measured waits', () => {
     const text = read(run(shop, '', 1400, { likes: 'one-one', logins: 'all-one' }), 'shop')
-    expect(text).toContain('"like" waits for Berlin, wait 1 ms')
-    expect(text).toMatch(/"add item" waits for Berlin and Lisbon, wait 4\d ms/)
-    expect(text).toMatch(/"log in" waits for Berlin and Lisbon and Chicago, wait 1[12]\d ms/)
+    expect(text).toContain('"like" waits for Berlin, instant')
+    expect(text).toMatch(/"add item" waits for Berlin and Lisbon, waits 4\d ms/)
+    expect(text).toMatch(/"log in" waits for Berlin and Lisbon and Chicago, waits 1[12]\d ms/)
   })
 
   it('marks only the requests that have to cross the partition', () => {
     const rows = draw(run(shop, '', 3400), 'likes')
     expect(rows.find(row => row.includes('see likes'))).toMatch(/✗.*fails/)
-    expect(rows.find(row => row.includes(' like '))).toMatch(/┃.*OK/)
+    expect(rows.find(row => row.includes(' like '))).toMatch(/┃.*waits/)
+  })
+
+  it('has no row for a client that the run leaves out', () => {
+    const text = read(run(shop, '', 100, { traffic: 'likes' }), 'shop')
+    expect(text).toContain('"see likes"')
+    expect(text).not.toContain('"log in"')
   })
 
   it('passes over a dead replica', () => {

@@ -12,8 +12,9 @@ export const replicasPanelSchema = z.strictObject({
   overwritten: z
     .string()
     .min(1)
-    .describe('A key whose last overwritten value stays in the box, struck through. A `quorum` store adds timestamps.')
+    .describe('A key whose last overwritten value stays in the box, struck through.')
     .optional(),
+  timestamps: z.boolean().describe("With `overwritten`: adds a `quorum` store's timestamps to the values.").optional(),
   above: z
     .record(z.string(), z.array(liveLabelSchema))
     .describe('Live labels above a box, one per line, by replica.')
@@ -21,7 +22,10 @@ export const replicasPanelSchema = z.strictObject({
   requests: z
     .array(
       z.strictObject({
-        of: z.string().min(1).describe('A client that is `at` one of the replicas.'),
+        of: z
+          .string()
+          .min(1)
+          .describe('A client that is `at` one of the replicas. A run without this client has no such row.'),
         kind: z.enum(['write', 'read']).describe('Which of its requests the row is about.'),
         label: z.string().min(1).describe('What the request is called.'),
       }),

@@ -13,7 +13,7 @@ export interface WireMessage {
   readonly to: number
   /** The share of the way that it has come, from 0 to 1. */
   readonly progress: number | 'lost'
-  /** The wall that stops the message, or that did. */
+  /** The wall that stops the message. */
   readonly wall: number | undefined
 }
 

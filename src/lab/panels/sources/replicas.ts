@@ -25,13 +25,12 @@ interface Version {
 }
 
 interface LostMessage extends MessageRecord {
-  /** The walls at the time, so that the message stays in its place when they go. */
-  readonly walls: readonly number[]
+  readonly wasLinkCut: boolean
 }
 
 interface ReplicasState {
   readonly versions: { readonly [node: string]: { readonly current: Version; readonly previous: Version | undefined } }
-  /** The last write that was lost in each direction of a link, until the receiver has the same as the sender. */
+  /** The last write that was lost in each direction of a link, until the link heals or the receiver has caught up. */
   readonly lost: readonly LostMessage[]
 }
 
@@ -50,13 +49,14 @@ const stateAfterEvent = (
   before: ReplicasState,
   { cause, effects }: TraceEvent,
   run: RunView,
-  nodes: readonly NodeId[],
   key: string,
 ): ReplicasState => {
   let { versions, lost } = before
+  const hasHealed = ({ from, to, wasLinkCut }: LostMessage): boolean => wasLinkCut && !run.isCut(from, to)
+  if (lost.some(hasHealed)) lost = lost.filter(message => !hasHealed(message))
   for (const effect of effects) {
     if (effect.type !== 'lost' || effect.message.info.purpose !== 'replicate') continue
-    const message = { ...effect.message, walls: wallsOf(run, nodes) }
+    const message = { ...effect.message, wasLinkCut: run.isCut(effect.message.from, effect.message.to) }
     lost = [...lost.filter(({ from, to }) => from !== message.from || to !== message.to), message]
   }
   if (cause.type === 'deliver') {
@@ -75,20 +75,14 @@ const stateAfterEvent = (
 const valueText = ({ valueLabels }: Lab, value: Json): string =>
   lookup(valueLabels, formatStoredValue(value)) ?? formatStoredValue(value)
 
-const withTimestamp = (text: string, version: Version | undefined): string =>
-  version?.timestampUs === undefined ? text : `${text} t=${Math.floor(version.timestampUs / 1000)}`
-
 const wiresOf = (
   run: RunView,
   { colourOf }: PanelPageContext,
   nodes: readonly NodeId[],
   lost: readonly LostMessage[],
 ): readonly Wire[] => {
-  const onWire = (
-    message: MessageRecord,
-    progress: WireMessage['progress'],
-    walls = wallsOf(run, nodes),
-  ): readonly WireMessage[] => {
+  const walls = wallsOf(run, nodes)
+  const onWire = (message: MessageRecord, progress: WireMessage['progress']): readonly WireMessage[] => {
     const { info } = message
     const write = info.purpose === 'replicate' ? run.history.findLast(({ id }) => id === info.op) : undefined
     const text = write ? valueText(run.lab, write.input) : MESSAGE_WORDS[info.purpose]
@@ -98,7 +92,7 @@ const wiresOf = (
     return [{ label: { text, tint: colourOf(text) }, from, to, progress, wall }]
   }
   const messages = [
-    ...lost.flatMap(message => onWire(message, 'lost', message.walls)),
+    ...lost.flatMap(message => onWire(message, 'lost')),
     ...run.messagesInFlight.flatMap(({ message, arrivesUs }) =>
       onWire(message, (run.nowUs - message.sentUs) / Math.max(1, (arrivesUs ?? Infinity) - message.sentUs)),
     ),
@@ -126,7 +120,7 @@ const compileRequests = (
   nodes: readonly NodeId[],
   lab: Lab,
   path: DefinitionPath,
-): readonly ((run: RunView, pageContext: PanelPageContext) => RequestRow)[] =>
+): readonly ((run: RunView, pageContext: PanelPageContext) => RequestRow | undefined)[] =>
   requests.map(({ of, kind, label }, index) => {
     requireProtocolInLab('quorum', lab, path)
     const client = requireNode(of, lab.nodes, [...path, 'requests', index, 'of'])
@@ -139,17 +133,25 @@ const compileRequests = (
       const config = run.world.nodes[node]?.config ?? run.spec.nodes.find(({ id }) => id === node)?.config
       return Number((config as { readonly r?: number; readonly w?: number } | undefined)?.[option] ?? 0)
     }
-    return (run, pageContext) => ({
-      label,
-      isWrite: kind === 'write',
-      origin,
-      waitsFor: nearestReplicas(run, nodes, origin, quorumSizeOf(run, client) || quorumSizeOf(run, nodes[origin]!)),
-      cells: cells.map(cell => cell(run, pageContext) ?? BLANK),
-    })
+    return (run, pageContext) =>
+      !run.clients.includes(client)
+        ? undefined
+        : {
+            label,
+            isWrite: kind === 'write',
+            origin,
+            waitsFor: nearestReplicas(
+              run,
+              nodes,
+              origin,
+              quorumSizeOf(run, client) || quorumSizeOf(run, nodes[origin]!),
+            ),
+            cells: cells.map(cell => cell(run, pageContext) ?? BLANK),
+          }
   })
 
 const compileBox = (
-  { holds, above = {}, overwritten }: Definition,
+  { holds, above = {}, overwritten, timestamps }: Definition,
   node: NodeId,
   lab: Lab,
   path: DefinitionPath,
@@ -159,6 +161,8 @@ const compileBox = (
   const labels = (lookup(above, node) ?? []).map((label, index) =>
     compileLiveLabel(label, lab, [...path, 'above', node, index]),
   )
+  const withTimestamp = (text: string, version: Version | undefined): string =>
+    timestamps && version?.timestampUs !== undefined ? `${text} t=${Math.floor(version.timestampUs / 1000)}` : text
   return (run, pageContext, { versions }) => {
     const isDown = run.status(node) === 'down'
     const { current, previous } = versions[node] ?? {}
@@ -188,7 +192,7 @@ export const createReplicasDataSource: PanelDataSourceFactory<Definition, Replic
   const requests = compileRequests(definition, nodes, lab, path)
   return {
     observe: (state, event, run) =>
-      overwritten === undefined ? state : stateAfterEvent(state ?? INITIAL_STATE, event, run, nodes, overwritten),
+      overwritten === undefined ? state : stateAfterEvent(state ?? INITIAL_STATE, event, run, overwritten),
     picture: (run, pageContext, state = INITIAL_STATE) => ({
       title,
       aside: aside(run, pageContext)?.text,
@@ -198,7 +202,7 @@ export const createReplicasDataSource: PanelDataSourceFactory<Definition, Replic
           boxes: boxes.map(box => box(run, pageContext, state)),
           walls: wallsOf(run, nodes),
           wires: requests.length > 0 ? [] : wiresOf(run, pageContext, nodes, state.lost),
-          requests: requests.map(request => request(run, pageContext)),
+          requests: requests.flatMap(request => request(run, pageContext) ?? []),
           headings: requests.length > 0 ? columns.map(({ heading }) => heading) : [],
         },
         ...caption(run, pageContext),
