@@ -321,12 +321,19 @@ goals:
       - For each kind of data, can the writer afford to wait? Can the reader?
       - Both need W + R > 3. Adding an item can only afford W1, and billing must not need Chicago.
       - Choose W1 R3 for carts, and W2 R2 for billing.
-    solution: { knobs: { traffic: carts-and-billing, carts: one-all } }
+    # Lisbon is so near that random reads rarely overtake a write. This one does.
+    solution:
+      knobs: { traffic: carts-and-billing, carts: one-all }
+      do: write(eu4 balances 99)@1000 read(pia balances)@1005
     wrong:
-      - { knobs: { traffic: carts-and-billing }, because: "Adding an item waits for another city." }
+      - knobs: { traffic: carts-and-billing }
+        do: write(eu4 balances 99)@1000 read(pia balances)@1005
+        because: Adding an item waits for another city.
       - knobs: { traffic: carts-and-billing, carts: one-all, balances: one-one }
+        do: write(eu4 balances 99)@1000 read(pia balances)@1005
         because: Lisbon sends a bill before the latest edit has arrived.
       - knobs: { traffic: carts-and-billing, carts: one-all, balances: one-all }
+        do: write(eu4 balances 99)@1000 read(pia balances)@1005
         because: Billing waits for Chicago, so the partition stops it in Europe too.
   - id: carts
     say: Always accept an item

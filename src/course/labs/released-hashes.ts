@@ -152,7 +152,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'pacelc/four-quadrants/puzzle', released: 'skljq0oh4gzy' },
   { lab: 'pacelc/latency-or-consistency', released: 'iiav1g8kdowa' },
   { lab: 'pacelc/latency-or-consistency/puzzle', released: 'i03v1gwjjr0q' },
-  { lab: 'pacelc/why-it-matters', released: 'z6rv1gdk1zfg', equals: 'z6rv1gdk1mqs' },
+  { lab: 'pacelc/why-it-matters', released: 'z6rv1gdk1zfg', equals: 'z6rv1gdk1hva' },
   { lab: 'pacelc/why-it-matters/puzzle', released: 't2jv1gctuamy', equals: 't2jv1gctusbg' },
   { lab: 'pbft', released: 'ca3cw32zhn1o', equals: 'ca3cw32zhmeo' },
   { lab: 'primary-backup', released: 'n5wjq06wxuai', equals: 'n5wjq06wxbja' },
