@@ -33,6 +33,7 @@ workloads:
   twin: { clients: [herd], ratePerS: 10000, every: even, count: 32, startMs: 100, mix: { read: 1 }, keys: [news] }
 panels:
   herd: { kind: herd, title: 32 phones and one API, client: phones, server: api }
+  long: { kind: herd, title: 32 phones and one API, client: phones, server: api, axisMs: 10000 }
 keys:
   w: { do: read(alice news), label: Alice opens the news }
   k: { do: crash(api) restart(api)@3000, label: restart the API, tells: The API goes down for 3 s }
@@ -205,12 +206,12 @@ goals:
   - id: still-trying
     needs: [backoff]
     say: Outlast the outage
-    why: The waits of 0.1, 0.2, 0.4, 0.8 and 1.6 s stretch five retries past the outage.
+    why: The waits double, so it takes only five retries to outlast the outage.
     steps:
-      - say: nobody gives up
-        when: did restart and measure unserved of phones = 0
-        now: "{unserved of phones}"
-        column: gave up
+      - say: serve four phones
+        when: measure ok of phones >= 4
+        now: "{ok of phones}"
+        column: served
       - say: at most 200 requests
         when: phones invoked and measure messages of phones <= 200
         now: "{messages of phones}"
@@ -267,6 +268,11 @@ claims:
     say: With backoff, the phones' fifth retry comes after the outage.
     run: { knobs: { who: phones, retries: five, backoff: "on" }, do: k@0, untilMs: 3000 }
     expect: measure messages of phones = 160 and measure unserved = 0
+  - id: eager
+    say: With jitter, the same outage gets more than those 160 requests.
+    run: { knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on" }, do: k@0, untilMs: 3000 }
+    seeds: 3
+    expect: measure messages of phones >= 180
   - id: postponed
     say: An API that stays down gets every retry, in spite of backoff and jitter.
     run: { knobs: { who: phones, retries: six, backoff: "on", jitter: "on" }, do: crash(api)@0 }

@@ -18,7 +18,7 @@ words: { nothing: news, reads: got, waits: waiting }
 workloads:
   readers: { clients: [phones], ratePerS: 5, every: even, count: 10, startMs: 20, mix: { read: 1 }, keys: [news] }
 panels:
-  herd: { kind: herd, title: ten readers and one API, client: phones, server: api }
+  herd: { kind: herd, title: ten readers and one API, client: phones, server: api, axisMs: 5000 }
 knobs:
   timeout:
     key: o
@@ -49,7 +49,7 @@ puzzle:
     - { say: news in 0.5 s, when: measure latency max <= 500, now: "{latency max} ms", on: [lossy] }
     - { say: none gives up, when: measure ok >= 1 and measure unserved = 0, now: "{unserved}", on: [restart] }
     - {
-        say: at most 50 attempts a day,
+        say: at most 50 requests,
         when: phones invoked and measure messages of phones <= 50,
         now: "{messages of phones}",
       }
@@ -58,7 +58,7 @@ puzzle:
     - Day 1 decides the timeout, day 3 the retries. Make them outlast day 2.
     - Set the timeout to 0.2 s, retries to 4 and backoff on. Then press space.
   why:
-    works: The short timeout repairs a lost reply quickly. Backoff stretches four retries past the restart, and the limit holds a dead API to 50 attempts.
+    works: The short timeout repairs a lost reply quickly. Backoff stretches four retries past the restart, and the limit holds a dead API to 50 requests.
     tempting: Eight retries feel safer, but backoff only postpones them. A dead API gets them all.
     production: Set the timeout from normal latency, and the waits from the outage that you must survive.
     day: 2

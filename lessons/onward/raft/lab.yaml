@@ -24,7 +24,28 @@ panels:
   list: { kind: logs, entries: client, detail: entries }
   nodes: { kind: logs, entries: client, detail: elections }
   votes: { kind: votes, entries: client }
+  majorities:
+    kind: table
+    title: two majorities
+    cellWidth: 5
+    columns: [n1, n2, n3]
+    rows:
+      - label: stored Alice's entry
+        cells:
+          # Alice's OK comes from n1, which shows nothing once it is down.
+          - [{ when: alice ok from n1, text: "[yes]", tint: cyan }, { text: "no", tint: old }]
+          - [{ when: n2 has a=A, text: "[yes]", tint: cyan }, { text: "no", tint: old }]
+          - [{ when: n3 has a=A, text: "[yes]", tint: cyan }, { text: "no", tint: old }]
+      - label: elected the new leader
+        cells:
+          - [{ when: n1 is down, text: down, tint: old }, { text: "no", tint: old }]
+          - [{ when: n2 shows votedFor=n2, text: "[yes]", tint: magenta }, { text: "no", tint: old }]
+          - [{ when: n3 shows votedFor=n2, text: "[yes]", tint: magenta }, { text: "no", tint: old }]
+    frames:
+      - columns: [2]
+        label: { when: n2 is leader and n2 has a=A, text: "in both, so the entry survives" }
 story:
+  passes on: "{from} passes the request on to {to}"
   asks write: "{client} signs up at {at}"
   starts an election: "{node} {asks|ask} for votes in term {term}"
   becomes leader: "{node} leads in term {term}"
@@ -33,7 +54,7 @@ story:
   gets a vote: "{by} {votes|vote} for {node}"
   is denied a vote: "{by} {refuses|refuse} to vote for {node}"
   erases: "{node} {erases|erase} conflicting entries"
-  commits earlier entries: "The no-op commits all earlier entries"
+  commits earlier entries: "{node} commits the older entries too"
   asks read: "{client} asks for the list"
   answered read: "{client} gets the list"
   stale-read: Alice has an OK, but is not on the list
@@ -102,15 +123,21 @@ knobs:
           n1.electionTimeoutMs: [2400, 2400]
           n2.electionTimeoutMs: [3000, 3000]
           n3.electionTimeoutMs: [2500, 2500]
-  # n1 keeps its own timeout, so that there is a first leader even without a spread.
+  # n1 keeps its own timeout, so that there is a first leader even without a spread. Staggered timeouts ignore
+  # the spread, or the predictions would list it among their settings.
   followers:
     values:
-      staggered: {}
+      staggered: { set: { n1..n3.electionSpreadMs: 0 } }
       alike:
-        set: { n2..n3.electionTimeoutMs: [500, 500], bob.stick: false, bob.timeoutMs: 50, bob.retries: 100 }
+        set:
+          n1.electionSpreadMs: 0
+          n2..n3.electionTimeoutMs: [500, 500]
+          bob.stick: false
+          bob.timeoutMs: 50
+          bob.retries: 100
   minimum:
     key: m
-    label: minimum
+    label: timeout
     initial: medium
     restarts: true
     values:
@@ -119,13 +146,13 @@ knobs:
       long: { label: 1.5 s, set: { n2..n3.electionTimeoutMs: [1500, 1500] } }
   spread:
     key: s
-    label: spread
+    label: extra
     restarts: true
     values:
-      none: { label: "no" }
-      tiny: { label: +0.01 s, set: { n2..n3.electionSpreadMs: 10 } }
-      medium: { label: +0.3 s, set: { n2..n3.electionSpreadMs: 300 } }
-      wide: { label: +3 s, set: { n2..n3.electionSpreadMs: 3000 } }
+      none: { label: none }
+      tiny: { label: +0.01 s, set: { store.electionSpreadMs: 10 } }
+      medium: { label: +0.3 s, set: { store.electionSpreadMs: 300 } }
+      wide: { label: +3 s, set: { store.electionSpreadMs: 3000 } }
 
 predictions:
   - id: behind
@@ -169,7 +196,7 @@ goals:
     say: A quick, calm failover
     needs: [minimum, spread]
     tradeoff: true
-    why: The minimum outlasts the gap between heartbeats, and the spread usually gives one follower a head start.
+    why: The timeout outlasts the gap between heartbeats, and the random extra usually gives one follower a head start.
     steps:
       - { say: one election, when: "did crash and measure term = 2 and (n2 is leader or n3 is leader)", now: "term {term}", column: elections }
       - say: Bob waits < 1 s
@@ -179,41 +206,41 @@ goals:
     tips:
       - What happens when both timers run out at the same moment?
       - One follower needs a head start that is longer than a message takes, 0.02 s.
-      - Choose a minimum of 0.5 s and a spread of 0.3 s.
-    solution: { knobs: { followers: alike, minimum: medium, spread: medium }, do: w@2000 F@3300 }
+      - Choose a timeout of 0.5 s and an extra of 0.3 s.
+    solution: { knobs: { followers: alike, minimum: medium, spread: medium }, do: F@3300 }
     wrong:
       - knobs: { followers: alike, minimum: short, spread: none }
-        do: w@2000 F@3300
-        because: A timer can run out between two heartbeats, so followers depose healthy leaders.
+        do: F@3300
+        because: Timers run out between heartbeats and depose healthy leaders. Each new one adds a no-op.
       - knobs: { followers: alike, minimum: short, spread: tiny }
-        do: w@2000 F@3300
-        because: A timer can run out between two heartbeats, so followers depose healthy leaders.
+        do: F@3300
+        because: Timers run out between heartbeats and depose healthy leaders. Each new one adds a no-op.
       - knobs: { followers: alike, minimum: short, spread: medium }
-        do: w@2000 F@3300
-        because: A timer can run out between two heartbeats, so followers depose healthy leaders.
+        do: F@3300
+        because: Timers run out between heartbeats and depose healthy leaders. Each new one adds a no-op.
       - knobs: { followers: alike, minimum: short, spread: wide }
-        do: w@2000 F@3300
-        because: A timer can run out between two heartbeats, so followers depose healthy leaders.
+        do: F@3300
+        because: Timers run out between heartbeats and depose healthy leaders. Each new one adds a no-op.
       - knobs: { followers: alike, minimum: medium, spread: none }
-        do: w@2000 F@3300
+        do: F@3300
         because: Both followers time out together, and each votes for itself, term after term.
       - knobs: { followers: alike, minimum: medium, spread: tiny }
-        do: w@2000 F@3300
+        do: F@3300
         because: A message takes 0.02 s, so the second follower times out before it is asked for its vote.
       - knobs: { followers: alike, minimum: medium, spread: wide }
-        do: w@2000 F@3300
-        because: A clash is unlikely, but so is a short timeout.
+        do: F@3300
+        because: A clash is unlikely, but so is a short wait.
       - knobs: { followers: alike, minimum: long, spread: none }
-        do: w@2000 F@3300
+        do: F@3300
         because: Both followers time out together, and each votes for itself, term after term.
       - knobs: { followers: alike, minimum: long, spread: tiny }
-        do: w@2000 F@3300
+        do: F@3300
         because: A message takes 0.02 s, so the second follower times out before it is asked for its vote.
       - knobs: { followers: alike, minimum: long, spread: medium }
-        do: w@2000 F@3300
+        do: F@3300
         because: One election is enough, but the followers wait too long for a dead leader.
       - knobs: { followers: alike, minimum: long, spread: wide }
-        do: w@2000 F@3300
+        do: F@3300
         because: One election is enough, but the followers wait too long for a dead leader.
   - id: failover
     say: A quick, calm failover
@@ -286,13 +313,13 @@ goals:
 
 claims:
   - id: head-start
-    say: With a spread of 0.3 s, one election is usually enough.
+    say: With a random extra of up to 0.3 s, one election is usually enough.
     run: { knobs: { followers: alike, spread: medium }, do: F@3300, untilMs: 4500 }
     seeds: 40
     expect: bob ok and measure term = 2
     in: [0.7, 1]
   - id: split
-    say: Without a spread, the vote splits in every term.
+    say: Without a random extra, the vote splits in every term.
     run: { knobs: { followers: alike }, do: F@3300 }
     expect: n2,n3 is candidate and measure term >= 8
   - id: better-log

@@ -1,6 +1,6 @@
 items:
   - id: vote
-    page: majorities-overlap
+    page: voters-compare-logs
     kind: single
     stem: You are a Raft node, and have not voted yet. Which of these candidates could get your vote?
     code: |

@@ -140,7 +140,7 @@ export const drawRateChart = (view: RateChartView, width: number, height: number
       oneSeries.counts.slice(-intervalsOnAxis).includes(peak) &&
       stringWidth(`${oneSeries.label} ${scale}, ${totalOf(oneSeries)}`) <= width,
   )
-  const legend = series.some(({ lastTry }) => lastTry) ? ` ${theme.glyph.shade} last try ` : ''
+  const legend = series.some(({ lastTry }) => lastTry) ? ` ${theme.glyph.shade} your last try ` : ''
   const middle = peak === 0 || highest ? legend : ` ${scale} `
   const rule = theme.glyph.horizontal.repeat(Math.max(0, width - from.length - to.length - middle.length))
   const half = Math.floor(rule.length / 2)

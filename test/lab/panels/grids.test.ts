@@ -49,6 +49,21 @@ describe('logs', () => {
     expect(grid.rows.map(({ dividerAfter }) => dividerAfter)).toEqual([0, undefined, undefined])
   })
 
+  it('keeps the divider straight when a committed entry is lost', () => {
+    const session = run(raft, FIGURE_8, 4300, { rule: 'careless' })
+    const [grid] = session.picture('logs', { setupEndUs: 0, colourOf: () => undefined }).shapes
+    expect(grid.rows.map(({ dividerAfter }) => dividerAfter)).toEqual([undefined, undefined, undefined])
+  })
+
+  it('stars both leaders during a partition', () => {
+    expect(read(run(raft, 'p@3100', 4500), 'logs')).toMatch(/n1 old leader ★.*n3 leader ★/s)
+  })
+
+  it('shows an empty timer at the moment when it runs out', () => {
+    const session = run(raft, 'k@3010', 3020).advanceTo(5e6, { isAt: (_, view) => view.view('n3').role === 'candidate' })
+    expect(read(session, 'nodes')).toMatch(/n3 candidate.*timer: 0.0 s left/)
+  })
+
   it('strikes out an entry that was overwritten, or lost with a disk', () => {
     const session = run(raft, 'p@3100 w@3200 h@5000', 5500)
     expect(read(session, 'logs')).toMatch(/n1 follower.*no-op \(Alice \(struck out\)\) under entry 2/)

@@ -44,13 +44,21 @@ describe('the herd panel', () => {
     expect(draw(spread, waves).slice(4)).toMatchInlineSnapshot(`
       [
         "90 requests        # 32 accepted  x 58 dropped",
-        "    32 xx .                         . last try",
+        "    32 xx .                    . your last try",
         "       xx . .   .",
         "       xxx. .   .      .       .",
         "room 4 #####.---.------.-------.--------.-----",
         "   0 s ---------------------------------- 10 s",
       ]
     `)
+  })
+
+  it('has the same time axis for a short try and a long one if the panel sets its length', () => {
+    const axisOf = (backoff: string) => {
+      const session = start({ retries: 'twenty', backoff }).advanceTo(9e6)
+      return session.picture('long', { setupEndUs: 0, colourOf: () => undefined }).shapes[1].axisUs
+    }
+    expect(['off', 'on'].map(axisOf)).toEqual([10e6, 10e6])
   })
 
   it('shows the timers in step without jitter, and out of step with it', () => {

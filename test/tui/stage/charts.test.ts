@@ -51,6 +51,6 @@ it('a rate chart keeps the last try behind the present one, on one scale', () =>
   expect(rows.slice(2).map(row => row.trimEnd())).toEqual([
     '░░░░░░░░░░',
     '██████████          ░░░░░░░░░░',
-    '0 s ────────── ░ last try ────────── 4 s',
+    '0 s ─────── ░ your last try ──────── 4 s',
   ])
 })

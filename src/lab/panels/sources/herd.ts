@@ -1,8 +1,10 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
 import { sum } from '../../../kernel/sum.ts'
+import { msToUs } from '../../../kernel/time.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS, REPLY_PREFIXES } from '../../../kernel/trace-texts.ts'
+import type { Workload } from '../../definition/lab.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -11,6 +13,7 @@ import type { Arrivals, LoadShape } from '../shapes/load.ts'
 import type { Mark, MarksShape } from '../shapes/marks.ts'
 
 const INTERVAL_US = 100_000
+const DEFAULT_AXIS_MS = 2000
 const AXIS_LENGTHS_US = [2e6, 4e6, 6e6, 10e6, 20e6] as const
 /** Requests after this time are counted but not drawn, which keeps the state bounded. */
 const MAX_AXIS_US = 60e6
@@ -85,6 +88,10 @@ const roomOf = (run: RunView, server: NodeId): number | undefined => {
   return workers > 0 && queueLimit > 0 ? workers + queueLimit : undefined
 }
 
+/** The most requests that a workload starts in one interval. */
+const firstWaveOf = ({ load, maxOperationsPerClient }: Workload): number =>
+  Math.min(maxOperationsPerClient, load.type === 'open' ? Math.ceil((load.ratePerS * INTERVAL_US) / 1e6) : 1)
+
 export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'herd'>, HerdState> = (
   definition,
   lab,
@@ -92,11 +99,12 @@ export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'her
 ) => {
   const client = requireNode(definition.client, lab.nodes, [...path, 'client'])
   const server = requireNode(definition.server, lab.nodes, [...path, 'server'])
-  const expected = sum(
-    lab.workloads
-      .filter(({ clients, maxOperationsPerClient }) => clients.includes(client) && maxOperationsPerClient <= MAX_MARKS)
-      .map(({ maxOperationsPerClient }) => maxOperationsPerClient),
+  const workloads = lab.workloads.filter(
+    ({ clients, maxOperationsPerClient }) => clients.includes(client) && maxOperationsPerClient <= MAX_MARKS,
   )
+  const expected = sum(workloads.map(({ maxOperationsPerClient }) => maxOperationsPerClient))
+  const expectedAtOnce = sum(workloads.map(firstWaveOf))
+  const minAxisUs = msToUs(definition.axisMs ?? DEFAULT_AXIS_MS)
   return {
     observe: (state = EMPTY, event) => observe(state, event, client, server),
     picture: (run, _, state = EMPTY, lastTry = undefined) => {
@@ -112,11 +120,11 @@ export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'her
       const load: LoadShape = {
         kind: 'load',
         intervalUs: INTERVAL_US,
-        axisUs: AXIS_LENGTHS_US.find(length => endUs < length) ?? MAX_AXIS_US,
+        axisUs: [minAxisUs, ...AXIS_LENGTHS_US].find(length => endUs < length) ?? MAX_AXIS_US,
         arrivals: state.arrivals,
         lastTry: lastTry?.arrivals,
         total: state.total,
-        max: Math.max(1, expected, ...intervals.map(([, { accepted, dropped }]) => accepted + dropped)),
+        max: Math.max(1, expectedAtOnce, ...intervals.map(([, { accepted, dropped }]) => accepted + dropped)),
         room: roomOf(run, server),
         outages: state.outages.map(outage => ({ toUs: run.nowUs, ...outage })),
       }

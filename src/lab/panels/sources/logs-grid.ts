@@ -242,9 +242,16 @@ const termLabelOf = ({ logs, detail }: RaftLogsPanelData, log: RaftLogView): Tin
   return { text: `term ${term}, ${vote}`, tint: role === 'candidate' ? 'highlight' : 'plain' }
 }
 
-const headOf = ({ logs }: RaftLogsPanelData, { node, role, term, tint }: RaftLogView): GridCell => ({
-  text: `${node} ${role === 'leader' && logs.some(peer => peer.role === 'leader' && peer.term > term) ? 'old leader' : role}`,
-  tint: role === 'down' ? 'bad' : (tint ?? (role === 'leader' ? 'strong' : 'plain')),
+/** Rival leaders get a star each, as on the map. */
+const roleLabelOf = (logs: readonly RaftLogView[], { role, term }: RaftLogView): string => {
+  const leaders = logs.filter(peer => peer.role === 'leader')
+  if (role !== 'leader' || leaders.length === 1) return role
+  return leaders.some(peer => peer.term > term) ? 'old leader ★' : 'leader ★'
+}
+
+const headOf = ({ logs }: RaftLogsPanelData, log: RaftLogView): GridCell => ({
+  text: `${log.node} ${roleLabelOf(logs, log)}`,
+  tint: log.role === 'down' ? 'bad' : (log.tint ?? (log.role === 'leader' ? 'strong' : 'plain')),
 })
 
 const rowWithoutCells = (data: RaftLogsPanelData, log: RaftLogView): Omit<GridRow, 'cells'> => ({
@@ -269,8 +276,9 @@ const captionBelowGrid = (caption: LogCaption | undefined): GridShape['frame'] =
  */
 export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
   const { logs, commits } = data
+  const lostCommit = lostCommitCaption(data)
   const caption =
-    lostCommitCaption(data) ??
+    lostCommit ??
     refusedVoteCaption(data) ??
     electionCaption(data) ??
     conflictCaption(data) ??
@@ -293,7 +301,8 @@ export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
     })),
     rows: logs.map(log => {
       // An entry that lost to a committed one, and all after it, must not lie on the committed side of the divider.
-      const conflict = indexes.findIndex(index => conflictsWithCommit(commits, log, index))
+      // If the committed one is lost instead, the divider stays straight to show what was promised.
+      const conflict = lostCommit ? -1 : indexes.findIndex(index => conflictsWithCommit(commits, log, index))
       const cells = indexes.map(index => cellOf(data, log, index))
       return { ...rowWithoutCells(data, log), cells, dividerAfter: conflict < 0 ? undefined : conflict - 1 }
     }),

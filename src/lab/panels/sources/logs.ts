@@ -51,7 +51,9 @@ const observe = (state: LogsPanelState, event: TraceEvent, run: RunView, hasTime
 const timerOf = ({ node, role }: RaftLogView, countdowns: Countdowns | undefined, nowUs: number): GridRow['timer'] => {
   const countdown = countdowns?.get(node)
   if (!countdowns || !countdown || role === 'down' || role === 'leader') return undefined
-  const leftUs = Math.max(0, countdown.firesUs - nowUs)
+  // A new candidate restarts its timer at once, which would hide that the timer has run out.
+  const hasJustRunOut = role === 'candidate' && countdown.fromUs === nowUs
+  const leftUs = hasJustRunOut ? 0 : Math.max(0, countdown.firesUs - nowUs)
   return { share: leftUs / longestCountdownUs(countdowns), text: `${formatUsAsSeconds(leftUs, 1)} s left` }
 }
 

@@ -213,7 +213,8 @@ const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWi
   const scrolls = omittedAtLeft > 0 || wantedHeadWidth + sum(wantedWidths) + minSpaces > room
   // Widen the row headers of a scrolling grid to fit the label above them, such as `3 earlier`, which says how many
   // columns have scrolled out of view. Allow for the largest possible number, but use at most half of `room`.
-  const longestScrollLabel = `${omittedAtLeft + count} earlier`
+  const total = omittedAtLeft + count + (shape.sequence?.later ?? 0)
+  const longestScrollLabel = shape.sequence ? `${total}-${total} of ${total}` : `${total} earlier`
   const headWidth = scrolls
     ? Math.min(Math.max(wantedHeadWidth, longestScrollLabel.length), Math.floor(room / 2))
     : wantedHeadWidth
@@ -222,6 +223,12 @@ const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWi
   const noteWidth = shape.noteWidth ?? widthOf(shape.rows.map(({ note }) => note))
   const fitsWideGaps = headWidth + sum(widths) + (count + 1) * WIDE_GAP + noteWidth <= room
   return { headWidth, widths, gap: panelWidth >= MIN_WIDTH_FOR_WIDE_GAP && fitsWideGaps ? WIDE_GAP : 1 }
+}
+
+/** A sequence counts its hidden columns in the corner, so that the grid keeps its height as the sequence grows. */
+const cornerOf = ({ corner = '', sequence }: GridShape, earlier: number, shown: number, later: number): string => {
+  if (sequence && later > 0) return `${earlier + 1}-${earlier + shown} of ${earlier + shown + later}`
+  return earlier > 0 ? `${earlier} earlier` : corner
 }
 
 /** Decides which columns are shown and how wide they are, and wraps their text. */
@@ -243,7 +250,8 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
     ])
   // The shape itself may already leave out the start of a sequence, such as a log's oldest entries.
   const hiddenColumnsAtLeft = (shape.sequence?.earlier ?? 0) + first
-  const corner = hiddenColumnsAtLeft > 0 ? `${hiddenColumnsAtLeft} earlier` : (shape.corner ?? '')
+  const hiddenColumnsAtRight = shape.columns.length - first - columns.length + (shape.sequence?.later ?? 0)
+  const corner = cornerOf(shape, hiddenColumnsAtLeft, columns.length, hiddenColumnsAtRight)
   const hasHeader = corner !== '' || shape.frame !== undefined || shape.columns.some(({ text }) => text !== '')
   const noteArea = { xBeside: rightEdge + gap + 1, xBelow: headWidth + gap, width }
   return {
@@ -262,6 +270,6 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
       }
     }),
     reservesRowFrames,
-    hiddenColumnsAtRight: shape.columns.length - first - columns.length + (shape.sequence?.later ?? 0),
+    hiddenColumnsAtRight: shape.sequence ? 0 : hiddenColumnsAtRight,
   }
 }

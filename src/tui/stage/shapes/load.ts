@@ -77,7 +77,7 @@ const drawPlot = (shape: LoadShape, width: number, rows: number, theme: Theme): 
     for (const [x, counts] of columnsOf(lastTry, shape, width - left))
       for (let level = 0; level < scale(sizeOf(counts)); level++)
         canvas.text(left + x, rows - 1 - level, lastTryGlyph(theme), 'dim')
-    canvas.text(width - ' ░ last try'.length, 0, ` ${lastTryGlyph(theme)} last try`, 'dim')
+    canvas.text(width - ' ░ your last try'.length, 0, ` ${lastTryGlyph(theme)} your last try`, 'dim')
   }
   for (const [x, counts] of columnsOf(shape.arrivals, shape, width - left)) {
     const top = scale(sizeOf(counts))

@@ -72,8 +72,8 @@ describe('the grid', () => {
 
   it('keeps the focus of a sequence in view, and counts the rest', () => {
     const rows = draw({ ...numbered(1, 40), sequence: { focus: 19 } }, 46, 5)
-    expect(rows[0]).toMatch(/^18 earlier 19 +20 .* 27$/)
-    expect(rows.at(-1)).toBe('13 more columns')
+    expect(rows[0]).toMatch(/^19-27 of 40 +19 +20 .* 27$/)
+    expect(rows.join()).not.toContain('more columns')
   })
 
   it('keeps a lit row when rows are short', () => {
