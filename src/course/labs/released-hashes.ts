@@ -144,7 +144,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'lease', released: 'env2i2zc45p6', equals: 'env2i2zc40yn' },
   { lab: 'log-shipping', released: 'myz0b5zc4efv', equals: 'myz0b5zc4rgd' },
   { lab: 'onward/game-day', released: 'lw1edljfsa5r' },
-  { lab: 'onward/raft', released: 'hdtq15t97uxi', equals: 'hdtq15t97ucq' },
+  { lab: 'onward/raft', released: 'hdtq15t97uxi', equals: 'hdtq15t972lw' },
   { lab: 'onward/raft/puzzle', released: 'zqcq15t97bgm', equals: 'zqcq15t97kfm' },
   { lab: 'onward/transactions', released: '0as2ubrbggal' },
   { lab: 'onward/transactions/puzzle', released: 'hypi9d30n9i4' },

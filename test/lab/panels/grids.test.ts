@@ -60,7 +60,9 @@ describe('logs', () => {
   })
 
   it('shows an empty timer at the moment when it runs out', () => {
-    const session = run(raft, 'k@3010', 3020).advanceTo(5e6, { isAt: (_, view) => view.view('n3').role === 'candidate' })
+    const session = run(raft, 'k@3010', 3020).advanceTo(5e6, {
+      isAt: (_, view) => view.view('n3').role === 'candidate',
+    })
     expect(read(session, 'nodes')).toMatch(/n3 candidate.*timer: 0.0 s left/)
   })
 

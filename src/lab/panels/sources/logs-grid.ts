@@ -278,11 +278,7 @@ export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
   const { logs, commits } = data
   const lostCommit = lostCommitCaption(data)
   const caption =
-    lostCommit ??
-    refusedVoteCaption(data) ??
-    electionCaption(data) ??
-    conflictCaption(data) ??
-    replicationCaption(data)
+    lostCommit ?? refusedVoteCaption(data) ?? electionCaption(data) ?? conflictCaption(data) ?? replicationCaption(data)
   const highestIndex = Math.max(1, ...logs.map(lastIndex))
   const focusIndex = Math.min(highestIndex, caption?.index ?? highestIndex)
   const firstShownIndex = Math.max(1, Math.min(focusIndex - 1, highestIndex - MAX_COLUMNS + 1))
