@@ -72,7 +72,7 @@ describe('the grid', () => {
 
   it('keeps the focus of a sequence in view, and counts the rest', () => {
     const rows = draw({ ...numbered(1, 40), sequence: { focus: 19 } }, 46, 5)
-    expect(rows[0]).toMatch(/^19-27 of 40 +19 +20 .* 27$/)
+    expect(rows[0]).toMatch(/^19-26 of 40 +19 +20 .* 26$/)
     expect(rows.join()).not.toContain('more columns')
   })
 
