@@ -89,7 +89,8 @@ const walked = () => {
   walk ??= participant(resolveChosenCourse(NINETY, bundledCourse))
   for (let keys = 0; keys < 100 && walk.screen.kind !== 'track-recap'; keys++) {
     if (walk.screen.kind === 'exercise') walk.press('>')
-    walk.press(walk.lesson.task.kind === 'predict' ? '1 V 1 space' : 'enter').play()
+    const { kind, correctIndex } = walk.lesson.task
+    walk.press(kind === 'predict' && correctIndex === null ? '1 V 1 space' : 'enter').play()
   }
   expect(walk.screen.kind).toBe('track-recap')
   return walk
@@ -137,9 +138,7 @@ it('the commands open a plan from measured times without the exports', async () 
 
 it('a printed name keeps its pages when the estimates change', () => {
   const slower = { ...bundledCourse, lesson: id => ({ ...bundledCourse.lesson(id), minutes: 30 }) }
-  expect(pagesIn(resolveChosenCourse(NINETY, slower))).toEqual(
-    pagesIn(resolveChosenCourse(NINETY, bundledCourse), { countsAnswers: true }),
-  )
+  expect(pagesIn(resolveChosenCourse(NINETY, slower))).toEqual(pagesIn(resolveChosenCourse(NINETY, bundledCourse)))
 })
 
 it('teach prints the same rows again for a printed name', async () => {
@@ -155,7 +154,10 @@ it('--from and @ count the lessons of the plan', async () => {
 })
 
 const ninety = role => participant(resolveChosenCourse(NINETY, bundledCourse), role)
-const endOfLatency = trial => trial.openPage('fallacies/latency', 'buy-a-faster-line').press('1 V 1 space').play()
+const endOfLatency = trial => {
+  trial.openPage('fallacies/latency', 'buy-a-faster-line').press('1 V 1')
+  return (trial.lesson.run.playing ? trial : trial.press('space')).play()
+}
 
 it.each(['participant', 'instructor', 'alone'])(
   'enter leads into the exercise, and from our solution on (%s)',
