@@ -201,7 +201,7 @@ const onRunAction = (state: LessonState, action: KeyAction, progress: Progress):
   if (task.kind === 'puzzle') return onPuzzleKeyAction({ ...resetSkipWarning(state), task }, action)
   if (action === 'tip') return showNextTip(state)
   const goal = action === 'undo' && verdict?.kind === 'lost' && controls.moves.length > 0 && currentGoalOf(state)
-  const result = goal ? { run: goBackToGoal(state, goal) } : applyRunControlAction(run, action)
+  const result = goal ? goBackToGoal(state, goal) : applyRunControlAction(run, action)
   return onRunChanged(resetSkipWarning(state), result, progress)
 }
 

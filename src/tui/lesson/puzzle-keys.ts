@@ -202,9 +202,9 @@ export const onPuzzleKeyAction = (testing: PuzzleLessonState, action: KeyAction)
     return { state: playDay(state, null) }
   if (action !== 'undo') return onPuzzleRunChanged(state, applyRunControlAction(run, action))
   const isLost = verdict?.kind === 'lost' && task.puzzle.kind === 'break'
-  const undone = isLost ? { run: goBackToGoal(state, task.puzzle) } : applyRunControlAction(run, action)
+  const undone = isLost ? goBackToGoal(state, task.puzzle) : applyRunControlAction(run, action)
   if (undone.run === run) return { ...undone, state }
-  return { state: { ...state, run: undone.run, verdict: null, task: { ...task, phase: 'open' } } }
+  return { ...undone, state: { ...state, run: undone.run, verdict: null, task: { ...task, phase: 'open' } } }
 }
 
 /** In a `hold` puzzle, a digit plays the day with that number. */

@@ -34,7 +34,7 @@ export const verdictOnMissedGoal = (state: LessonState, goal: Goal, mistake: str
 }
 
 /** Returns to the last moment at which the goal could still be reached, or else to the start. */
-export const goBackToGoal = (state: LessonState, goal: Goal): StageRun => {
+export const goBackToGoal = (state: LessonState, goal: Goal): { run: StageRun; notice?: string } => {
   const { run } = state
   const isPromising = (session: LabSession): boolean => {
     if (session === run.session || whyGoalIsUnreachable(goal, session) !== null) return false
@@ -46,5 +46,7 @@ export const goBackToGoal = (state: LessonState, goal: Goal): StageRun => {
     )
   }
   const checkpoint = run.checkpoints.findLast(isPromising)
-  return checkpoint === undefined ? restartStageRun(run, run.session.initialSettings) : rewindTo(run, checkpoint)
+  const back = checkpoint === undefined ? restartStageRun(run, run.session.initialSettings) : rewindTo(run, checkpoint)
+  const undone = run.session.moves.length - back.session.moves.length
+  return { run: back, ...(undone > 1 && { notice: `That took back ${undone} moves.` }) }
 }

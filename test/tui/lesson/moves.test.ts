@@ -70,7 +70,9 @@ describe('a goal that is out of reach', () => {
   })
 
   it('u goes back past several moves if the first was the mistake', () => {
-    expect(page('moves: at-once').press('k r enter u').lesson.run.session.moves).toEqual([])
+    const trial = page('moves: at-once').press('k r enter u')
+    expect(trial.lesson.run.session.moves).toEqual([])
+    expect(trial.rows.join()).toContain('That took back 2 moves.')
   })
 
   it('says that two requests overlapped if that is all that is wrong', () => {
