@@ -152,7 +152,7 @@ export const extendForecast = (forecast: Forecast): Forecast => {
   while (end === null && ahead.eventCount < lastCount) {
     const probe = Math.floor((ahead.nowUs - start.nowUs) / probeUs) + 1
     const targetUs = Math.min(lastUs, start.nowUs + probe * probeUs)
-    ahead = ahead.advanceTo(targetUs, { events: lastCount - ahead.eventCount, isAt: onEvent })
+    ahead = ahead.advanceTo(targetUs, { isAt: (event, run) => onEvent(event, run) || run.eventCount >= lastCount })
     if (end !== null || (ahead.eventCount >= lastCount && ahead.nowUs <= targetUs && !ahead.ended)) break
     watch(ahead)
     const isOver = ahead.ended || ahead.nowUs >= lastUs || (ahead.nowUs >= horizonUs && !isUnfinished(ahead))

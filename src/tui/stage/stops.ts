@@ -1,5 +1,6 @@
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { LabSession } from '../../lab/session/session.ts'
+import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
 import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { openGoalsOf } from './direction.ts'
@@ -57,7 +58,12 @@ export const finalMomentOf = memoizeLast((forecast: Forecast): Moment | null => 
   if (ahead.ended && direction.moves === null && direction.goals.length > 0) return momentOf(ahead)
   const moments = [restOf(forecast), ...firstMet.values()].filter(moment => moment !== null)
   if (moments.length === 0) return minUs === undefined ? null : momentOf(ahead.seek({ us: minUs }))
-  return moments.reduce((latest, moment) => (isBefore(latest, moment) ? moment : latest))
+  const last = moments.reduce((latest, moment) => (isBefore(latest, moment) ? moment : latest))
+  // A try is judged here, so a step of its goal must not be met later by something that does not show.
+  const ticksAt = (session: LabSession): string =>
+    `${direction.goals.flatMap(goal => goalPartStates(goal, session)).map(({ holds }) => holds)}`
+  const isJudged = direction.moves === null && direction.goals.length > 0
+  return isJudged && ticksAt(seekMoment(ahead, last)) !== ticksAt(ahead) ? momentOf(ahead) : last
 })
 
 /** Background clients never come to rest, so time also stops after these shares of the lab's length. */

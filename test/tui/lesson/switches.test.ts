@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest'
+import { isAwaitingReply } from '../../../src/kernel/operation.ts'
 import { isScreenComputing } from '../../../src/tui/app/model.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
 import { onEnterKeyInLesson } from '../../../src/tui/lesson/lesson-keys.ts'
 import { initialLessonStateAt } from '../../../src/tui/lesson/lesson-state.ts'
 import { prepareTurn } from '../../../src/tui/stage/lab-keys.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
 import { screenText } from '../app/screen-text.ts'
-import { keyMessage } from '../app/trial.ts'
+import { keyMessage, Trial } from '../app/trial.ts'
 import { openToy } from './toy-lesson.ts'
 
 const PLAY = '## Play\ngoal: quick\nkeys: d o\nshow: panel=waits\nstart: w@0\n\nFind a setting.\n'
@@ -96,4 +98,10 @@ it('a picture that needs every row leaves its switches to the footer, where the 
   const trial = openToy(PLAY.replace('panel=waits', 'panel=tallest')).press('right')
   expect(trial.rows.at(-2)).toContain('❯ d distance far [middle] near')
   expect(trial.rows.filter(row => row.endsWith(' x'))).toHaveLength(18)
+})
+
+it('a try ends with the last answer, whichever slice of the forecast that falls in', () => {
+  const trial = new Trial(bundledCourse).openPage('fallacies/backoff', 'jitter')
+  expect(trial.lesson.run.session.history.filter(isAwaitingReply)).toEqual([])
+  expect(text(trial)).toMatch(/✓ all done in 3 s/)
 })
