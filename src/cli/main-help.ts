@@ -9,8 +9,9 @@ export const configureMainHelp = (parser: Argv): Argv => {
   const groups = commandGroups.map(({ title, commands }) =>
     [`${title}:`, ...commands.map(({ name, describe }) => `  ${name}  \t${describe}`)].join('\n'),
   )
+  const options = globalOptionNames.filter(name => name !== 'help').map(name => `--${name}`)
   const footer = [
-    `Global options: ${globalOptionNames.map(name => `--${name}`).join(', ')}`,
+    `Options: ${options.join(', ')}`,
     'Exit codes: 0 success, 1 negative result, 2 wrong usage or input, 3 undecided',
     'Run "$0 COMMAND --help" for examples, and for what each option does.',
   ].join('\n')

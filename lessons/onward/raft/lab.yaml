@@ -198,7 +198,12 @@ goals:
     tradeoff: true
     why: The timeout outlasts the gap between heartbeats, and the random extra usually gives one follower a head start.
     steps:
-      - { say: one election, when: "did crash and measure term = 2 and (n2 is leader or n3 is leader)", now: "term {term}", column: elections }
+      - {
+          say: one election,
+          when: "did crash and measure term = 2 and (n2 is leader or n3 is leader)",
+          now: "term {term}",
+          column: elections,
+        }
       - say: Bob waits < 1 s
         when: bob ok and measure latency of bob max <= 1000
         now: "{latency of bob max} ms"

@@ -8,7 +8,7 @@ import type { Theme } from '../theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { pageLines } from './page-lines.ts'
-import { pageMessageOf } from './page-message.ts'
+import { pageMessageOf, promptOf } from './page-message.ts'
 import { planStage, type StagePlan } from './page-stage.ts'
 import { glossaryLines } from './page-terms.ts'
 import { answerLines } from './prediction-lines.ts'
@@ -56,7 +56,8 @@ export const pageWordsOf = (state: LessonState, context: ScreenContext, rows: nu
   const width = wrapWidthOf(columns, theme)
   const words = pageLines(state, { ...base, proseColumns: columns }, theme)
   const message = task.kind === 'puzzle' && task.phase === 'explained' ? null : pageMessageOf(state, theme)
-  const withMessage = joinWithBlankRows([words, message === null ? [] : wrapToWidth(message, width)])
+  const below = message ?? promptOf(state)
+  const withMessage = joinWithBlankRows([words, below === null ? [] : wrapToWidth(below, width)])
   const isHidden = !base.isSideBySide && focus === 'stage' && !theme.screenReader
   const fits = theme.screenReader || (withMessage.length <= rows && !isHidden)
   const lines = fits ? withMessage : words

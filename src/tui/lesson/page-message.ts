@@ -44,9 +44,10 @@ const stopSentence = (state: LessonState): Line | null => {
   return stop === undefined ? null : inlinesToSpans(stop.blocks.flatMap(inlinesOfBlock).flat())
 }
 
-const promptOf = ({ run, task, tries, controls }: LessonState): Line | null => {
+/** What to press next, for a page that has no message and room to spare. */
+export const promptOf = ({ run, task, tries, controls }: LessonState): Line | null => {
   const withSpace = (text: string): Line => [...line(`${text} `), ...line('space', 'key'), ...line('.')]
-  if (run.playing) return null
+  if (run.playing || (task.kind === 'puzzle' && task.phase === 'explained')) return null
   if (task.kind === 'puzzle' && task.puzzle.kind === 'hold')
     return task.scenarioResults.length === 0 ? withSpace('Set the switches, then press') : null
   const isFirstTry = task.kind === 'goal' && task.reached.length === 0 && run.showsResult && tries.length <= 1
@@ -71,5 +72,5 @@ export const pageMessageOf = (state: LessonState, theme: Theme): Line | null => 
   const tip = tipOf(state)
   const moves = linedUpMoves(state)
   if (tip !== null && moves !== null) return [...moves.slice(0, -3), ...tip]
-  return moves ?? tip ?? stopSentence(state) ?? waiting ?? promptOf(state)
+  return moves ?? tip ?? stopSentence(state) ?? waiting
 }

@@ -51,7 +51,7 @@ describe('what can be done to a selection', () => {
 
   it('covers every fault that a node and a link can have', () => {
     const node = labels(busy, { type: 'node', node: n1 }).join('\n')
-    for (const fault of ['crash it', 'freeze', 'slow', 'clock', 'sends', 'receives', 'lie', 'cut it off'])
+    for (const fault of ['crash it', 'freeze', 'slow', 'clock', 'sends', 'receives', 'two stories', 'cut it off'])
       expect(node).toContain(fault)
     const link = labels(busy, { type: 'link', from: n1, to: n2 }).join('\n')
     for (const fault of ['both ways', 'from n1 to n2', 'lose', 'slow', 'duplicate', 'order'])

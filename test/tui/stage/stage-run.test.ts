@@ -35,7 +35,7 @@ test('calls that are sent at once advance side by side', () => {
 })
 
 test('before a prediction the story also says what the lab itself is going to do', () => {
-  const trial = new Trial(course).openLesson('pacelc/why-it-matters', 3)
+  const trial = new Trial(course).openPage('pacelc/why-it-matters', 'checked-at-every-click')
   const shown = trial.rows.join('\n')
   expect(shown).toContain('what will happen')
   expect(shown).toContain('1.50 A partition isolates Chicago')
