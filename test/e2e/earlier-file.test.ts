@@ -32,7 +32,7 @@ const learner = () => {
   const script = (cwd, args = PAY_ONCE) =>
     spawnSync(process.execPath, [PROGRAM, ...args], { cwd, env, encoding: 'utf8' })
   const screen = async (cwd, wanted, args = PAY_ONCE) => {
-    const terminal = launch({ args, cwd, home, cols: 160 })
+    const terminal = launch({ args, cwd, home, cols: 130 })
     await terminal.runUntil(wanted)
     return terminal
   }
@@ -111,7 +111,7 @@ it('neither reads nor changes the list with --fresh', async () => {
   work()
   const known = readFileSync(list, 'utf8')
   const page = mainPath(openCompiledCourse('dist/content').lesson('start/one-click').pages).at(-1).id
-  const terminal = await screen(second, 'coding exercise', ['learn', 'start/one-click', '--page', page, '--fresh'])
+  const terminal = await screen(second, 'Your turn', ['learn', 'start/one-click', '--page', page, '--fresh'])
   terminal.send('e')
   await terminal.runUntil('You run the shop')
   expect(readFileSync(list, 'utf8')).toBe(known)

@@ -131,5 +131,5 @@ it('the lock file, the manual and the changelog name the version of package.json
   expect([lock.version, lock.packages[''].version]).toEqual([manifest.version, manifest.version])
   for (const file of ['README.md', 'docs/workshop.md'])
     expect(new Set(readFileSync(file, 'utf8').match(/netsplit-[\d.]+\.tgz/g))).toEqual(new Set([TARBALL]))
-  expect(/^## (.*)$/m.exec(readFileSync('CHANGELOG.md', 'utf8'))?.[1]).toBe(manifest.version)
+  expect(/^## (?!Unreleased$)(.*)$/m.exec(readFileSync('CHANGELOG.md', 'utf8'))?.[1]).toBe(manifest.version)
 })
