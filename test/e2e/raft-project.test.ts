@@ -44,7 +44,7 @@ it('the Raft lesson and home offer the first stage', () => {
   const course = openCompiledCourse('dist/content')
   const last = mainPath(course.lesson('onward/raft').pages).at(-1).id
   const lesson = new Trial(course, { columns: 80, rows: 24 }).openPage('onward/raft', last)
-  expect(lesson.rows.join('\n')).toContain('b Build your own Raft')
+  expect(lesson.rows.join('\n')).toContain(' · b: Build your own Raft')
   const [, effects] = updateApp(lesson.model, keyMessage('b'))
   expect(effects).toEqual([{ type: 'open-exercise', id: 'raft-election' }])
   expect(new Trial(course, { columns: 120, rows: 40 }).rows.join('\n')).toContain('Build your own Raft')

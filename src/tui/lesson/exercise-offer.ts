@@ -41,4 +41,4 @@ export const exerciseOffersOf = (
 export const describeExerciseOffers = (state: LessonState, context: ScreenContext): string | null =>
   exerciseOffersOf(state, context)
     .map(({ key, label }) => `${key}: ${label}`)
-    .join('   ') || null
+    .join(' · ') || null
