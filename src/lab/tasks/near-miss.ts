@@ -8,6 +8,9 @@ import { commandsOfKeyPresses, type TimedLabKeyPress, timedKeyPressesIn } from '
 /** Each press advances the clock by 1 µs, so presses that were lined up are not quite simultaneous. */
 const SIMULTANEOUS_US = 100
 
+/** Vaguer than any reason that the goal's author has given. */
+export const WRONG_MOMENT = 'Those are the right moves, but one came at the wrong moment.'
+
 const waitsBefore = (presses: readonly TimedLabKeyPress[], index: number): boolean =>
   index > 0 && presses[index]!.atUs - presses[index - 1]!.atUs > SIMULTANEOUS_US
 
@@ -58,7 +61,7 @@ export const explainNearMiss = (goal: Goal, session: LabSession): string | null 
       ...commandsOfKeyPresses(wanted.map(({ key }, index) => ({ key, atUs: timeOf(index) }))),
     ]
     return goal.id in runUntilGoalOrEnd(session.lab, goal, { ...solution, commands }).goals
-      ? null
+      ? WRONG_MOMENT
       : 'Those are the right moves, but they came at the same moment. Let time pass between them.'
   }
   return wanted.every((_, index) => waitsBefore(wanted, index) === waitsBefore(pressed, index))

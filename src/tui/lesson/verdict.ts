@@ -2,7 +2,7 @@ import type { Goal } from '../../lab/definition/tasks.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { adviceForGoal } from '../../lab/tasks/advice.ts'
 import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
-import { explainNearMiss } from '../../lab/tasks/near-miss.ts'
+import { explainNearMiss, WRONG_MOMENT } from '../../lab/tasks/near-miss.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import { rewindTo } from '../stage/lab-keys.ts'
 import { restartStageRun, type StageRun } from '../stage/stage-run.ts'
@@ -22,7 +22,8 @@ export const verdictOnMissedGoal = (state: LessonState, goal: Goal, mistake: str
     const text = mistake ?? whyUnreachable ?? missing
     return { kind: 'lost', text: switches.length > 0 ? withSwitchAdvice(text) : text }
   }
-  const reason = explainNearMiss(goal, session) ?? mistake ?? whyUnreachable
+  const nearMiss = explainNearMiss(goal, session)
+  const reason = (nearMiss === WRONG_MOMENT ? null : nearMiss) ?? mistake ?? whyUnreachable ?? nearMiss
   const advice = adviceForGoal(goal, session, currentPageOf(state).offeredKeys)
   if (advice?.do === 'set-knob' && (reason !== null || session.canUndo))
     return { kind: whyUnreachable === null ? 'open' : 'lost', text: withSwitchAdvice(reason ?? missing) }
