@@ -28,13 +28,18 @@ const bareNodeMs = (): number => {
 interface Target {
   readonly lesson: string
   readonly page: number
-  readonly title: string
-  /** The rows of the stage once the first switch has been changed. */
+  /** What the stage shows once the first switch has been changed. */
   readonly result: readonly string[]
 }
 
 const STAGE_COLUMN = 46
-const stageOf = (rows: readonly string[]): string[] => rows.slice(5, -6).map(row => row.slice(STAGE_COLUMN).trimEnd())
+
+/** The switch, the time bar and the current try. The rest depends on whether the opening try was ready in time. */
+const resultRowsOf = (rows: readonly string[]): string[] =>
+  rows
+    .slice(5, -4)
+    .map(row => row.slice(STAGE_COLUMN).replace(/\s+/g, ' ').trim())
+    .filter(row => /^❯|^time [━╌●]|^▸ .*[✓✗]/.test(row))
 
 const targetsOf = (names: readonly string[]): readonly Target[] => {
   const course = openCompiledCourse('dist/content')
@@ -45,17 +50,16 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
     course.lesson(id).pages.flatMap(({ offeredKeys }, index) => {
       const trial = offeredKeys.length > 0 ? new Trial(course, SIZE).openLesson(id, index + 1) : null
       if (trial === null || trial.lesson.controls.switches.length === 0) return []
-      const { number, title } = currentPageOf(trial.lesson)
-      return { lesson: id, page: number, title, result: stageOf(trial.press('right').rows) }
+      return { lesson: id, page: currentPageOf(trial.lesson).number, result: resultRowsOf(trial.press('right').rows) }
     }),
   )
 }
 
-const measure = async ({ lesson, page, title, result }: Target, home: string) => {
+const measure = async ({ lesson, page, result }: Target, home: string) => {
   const args = ['learn', lesson, '--page', `${page}`, '--fresh']
   const terminal = startTerminal({ cols: SIZE.columns, rows: SIZE.rows, home, args })
   try {
-    await terminal.runUntil(title)
+    await terminal.runUntil('❯')
     await pause(OPEN_MS)
     const chosenRow = (): string | undefined => /❯.*/.exec(terminal.screen())?.[0]
     const before = chosenRow()
@@ -64,7 +68,7 @@ const measure = async ({ lesson, page, title, result }: Target, home: string) =>
     await terminal.runUntil(() => chosenRow() !== before)
     const keyMs = performance.now() - startMs
     const rows = (): string[] => Array.from({ length: SIZE.rows }, (_, y) => terminal.line(y))
-    await terminal.runUntil(() => `${stageOf(rows())}` === `${result}`)
+    await terminal.runUntil(() => `${resultRowsOf(rows())}` === `${result}`)
     return { name: `${lesson}:${page}`, keyMs, resultMs: performance.now() - startMs }
   } finally {
     terminal.send('\x03')

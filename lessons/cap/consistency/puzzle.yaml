@@ -56,7 +56,7 @@ puzzle:
     - What is left of a write that never gets its OK?
     - Leave gate 2 on n1 alone. Bob's read needs a second replica, and Carol's does not need n1.
     - Press p, w and space. When Alice gives up, press h and r. When Bob has read, press s.
-  solution: p@300 w@300 h@1100 r@1100 s@1900
+  solution: p@300 w@300 h@800 r@800 s@1100
   wrong:
     - { do: w@300 r@1100 s@1900, because: "The write reached a majority, so every read finds it." }
     - { do: p@300 w@300 r@1100 s@1900, because: "Bob's read needs two replicas, and n1 is still isolated." }
