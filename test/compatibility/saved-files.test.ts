@@ -6,6 +6,7 @@ import { findPage, pageIdOfName } from '../../src/course/lesson/lesson.ts'
 import { hasAliases } from '../../src/course/lesson/page-aliases.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { isUntouchedStarter } from '../../src/exercise/task-comment.ts'
+import { panelSchema } from '../../src/lab/definition/panels/panel-schema.ts'
 import { readRecentExerciseFolders } from '../../src/progress/exercise-folders.ts'
 import { readUserSettings } from '../../src/progress/settings.ts'
 import { builtCourse, unlockCodesOf } from './built-course.ts'
@@ -93,4 +94,8 @@ describe('of the files of 167e87bd', () => {
       },
     ])
   })
+})
+
+it.each(samplesOf('panels'))('the panel %s of %s is still read whole', (_name, _release, panel) => {
+  expect(panelSchema.parse(panel)).toMatchObject(panel)
 })
