@@ -20,16 +20,14 @@ const mentionsKey = (text: string, key: string): boolean =>
   ).test(text)
 
 /** Whether the learner has already used a keyboard key that the tip mentions. */
-const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog }: LabSession): boolean => {
+const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, moves }: LabSession): boolean => {
   const wanted = settingsForEveryKnob(lab, goal.solution.settings)
   const hasSetKnobToSolutionValue = lab.knobs.some(
     ({ key, name, initial }) =>
       key !== null && mentionsKey(tip, key) && settings[name] === wanted[name] && wanted[name] !== initial,
   )
   if (hasSetKnobToSolutionValue) return true
-  return commandLog.some(
-    ({ command, state }) => command.do.verb === 'key' && state !== 'skipped' && mentionsKey(tip, command.do.key),
-  )
+  return moves.some(({ command }) => command.do.verb === 'key' && mentionsKey(tip, command.do.key))
 }
 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']

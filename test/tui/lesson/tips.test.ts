@@ -7,6 +7,7 @@ import { describeGoalAdvice } from '../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { shopCourse } from '../../support/shop-course.ts'
 import { Trial } from '../app/trial.ts'
+import { openToy } from './toy-lesson.ts'
 
 const course = bundledCourse
 
@@ -27,6 +28,11 @@ const next = (trial: Trial): void => {
 }
 
 const hint = ({ lesson }: Trial): string | null => (lesson.task.kind === 'goal' ? lesson.task.tipText : null)
+
+it("a key in the page's own script does not count as following a tip", () => {
+  const trial = openToy('## Both\ngoal: both\nkeys: w r\nstart: w@0\n\nTry.\n')
+  expect(hint(trial.press('t t t'))).toBe('Press w, then r.')
+})
 
 it('a tip tells the next step once what it names has been done', () => {
   const trial = atGoal('start/one-click').press('t t t')

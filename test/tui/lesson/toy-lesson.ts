@@ -40,6 +40,7 @@ goals:
     say: Bob reads the write
     steps: [{ say: Alice has her OK, when: alice ok }, { say: Bob has read it, when: bob.read ok =1 }]
     lost: [{ when: did crash, because: Nobody restarts n1. }]
+    tips: [Who writes?, Who reads?, "Press w, then r."]
     solution: w@0 r@300
 predictions:
   - id: answered
