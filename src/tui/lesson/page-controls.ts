@@ -34,12 +34,16 @@ export const drawsMessages = ({ showList }: Page): boolean => showList.includes(
 
 export const pageDirectionOf = (lesson: Lesson, page: Page, lab: Lab, goals: readonly Goal[]): Direction => {
   const { switches, moves } = controlsOf(page, lab, goals)
+  const { task, jumpToCondition } = page
+  const hasOnlySwitches = switches.length > 0 && moves.length === 0
+  const showsOneMoment = task.kind === 'read' && hasOnlySwitches && jumpToCondition !== null
   return {
     ...PLAIN_DIRECTION,
     moves: moves.length === 0 ? null : (page.moves ?? lesson.moves ?? 'lined-up'),
     goals,
     stops: (page.stops ?? []).map(({ when }) => parseCondition(when, lab.names)),
-    showsWholeRun: page.task.kind === 'goal' && switches.length > 0 && moves.length === 0,
+    at: showsOneMoment ? parseCondition(jumpToCondition, lab.names) : null,
+    showsWholeRun: task.kind === 'goal' && hasOnlySwitches,
     followsMessages: drawsMessages(page),
   }
 }

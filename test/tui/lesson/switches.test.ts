@@ -38,6 +38,12 @@ it('the arrows choose a row and turn it both ways, and a letter steps forward', 
   expect(settingsAfter('o left d')).toEqual({ distance: 'middle', timeout: 'long' })
 })
 
+it('on a page without a goal, a switch shows the moment that the page names', () => {
+  const trial = openToy('## Look\nkeys: d\nshow: panel=waits\nstart: w@0 r@1000\nat: alice ok\n\nLook.\n')
+  expect(trial.lesson.run.session.nowUs).toBe(200_000)
+  expect(trial.press('right').lesson.run.session.nowUs).toBe(100_000)
+})
+
 it('time is the last row, where the arrows step through the run', () => {
   const trial = openToy(PLAY).press('up')
   const { nowUs, settings } = trial.lesson.run.session
