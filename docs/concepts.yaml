@@ -108,8 +108,7 @@ challenges/non-determinism:
   Same input, two results: [non-determinism]
   Two guards: [pessimistic locking]
   One wins, the rest retry: [optimistic concurrency]
-  Agree on one order: [consensus]
-  Same order, same result: ["non-determinism: sources", deterministic commands]
+  Agree on one order: [consensus, "non-determinism: sources", deterministic commands]
 challenges/debugging:
   The real order: [causality in logs]
   One ticket too many: ["logging: centralised and structured"]

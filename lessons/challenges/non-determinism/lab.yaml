@@ -26,21 +26,47 @@ panels:
   race:
     kind: timeline
     title: each coffee should add one point
-    axisMs: 500
-    windowMs: 500
+    axisMs: 700
+    windowMs: 4000
+    dense: true
     rows:
-      - label: { text: Alice reads, tint: cyan }
+      - for: alice
+        label: { text: Alice reads, tint: cyan }
         marks: [{ when: 'sent reply like "points=" to alice', text: { text: "{n1.points}", tint: cyan } }]
-      - label: { text: Alice writes, tint: cyan }
-        marks: [{ when: sent reply like committed to alice, text: { text: "{n1.points}", tint: cyan } }]
-      - label: { text: Bob reads, tint: magenta }
+      - for: alice
+        label: { text: Alice writes, tint: cyan }
+        thin: true
+        bar:
+          - { text: has lock, when: alice is paused and (knob guard=lock or knob guard=both), tint: cyan }
+          - { text: frozen, when: alice is paused, tint: cyan }
+        marks:
+          - { when: sent reply like conflict to alice, text: "", sign: bad }
+          - { when: sent reply like committed to alice, text: { text: "{n1.points}", tint: cyan } }
+      - for: bob
+        label: { text: Bob reads, tint: magenta }
+        thin: true
+        bar:
+          - { text: sleeps, when: bob is paused and bob open, tint: magenta }
+          - { text: waits, when: bob open and alice open and (knob guard=lock or knob guard=both), tint: magenta }
         marks: [{ when: 'sent reply like "points=" to bob', text: { text: "{n1.points}", tint: magenta } }]
-      - label: { text: Bob writes, tint: magenta }
+      - for: bob
+        label: { text: Bob writes, tint: magenta }
         marks: [{ when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }]
-      - { label: card, bar: { text: "{n1.points}", tint: blue } }
+      - for: c1
+        label: writes saved
+        marks: [{ when: sent reply like committed, text: "", sign: ok }]
+      - for: c1
+        label: or refused
+        marks: [{ when: sent reply like conflict, text: "", sign: bad }]
+      - { label: card on n1, bar: { text: "{n1.points}", tint: blue } }
     notes:
-      - "coffees: {applied}; card: was 100, now {n1.points}"
-      - { text: "✗ one purchase overwrote another", when: see lost-update, tint: bad }
+      - - {
+            text: "{applied} points took {calls of n1} reads and writes.",
+            when: knob setup=office and measure applied >= 2,
+          }
+        - { text: "✗ {applied} coffees, but the card says {n1.points}", when: see lost-update, tint: bad }
+        - { text: "✓ 2 coffees, and the card says 102", when: n1 has points=102 and measure applied = 2, tint: ok }
+        - "The card says {n1.points}."
   threads:
     kind: timeline
     title: two threads, one card
@@ -59,163 +85,97 @@ panels:
     notes:
       - "coffees: {applied}; card: was 100, now {n1.points}"
       - { text: "✗ one purchase overwrote another", when: see lost-update, tint: bad }
-  guards:
-    kind: timeline
-    title: Alice freezes
-    aside: "guard: {knob guard}"
-    axisMs: 3000
-    rows:
-      - label: Alice
-        thin: true
-        bar:
-          - {
-              text: "frozen, with the lock",
-              when: alice is paused and (knob guard=lock or knob guard=both),
-              tint: cyan,
-            }
-          - { text: frozen, when: alice is paused, tint: cyan }
-        marks:
-          - { when: 'sent reply like "points=" to alice', text: { text: "is sent {n1.points}", tint: cyan } }
-      - label: ""
-        marks:
-          - { when: sent reply like conflict to alice, text: write refused, sign: bad }
-          - { when: sent reply like committed to alice, text: { text: "writes {n1.points}", tint: cyan } }
-      - label: Bob
-        thin: true
-        bar:
-          - text: waits for the lock
-            when: bob open and alice is paused and (knob guard=lock or knob guard=both)
-            tint: magenta
-          - { text: buys, when: bob open, tint: magenta }
-        marks:
-          - { when: sent reply like committed to bob, text: { text: "writes {n1.points}", tint: magenta } }
-      - { label: card, bar: { text: "{n1.points}", tint: blue } }
-    notes:
-      - "coffees: {applied}; card: was 100, now {n1.points}"
-      - { text: "✗ one purchase overwrote another", when: see lost-update, tint: bad }
-  steps:
-    kind: still
-    title: four steps, one card
-    lines:
-      - "       first      then"
-      - "Alice  read ────▶ write ───╮"
-      - "                           │    ╭ n1 ────────╮"
-      - "                           ├──▶ │ one step   │"
-      - "                           │    │ at a time  │"
-      - "Bob    read ────▶ write ───╯    ╰────────────╯"
-    alt: Alice reads and then writes, and so does Bob. n1 takes these steps one at a time.
   orders:
     kind: table
-    title: the card has 100; A and B each add 1
+    title: Alice (A) and Bob (B) each add 1 to 100
     corner: card
     cellWidth: 7
     columns: [1st, 2nd, 3rd, 4th]
     rows:
-      - label: { text: "✓ 102", tint: ok }
+      - label: [{ text: "✓ 102", when: see lost-update, tint: ok }, "  ?  "]
         cells:
           - { text: "[A read]", tint: cyan }
           - { text: "[A write]", tint: cyan }
           - { text: "[B read]", tint: magenta }
           - { text: "[B write]", tint: magenta }
-      - label: { text: "✓ 102", tint: ok }
+      - label: [{ text: "✓ 102", when: see lost-update, tint: ok }, "  ?  "]
         cells:
           - { text: "[B read]", tint: magenta }
           - { text: "[B write]", tint: magenta }
           - { text: "[A read]", tint: cyan }
           - { text: "[A write]", tint: cyan }
-      - label: { text: "✗ 101", tint: bad }
+      - label: [{ text: "✗ 101", when: see lost-update, tint: bad }, "  ?  "]
         cells:
           - { text: "[A read]", tint: cyan }
           - { text: "[B read]", tint: magenta }
           - { text: "[A write]", tint: cyan }
           - { text: "[B write]", tint: magenta }
-      - label: { text: "✗ 101", tint: bad }
+      - label: [{ text: "✗ 101", when: see lost-update, tint: bad }, "  ?  "]
         cells:
           - { text: "[A read]", tint: cyan }
           - { text: "[B read]", tint: magenta }
           - { text: "[B write]", tint: magenta }
           - { text: "[A write]", tint: cyan }
-      - label: { text: "✗ 101", tint: bad }
+      - label: [{ text: "✗ 101", when: see lost-update, tint: bad }, "  ?  "]
         cells:
           - { text: "[B read]", tint: magenta }
           - { text: "[A read]", tint: cyan }
           - { text: "[A write]", tint: cyan }
           - { text: "[B write]", tint: magenta }
-      - label: { text: "✗ 101", tint: bad }
+      - label: [{ text: "✗ 101", when: see lost-update, tint: bad }, "  ?  "]
         cells:
           - { text: "[B read]", tint: magenta }
           - { text: "[A read]", tint: cyan }
           - { text: "[B write]", tint: magenta }
           - { text: "[A write]", tint: cyan }
     notes:
-      - { text: "✓ one is done before the other reads", tint: ok }
-      - { text: "✗ both read 100, so both write 101", tint: bad }
-      - A is Alice, B is Bob
-  office:
-    kind: gauges
-    title: twenty colleagues, one card
-    gauges:
-      - { label: points added, amount: ok, max: 20, tint: blue, value: "{ok} of 20" }
-      - label: "writes refused, to be tried again"
-        amount: { events: delivered reply like conflict }
-        max: 200
-        tint: bad
-  replicas:
-    kind: timeline
-    title: the card at each replica
-    axisMs: 2000
-    rows:
-      - label: Alice
-        marks:
-          - { when: sent reply like committed to alice, text: { text: spends 70 at n1, tint: cyan } }
-      - label: "*"
-        for: n1,n2
-        bar: [{ text: "-40", when: "* has points=-40", tint: bad }, { text: "{*.points}", tint: blue }]
-        marks: [{ note: merges, text: hears "-70" }]
-      - label: Bob
-        marks:
-          - { when: sent reply like committed to bob, text: { text: spends 70 at n2, tint: magenta } }
-          - { when: bob fail, text: too few points, sign: bad }
-      - { label: network, thin: true, bar: { text: partition, when: faulty, tint: lit } }
+      - { text: "✓ one is done before the other reads", when: see lost-update, tint: ok }
+      - { text: "✗ both read 100, so both write 101", when: see lost-update, tint: bad }
+  cakes:
+    kind: path
+    title: two cakes at 70, one card with 100
+    lineNames: [1st, 2nd, card]
+    boxes:
+      - name: n1
+        lines:
+          - - { text: Alice -70, when: knob setup=log and measure fact commitIndex of n1 >= 3, tint: cyan }
+            - { text: Alice -70, when: knob setup=three and not n1 has points=100, tint: cyan }
+          - - { text: Bob -70, when: knob setup=log and measure fact commitIndex of n1 >= 4, tint: struck }
+            - { text: Bob -70, when: n1 has points=-40, tint: magenta }
+          - [{ text: "-40", when: n1 has points=-40, tint: bad }, { text: "{n1.points}", tint: strong }]
+      - name: n2
+        lines:
+          - - { text: Alice -70, when: knob setup=log and measure fact commitIndex of n2 >= 3, tint: cyan }
+            - { text: Bob -70, when: knob setup=three and not n2 has points=100, tint: magenta }
+          - - { text: Bob -70, when: knob setup=log and measure fact commitIndex of n2 >= 4, tint: struck }
+            - { text: Alice -70, when: n2 has points=-40, tint: cyan }
+          - [{ text: "-40", when: n2 has points=-40, tint: bad }, { text: "{n2.points}", tint: strong }]
+      - name: n3
+        lines:
+          - - { text: Alice -70, when: knob setup=log and measure fact commitIndex of n3 >= 3, tint: cyan }
+            - { text: Alice -70, when: knob setup=three and not n3 has points=100, tint: cyan }
+          - - { text: Bob -70, when: knob setup=log and measure fact commitIndex of n3 >= 4, tint: struck }
+            - { text: Bob -70, when: n3 has points=-40, tint: magenta }
+          - [{ text: "-40", when: n3 has points=-40, tint: bad }, { text: "{n3.points}", tint: strong }]
+    arrows:
+      - - from: n1
+          to: n2
+          label:
+            - { text: Alice -70, when: knob setup=three and n2 has points=-40, tint: cyan }
+            - { text: the order, when: n1 is leader and measure fact commitIndex of n2 >= 3 }
+      - - from: n1
+          to: n3
+          label:
+            - { text: Alice -70, when: knob setup=three and not n3 has points=100, tint: cyan }
+            - { text: the order, when: n1 is leader and measure fact commitIndex of n3 >= 3 }
+      - - { from: n2, to: n1, label: { text: Bob -70, when: n1 has points=-40, tint: magenta } }
+        - { from: n2, to: n3, label: { text: Bob -70, when: n3 has points=-40, tint: magenta } }
     notes:
-      - { text: "They agree: 100 - 70 - 70 = -40", when: "n1,n2 has points=-40", tint: bad }
-  agreed:
-    kind: table
-    title: one agreed order, run by every replica
-    columns: [n1, n2, n3]
-    cellWidth: 7
-    rows:
-      - { label: "at first", cells: ["100", "100", "100"] }
-      - label: { text: "1 Alice's cake\nif 100, set 30", tint: cyan }
-        cells:
-          [
-            { text: "[sold]", when: alice.cas ok, tint: cyan },
-            { text: "[sold]", when: alice.cas ok, tint: cyan },
-            { text: "[sold]", when: alice.cas ok, tint: cyan },
-          ]
-      - label: { text: "2 Bob's cake\nif 100, set 30", tint: magenta }
-        cells:
-          [
-            { text: "[refused]", when: bob.cas ok, tint: magenta },
-            { text: "[refused]", when: bob.cas ok, tint: magenta },
-            { text: "[refused]", when: bob.cas ok, tint: magenta },
-          ]
-      - { label: now, cells: ["{n1.points}", "{n2.points}", "{n3.points}"] }
-    notes:
-      - { text: "✓ all equal, and none below zero", when: n1..n3 has points=30, tint: ok }
-  random:
-    kind: table
-    title: an example of a command that diverges
-    columns: [n1, n2, n3]
-    cellWidth: 6
-    rows:
-      - { label: at first, cells: ["30", "30", "30"] }
-      - { label: '"add 5"', cells: ["+5", "+5", "+5"] }
-      - label: { text: "✓ still equal", tint: ok }
-        cells: [{ text: "[35]", tint: ok }, { text: "[35]", tint: ok }, { text: "[35]", tint: ok }]
-      - { label: '"add random(1, 9)"', cells: ["+2", "+7", "+4"] }
-      - label: { text: "✗ all different", tint: bad }
-        cells: [{ text: "[37]", tint: bad }, { text: "[42]", tint: bad }, { text: "[39]", tint: bad }]
+      - - { text: Alice at n1 gets a cake., when: alice ok, tint: cyan }
+        - { text: Alice orders at n1., when: alice invoked, tint: cyan }
+      - - { text: Bob at n2 is refused., when: bob.cas ok, tint: magenta }
+        - { text: Bob at n2 gets a cake., when: bob.txn ok, tint: magenta }
+        - { text: Bob orders at n2., when: bob.txn invoked or bob.cas invoked, tint: magenta }
 cards:
   store: ["{points}"]
 called: { c1: colleagues }
@@ -238,7 +198,7 @@ story:
   writes: ""
   is read: "{client} {reads|read} {found}"
   is written: "{client} {writes|write} {left}"
-  merges: "{node} adds {client}'s {change}"
+  merges: "{node} {adds|add} {client}'s {change}"
   starts an election: ""
   becomes leader: ""
   agrees: ""
@@ -263,6 +223,13 @@ keys:
   s:
     do: txn(alice [{"f":"add","key":"points","value":-70}]) txn(bob [{"f":"add","key":"points","value":-70}])@800
     label: both spend 70
+  f:
+    tells: Alice's app freezes for 1 s
+    do: >-
+      pause(alice 1000)@1 txn(alice [{"f":"add","key":"points","value":1}])
+      pause(bob 700)@when(knob sleep=short) pause(bob 1200)@when(knob sleep=long)
+      txn(bob [{"f":"add","key":"points","value":1}])@200
+    label: both buy, with a short freeze
   p: { do: cut(n1), label: partition, tells: A partition isolates n1 }
   h: { do: heal, label: heal, tells: The partition heals }
 knobs:
@@ -281,6 +248,32 @@ knobs:
           store: { protocol: raft, config: { forward: true } }
           app: { protocol: client, config: { stick: true, timeoutMs: 1000 } }
         set: { alice.servers: [n1], bob.servers: [n2] }
+      steady: { label: steady delays, without: [n2, n3, c1..c20], network: { latencyMs: 80 } }
+      three: { label: three replicas, without: [c1..c20], network: { latencyMs: 10 }, set: { bob.servers: [n2] } }
+  alice-wifi:
+    key: A
+    label: Alice's Wi-Fi
+    initial: usual
+    restarts: true
+    values:
+      fast: { links: { alice|n1: { latencyMs: 20 } } }
+      usual: {}
+      slow: { links: { alice|n1: { latencyMs: 100 } } }
+  bob-wifi:
+    key: B
+    label: Bob's Wi-Fi
+    initial: usual
+    restarts: true
+    values:
+      fast: { links: { bob|n1: { latencyMs: 20 } } }
+      usual: {}
+      slow: { links: { bob|n1: { latencyMs: 100 } } }
+  # Read by the key f.
+  sleep:
+    key: S
+    label: Bob sleeps first
+    restarts: true
+    values: { none: { label: 0 s }, short: { label: 0.5 s }, long: { label: 1 s } }
   guard:
     key: g
     label: guard
@@ -291,14 +284,6 @@ knobs:
       # For one key, "the first to commit wins" is a compare-and-set on its version.
       cas: { label: compare-and-set, set: { store.isolation: snapshot } }
       both: { set: { app.locks: true, store.isolation: snapshot } }
-charts:
-  - title: until all twenty are done
-    unit: ms
-    bars:
-      - { say: "one card, compare-and-set", claim: hot-cas }
-      - { say: "one card, lock", claim: hot-lock }
-      - { say: "a card each, compare-and-set", claim: cold-cas }
-      - { say: "a card each, lock", claim: cold-lock }
 
 predictions:
   - id: orders
@@ -344,6 +329,67 @@ predictions:
       - { say: One says 101 and one 102, why: "Both get both changes, and the order does not matter." }
 
 goals:
+  - id: slide
+    say: Make a point go missing
+    needs: [alice-wifi, bob-wifi]
+    why: The code and the input were the same. Only the delays changed, so Bob read before Alice had written.
+    steps:
+      - say: the card falls short
+        when: measure ok = 2 and n1 has points=101
+        now: [{ text: "102", when: n1 has points=102 }, { text: "101", when: n1 has points=101 }, { text: "100" }]
+        column: card
+    tips:
+      - What would Bob have to read, so that he writes 101?
+      - Bob's read has to reach n1 before Alice's write.
+      - Make Alice's Wi-Fi slow and Bob's fast: press A once and B twice.
+    solution: { knobs: { setup: steady, alice-wifi: slow, bob-wifi: fast }, do: a@0 b@250 }
+    wrong:
+      - knobs: { setup: steady, alice-wifi: slow }
+        do: a@0 b@250
+        because: That was close, but Alice's write still arrived before Bob's read.
+      - knobs: { setup: steady, bob-wifi: fast }
+        do: a@0 b@250
+        because: That was close, but Alice's write still arrived before Bob's read.
+  - id: keep-both
+    say: Lose no point
+    needs: [guard]
+    tradeoff: true
+    why: Nobody held a lock, so Bob went ahead. Alice's outdated write was refused (✗), so she read again.
+    steps:
+      - say: the card is right
+        when: measure ok = 2 and n1 has points=102 and did pause
+        now: [{ text: "102", when: n1 has points=102 }, { text: "101", when: n1 has points=101 }, { text: "100" }]
+        column: card
+      - say: Bob waits under 0.5 s
+        when: bob ok and measure latency of bob max <= 500
+        now: "{latency of bob max} ms"
+        column: Bob waits
+    lost:
+      - when: measure ok = 2 and n1 has points=101
+        because: Alice woke up and overwrote Bob's point.
+      - when: measure ok = 2 and (knob guard=lock or knob guard=both)
+        because: No point was lost, but Bob had to wait for Alice's lock.
+      - when: measure ok = 2 and knob sleep=long and knob guard=none
+        because: Bob outslept this freeze, but the next may be longer.
+      - when: measure ok = 2 and not knob sleep=none
+        because: With a guard, Bob has no need to sleep.
+    tips:
+      - What can Bob do while Alice is frozen?
+      - A frozen app keeps its lock, and a sleep only guesses how long she needs.
+      - Press g until it says compare-and-set, and leave the sleep at 0 s.
+    solution: { knobs: { setup: steady, guard: cas }, do: f@0 }
+    wrong:
+      - {
+          knobs: { setup: steady, guard: lock },
+          do: f@0,
+          because: "No point was lost, but Bob had to wait for Alice's lock.",
+        }
+      - { knobs: { setup: steady, sleep: short }, do: f@0, because: Alice woke up and overwrote Bob's point. }
+      - {
+          knobs: { setup: steady, sleep: long },
+          do: f@0,
+          because: "Bob outslept this freeze, but the next may be longer.",
+        }
   - id: again
     say: Keep buying until a point goes missing
     when: see lost-update

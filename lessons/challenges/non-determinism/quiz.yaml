@@ -4,13 +4,13 @@ items:
     kind: single
     stem: A test with two clients has passed 100 times. What do you know?
     options:
-      - say: It works for the input in the test.
+      - say: It works for the input that was used.
         why: The same input can run in an order that the test has not hit yet.
         misconception: same-input-same-result
-      - say: It works for the timing in the test.
+      - say: It works for the timings that came up.
         right: true
         why: A test only sees the orders that happen. It may have seen the same one 100 times.
-      - say: It works for a network without faults.
+      - say: It works on a network without faults.
         why: Two threads can race without any network.
         misconception: races-need-a-network
   - id: line
@@ -37,6 +37,7 @@ items:
       - { line: 6, why: The receipt does not touch the points. }
   - id: below-zero
     page: add-up-the-changes
+    optional: true
     kind: single
     stem: Two apps each check a CRDT counter, and each spend 70 of its 100 points. It ends at -40. Why did no check stop that?
     options:
@@ -72,7 +73,7 @@ items:
       - say: Thousands of fans buy tickets for one concert.
         why: Every success makes the others start again.
         misconception: optimistic-is-faster
-      - say: Thousands of players raise one team's score.
+      - say: Thousands of players raise a team's score.
         why: They all change the same number, so most attempts fail and keep the server busy.
         misconception: optimistic-is-faster
   - {
@@ -84,7 +85,8 @@ items:
       misconceptions: [merging-keeps-the-rules],
     }
   - id: deterministic
-    page: same-order-same-result
+    page: agree-on-one-order
+    optional: true
     kind: multiple
     stem: Three replicas each run the same commands in the same order. Which commands can make them differ?
     misconceptions: [same-input-same-result]

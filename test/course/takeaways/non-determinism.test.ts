@@ -1,36 +1,43 @@
-import { expect } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect } from 'vitest'
+import { startPostgres } from './postgres.ts'
 import { takeaway } from './takeaway.ts'
 
-const createDb = () => {
-  const db = {
-    card: { points: 100, version: 0 },
-    read: async () => db.card,
-    async writeIfVersion(_id: string, version: number, points: number) {
-      if (version !== db.card.version) return false
-      db.card = { points, version: version + 1 }
-      return true
-    },
-  }
-  return db
+let postgres: Awaited<ReturnType<typeof startPostgres>>
+
+beforeAll(async () => {
+  postgres = await startPostgres()
+  await postgres.exec('CREATE TABLE cards (id text PRIMARY KEY, points bigint, version bigint)')
+})
+beforeEach(() => postgres.exec("TRUNCATE cards; INSERT INTO cards VALUES ('card', 100, 0)"))
+afterAll(() => postgres.close())
+
+const db = {
+  async read(id: string) {
+    const { rows } = await postgres.query<{ points: string }>('SELECT points, version FROM cards WHERE id = $1', [id])
+    return rows[0]
+  },
+  async writeIfVersion(id: string, version: string, points: number) {
+    const sql = 'UPDATE cards SET points = $1, version = version + 1 WHERE id = $2 AND version = $3'
+    return (await postgres.query(sql, [points, id, version])).affectedRows === 1
+  },
 }
+const storedPoints = async () => Number((await db.read('card'))?.points)
 const sleep = async () => {}
 const plus = (bonus: number) => (points: number) => points + bonus
 
 takeaway('challenges/non-determinism', 'loses no update when all read before any writes', async load => {
-  const db = createDb()
   const { update } = load({ db, sleep })
   await Promise.all([1, 2, 4].map(bonus => update('card', plus(bonus))))
-  expect(db.card.points).toBe(107)
+  expect(await storedPoints()).toBe(107)
 })
 
 takeaway('challenges/non-determinism', 'reads again if the answer to its read comes late', async load => {
-  const db = createDb()
   let deliver = () => {}
   const answer = new Promise<void>(resolve => {
     deliver = resolve
   })
-  const read = async () => {
-    const { card } = db
+  const read = async (id: string) => {
+    const card = await db.read(id)
     await answer
     return card
   }
@@ -38,24 +45,22 @@ takeaway('challenges/non-determinism', 'reads again if the answer to its read co
   await load({ db, sleep }).update('card', plus(2))
   deliver()
   await late
-  expect(db.card.points).toBe(103)
+  expect(await storedPoints()).toBe(103)
 })
 
 takeaway('challenges/non-determinism', 'reports a lost reply, and does not write twice', async load => {
-  const db = createDb()
-  const writeIfVersion = async (id: string, version: number, points: number) => {
+  const writeIfVersion = async (id: string, version: string, points: number) => {
     await db.writeIfVersion(id, version, points)
     throw new Error('timeout')
   }
   await expect(load({ db: { ...db, writeIfVersion }, sleep }).update('card', plus(1))).rejects.toThrow('timeout')
-  expect(db.card.points).toBe(101)
+  expect(await storedPoints()).toBe(101)
 })
 
 takeaway('challenges/non-determinism', 'counts exactly the updates that it confirms under contention', async load => {
-  const db = createDb()
   const { update } = load({ db, sleep })
   const results = await Promise.allSettled(Array.from({ length: 20 }, () => update('card', plus(1))))
   const confirmed = results.filter(({ status }) => status === 'fulfilled').length
   expect(confirmed).toBeLessThan(20)
-  expect(db.card.points).toBe(100 + confirmed)
+  expect(await storedPoints()).toBe(100 + confirmed)
 })

@@ -43,8 +43,7 @@ test('before a prediction the story also says what the lab itself is going to do
 })
 
 test('time waits for the learner while the only client that has asked is frozen', () => {
-  const trial = new Trial(course).openLesson('challenges/non-determinism')
-  while (trial.lesson.page < 4) trial.press('enter')
+  const trial = new Trial(course).openPage('challenges/non-determinism', 'without-a-network')
   trial.press('a z space').play()
   expect(trial.lesson.run.session.history).toMatchObject([{ client: 'alice', gaveUpUs: null }])
   expect(trial.rows.join()).toContain('frozen')
