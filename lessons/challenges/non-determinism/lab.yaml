@@ -341,7 +341,7 @@ goals:
     tips:
       - What would Bob have to read, so that he writes 101?
       - Bob's read has to reach n1 before Alice's write.
-      - Make Alice's Wi-Fi slow and Bob's fast: press A once and B twice.
+      - Press A once and B twice.
     solution: { knobs: { setup: steady, alice-wifi: slow, bob-wifi: fast }, do: a@0 b@250 }
     wrong:
       - knobs: { setup: steady, alice-wifi: slow }

@@ -108,7 +108,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'challenges/debugging/puzzle', released: 'tultndjfs1hm' },
   { lab: 'challenges/logical-clocks', released: 'oq28qsxh4nel' },
   { lab: 'challenges/logical-clocks/puzzle', released: 'ya18qsyolb15' },
-  { lab: 'challenges/non-determinism', released: 'ygtr133498ae' },
+  { lab: 'challenges/non-determinism', released: 'ygtr133498ae', equals: 'ygtr13349y16' },
   { lab: 'challenges/non-determinism/puzzle', released: '0y3yzmjfsyyc' },
   { lab: 'challenges/physical-clocks', released: 'pvwt6sr6w5lj', equals: 'pvwt6sr6wgbb' },
   { lab: 'challenges/physical-clocks', released: 'pvwt6sr6wafl', equals: 'pvwt6sr6wgbb' },

@@ -8,9 +8,7 @@ const open = (page: string): Trial => new Trial(bundledCourse).openPage('challen
 
 it('reads and writes are told in the order in which they reach the database', () => {
   const { story } = open('nothing-broke').lesson.run
-  expect(story.map(({ text }) => text).join('\n')).toMatch(
-    /Alice reads 100.*Bob reads 100.*Alice writes 101.*Bob writes 101/s,
-  )
+  expect(story.map(({ text }) => text).join('\n')).toMatch(/Alice reads 100.*Bob reads 100.*Alice and Bob write 101/s)
 })
 
 it('the lanes show that both got 104 before a write arrived, and that both wrote 105', () => {
