@@ -85,12 +85,12 @@ challenges/physical-clocks:
   Wait until it is past: [commit wait]
   Wait until it is past (More): [TrueTime]
 challenges/logical-clocks:
-  Sushi loses: [happened before]
+  Dinner for three: [happened before]
   Neither could know: [concurrent events]
   Count instead: [Lamport clock, logical clock]
   A number hides the conflict (More): [total order]
   One counter each: [vector clock]
-  Time and a counter: [hybrid logical clock]
+  Which clock?: [hybrid logical clock]
 challenges/crashed-or-slow:
   The same silence: [partial failure]
   The night shift: [failure detector]

@@ -14,105 +14,47 @@ map:
   - "       bob       "
 cards:
   phone: ["{keeps}"]
-panels:
-  four:
-    kind: table
-    title: the same two picks by four clocks
-    columns: ["1st, pizza", "2nd, sushi"]
-    cellWidth: 10
-    rows:
-      - label: [{ text: "[wall clock]", when: knob clock=wall, tint: lit }, wall clock]
-        cells: ["{alice.wrote-wall}", "{bob.wrote-wall}"]
-      - label: [{ text: "[Lamport]", when: knob clock=lamport, tint: lit }, Lamport]
-        cells: ["{alice.wrote-lamport}", "{bob.wrote-lamport}"]
-      - label: [{ text: "[vector]", when: knob clock=vector, tint: lit }, vector]
-        cells: ["{alice.wrote-vector} ", "{bob.wrote-vector} "]
-      - label: [{ text: "[hybrid]", when: knob clock=hybrid, tint: lit }, hybrid]
-        cells: ["{alice.wrote-hybrid}", "{bob.wrote-hybrid}"]
-  fate:
-    kind: table
-    title: on Bob's phone
-    columns: [stamp]
-    cellWidth: 5
-    rows:
-      - label: sushi
-        cells: [["{bob.wrote-wall}", ""]]
-        note:
-          - {
-              text: "dropped: pizza's is higher",
-              when: bob shows keeps=pizza and measure fact knew-bob of bob >= 1,
-              tint: bad,
-            }
-          - { text: kept, when: bob shows keeps=sushi, tint: ok }
-          - { text: not picked yet, tint: old }
-  path:
-    kind: still
-    title: the path
-    lines:
-      - "pizza ─▶ Alice sends ─▶ Bob receives ─▶ sushi"
-    alt: "A path leads from pizza to Alice's message, to its arrival at Bob, and on to sushi."
-  no-path:
-    kind: still
-    title: two paths that do not join
-    lines:
-      - "pizza ─▶ Alice sends ─▶ Bob, at 3s"
-      - "Bob, at 2s ─▶ Carol receives ─▶ tacos"
-    alt: "The path from pizza reaches Bob at 3 s. The path to tacos leaves Bob earlier, at 2 s."
-  places:
-    kind: table
-    title: the two picks, count by count
-    columns: [Alice, Bob, Carol]
-    rows:
-      - label: pizza
-        cells:
-          - [
-              {
-                text: "{alice.knew-alice} higher",
-                when: bob shows knew-alice=0 and measure fact knew-alice of alice >= 1,
-                tint: lit,
-              },
-              "{alice.knew-alice}",
-            ]
-          - "{alice.knew-bob}"
-          - "{alice.knew-carol}"
-      - label: sushi
-        cells:
-          - "{bob.knew-alice}"
-          - [
-              {
-                text: "{bob.knew-bob} higher",
-                when: alice shows knew-bob=0 and measure fact knew-bob of bob >= 1,
-                tint: lit,
-              },
-              "{bob.knew-bob}",
-            ]
-          - "{bob.knew-carol}"
 story:
   asks write: ""
   answered write: ""
   writes: "{node} picks {mark}, stamp {stamp}"
 keys:
-  a: { do: write(alice dinner pizza), label: pizza, tells: "" }
-  b: { do: write(bob dinner sushi), label: sushi, tells: "" }
-  c: { do: write(carol dinner tacos), label: tacos, tells: "" }
+  a: { do: write(alice dinner pizza), label: Alice picks pizza, tells: "" }
+  b: { do: write(bob dinner sushi), label: Bob picks sushi, tells: "" }
+  c: { do: write(carol dinner tacos), label: Carol picks tacos, tells: "" }
   A: { do: write(alice to bob), label: Alice tells Bob, tells: "" }
   B: { do: write(bob to carol), label: Bob tells Carol, tells: "" }
   C: { do: write(carol to alice), label: Carol tells Alice, tells: "" }
+  P:
+    do: >-
+      write(alice dinner pizza) write(alice to bob)@300
+      write(bob dinner sushi)@when(knob moment=before and sent replicate to bob)+300
+      write(bob dinner sushi)@when(knob moment=after and delivered replicate to bob)+300
+    label: both pick, and Alice tells Bob
+    tells: ""
 knobs:
   clock:
     key: s
     label: stamps
     restarts: true
     values:
-      wall: { label: wall clock }
+      wall: { label: wall }
       lamport: { label: Lamport, set: { phone.clock: lamport } }
       vector: { label: vector, set: { phone.clock: vector } }
       hybrid: { label: hybrid, set: { phone.clock: hybrid } }
+  # The key P lets Bob pick according to this switch.
+  moment:
+    key: m
+    label: Bob picks
+    restarts: true
+    values:
+      before: { label: unaware }
+      after: { label: informed }
 
 predictions:
   - id: chain
     ask: Alice picks pizza and tells Bob. Before her message arrives, Bob sends one to Carol. Carol gets it and picks tacos. Which pick happened before the other?
-    run: { do: a@1000 A@2000 B@2500 c@5000, untilMs: 10500 }
+    run: { do: a@1000 A@2000 B@2500 c@10200, untilMs: 10500 }
     options:
       - say: Pizza before tacos.
         why: Bob's message left before Alice's arrived, so no chain leads from pizza to tacos.
@@ -163,6 +105,38 @@ predictions:
         truth: bob shows keeps="pizza sushi"
 
 goals:
+  - id: cheap
+    say: Get by with one number
+    why: A counter is enough while each pick knows of the last. To catch conflicts, every message needs a number for every phone.
+    tradeoff: true
+    needs: [clock, moment]
+    steps:
+      - say: no pick is wrongly lost
+        when: bob shows keeps="pizza sushi" or (bob shows keeps=sushi and measure fact knew-alice of bob >= 1)
+        column: none lost
+      - say: numbers per stamp
+        when: measure fact knew-bob of bob >= 1 and measure fact stamp-size of bob <= 1
+        now: "{fact stamp-size of bob}"
+        column: numbers
+    lost:
+      - when: delivered replicate to bob and knob moment=before and knob clock=lamport
+        because: The stamps tie, so the names decide. Bob drops a pizza that he had never seen.
+      - when: delivered replicate to bob and knob moment=before and not knob clock=vector
+        because: The picks are concurrent, but sushi has the lower stamp and vanishes.
+      - when: measure fact knew-alice of bob >= 1 and bob shows keeps=pizza
+        because: Sushi came later, but Alice's wall clock is ahead.
+      - when: knob clock=vector and (bob shows keeps="pizza sushi" or measure fact knew-alice of bob >= 1)
+        because: Nothing is lost, but with a million phones a vector has a million numbers.
+      - when: knob clock=hybrid and measure fact knew-alice of bob >= 1
+        because: Sushi wins, as with Lamport's clock. But the time costs a second number.
+    tips:
+      - Which stamps are a single number, and when can they be trusted?
+      - A Lamport clock orders two picks correctly if a path leads from one to the other.
+      - Press m, and s until it says "Lamport".
+    solution: { knobs: { clock: lamport, moment: after }, do: P@10100 }
+    wrong:
+      - { knobs: { clock: lamport }, do: P@10100, because: "The stamps tie, so the names decide, and pizza vanishes." }
+      - { knobs: { moment: after }, do: P@10100, because: "Sushi came later, but Alice's wall clock is ahead." }
   - id: overrule
     say: Let Carol overrule Alice
     why: A message lifts the receiver's counter above the stamp that it carries. So a new pick beats every pick that the phone has heard of.

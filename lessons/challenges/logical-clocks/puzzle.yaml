@@ -20,10 +20,10 @@ story:
   answered write: ""
   writes: "{node} picks {mark}, stamp {stamp}"
 keys:
-  b: { do: write(bob day Fri), label: Friday, tells: "" }
-  A: { do: write(alice to bob), label: Alice to Bob, tells: "" }
-  B: { do: write(bob to carol), label: Bob to Carol, tells: "" }
-  C: { do: write(carol to alice), label: Carol to Alice, tells: "" }
+  b: { do: write(bob day Fri), label: Bob picks Friday, tells: "" }
+  A: { do: write(alice to bob), label: Alice tells Bob, tells: "" }
+  B: { do: write(bob to carol), label: Bob tells Carol, tells: "" }
+  C: { do: write(carol to alice), label: Carol tells Alice, tells: "" }
 
 puzzle:
   say: Settle on Friday

@@ -13,7 +13,7 @@ items:
       - say: Soup and curry are concurrent.
         why: A message may have led from soup to curry. The stamps could be the same either way.
         misconception: lamport-shows-concurrency
-      - say: The stamps rule out neither order.
+      - say: The stamps rule out no order.
         why: One order is ruled out. If curry had happened before soup, it would have the lower stamp.
         misconception: wrong-clocks-tell-nothing
   - id: receive
@@ -53,7 +53,8 @@ items:
       - { say: "[3,1,2]", why: "[3,1,2] has no lower count, so pizza happened before it." }
       - { say: "[0,1,0]", why: "[0,1,0] has no higher count, so it happened before pizza." }
   - id: which-clock
-    page: one-counter-each
+    page: which-clock
+    optional: true
     kind: single
     stem: Two people edit a note offline. The app has to notice the conflict from the two stamps. Which clock does it need?
     options:
@@ -69,3 +70,9 @@ items:
       - say: A perfect wall clock
         why: It tells which edit was later, but not whether its writer had seen the other one.
         misconception: earlier-means-known
+  - id: old-news
+    page: start-an-argument
+    optional: true
+    kind: run
+    prediction: old-news
+    misconceptions: [newest-is-last]

@@ -31,8 +31,19 @@ export type PageTask =
  * - `logs`: the machines' merged logs, sorted by each machine's own clock.
  * - `ids`: makes `logs` group its lines by request id.
  * - `causes`: the story, marking the lines that may have led to the current line.
+ * - `past`: makes `lanes` highlight the paths that lead to the latest write.
  */
-export const BUILT_IN_SHOW_ENTRIES = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
+export const BUILT_IN_SHOW_ENTRIES = [
+  'map',
+  'story',
+  'lanes',
+  'bars',
+  'tradeoff',
+  'logs',
+  'ids',
+  'causes',
+  'past',
+] as const
 /** An entry of a page's `show:`: a built-in one such as `map`, or one that the lab defines, such as `panel=queue`. */
 export type ShowEntry = (typeof BUILT_IN_SHOW_ENTRIES)[number] | LabDefinedShowEntry
 
@@ -144,7 +155,7 @@ export const PAGE_SETTING_DOCS = {
     example: 'show: map bars',
     means: [
       "What is on the stage (default `map story`; a text-only page keeps the previous page's picture).",
-      '`map` draws the machines, and `story` tells the run in sentences. `lanes` is a space-time diagram.',
+      '`map` draws the machines, and `story` tells the run in sentences. `lanes` is a space-time diagram, and `lanes past` highlights the paths to its latest write.',
       "`bars` shows the lab's charts, and `chart=ID` picks one. `tradeoff` plots latency against stale reads.",
       "`panel=NAME` shows one of the lab's `panels`, and `cards=NAME` picks one of its `cardSets`.",
       "`logs` shows the story as the machines' merged logs, sorted by each machine's own `clock`. `logs ids` groups the lines by request instead.",

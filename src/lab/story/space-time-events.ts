@@ -11,11 +11,16 @@ interface EventLabel {
   readonly stamp: string
 }
 
-/** An event in a space-time diagram. It takes up one row, and is drawn in the lane of `node`. */
-export type SpaceTimeEvent = EventLabel & { readonly node: NodeId } & (
+type LabelledEvent = EventLabel & { readonly node: NodeId } & (
     | { readonly kind: 'local'; readonly message?: undefined }
     | { readonly kind: 'sent' | 'received' | 'lost'; readonly message: MessageRecord }
   )
+
+/**
+ * An event in a space-time diagram. It takes up one row, and is drawn in the lane of `node`. `index` is that of its
+ * trace event.
+ */
+export type SpaceTimeEvent = LabelledEvent & Pick<TraceEvent, 'index'>
 
 const NO_LABEL: EventLabel = { name: '', stamp: '' }
 
@@ -33,8 +38,8 @@ const eventLabelsOf = (effect: TraceEffect): readonly EventLabel[] => {
 const spaceTimeEventsOfTraceEvent = (
   { index, cause, effects }: TraceEvent,
   showBackgroundTraffic: boolean,
-): readonly SpaceTimeEvent[] => {
-  const all: SpaceTimeEvent[] = []
+): readonly LabelledEvent[] => {
+  const all: LabelledEvent[] = []
   if (cause.type === 'deliver') all.push({ ...NO_LABEL, kind: 'received', node: cause.node, message: cause.message })
   for (const effect of effects) {
     // A message that is lost at the moment of sending has no `sent` effect, so its `sent` event is added here.
@@ -54,7 +59,7 @@ const spaceTimeEventsOfTraceEvent = (
   // position, so hiding background traffic would misalign them. Extra labels become `local` events.
   const labelled = effects
     .flatMap(eventLabelsOf)
-    .map((label, i): SpaceTimeEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))
+    .map((label, i): LabelledEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))
   return [...labelled, ...shown.slice(labelled.length)]
 }
 
@@ -63,4 +68,6 @@ const spaceTimeEventsOfTraceEvent = (
  * sent, received or lost, changes of status such as crashes, and local events that a protocol labels.
  */
 export const spaceTimeEventsOf = (trace: Trace, showBackgroundTraffic = false): readonly SpaceTimeEvent[] =>
-  trace.flatMap(event => spaceTimeEventsOfTraceEvent(event, showBackgroundTraffic))
+  trace.flatMap(event =>
+    spaceTimeEventsOfTraceEvent(event, showBackgroundTraffic).map(labelled => ({ ...labelled, index: event.index })),
+  )

@@ -174,6 +174,7 @@ export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = 
         ? [textFact('versions', formatKeptVersions(memory).join(' '))]
         : []),
       ...lastWriteFacts(memory),
+      numberFact('stamp-size', { wall: 1, lamport: 1, vector: memory.nodes.length, hybrid: 2 }[memory.clock]),
     ],
   }),
   details: ({ memory }) => ({ siblings: formatKeptVersions(memory) }),

@@ -1,7 +1,8 @@
 import { formatNodeId } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
+import { lightCone } from '../../lab/session/light-cone.ts'
+import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
 import type { CutLinkSet } from '../../lab/story/story.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Partition } from './map-view.ts'
@@ -78,3 +79,21 @@ export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
   // Use the whole trace, including the page's scripted set-up, because a question can ask about set-up events.
   events: spaceTimeEventsOf(run.session.trace, run.showsBackgroundTraffic),
 })
+
+/** The space-time diagram of `show: lanes past`. */
+export const spaceTimeViewWithPast = (run: DrawableRun): SpaceTimeView => {
+  const view = spaceTimeViewOfRun(run)
+  const marks = view.events.filter(({ kind, stamp }) => kind === 'local' && stamp !== '')
+  const isDiscarded = ({ node, name, stamp }: SpaceTimeEvent): boolean =>
+    view.lanes.find(({ id }) => id === node)?.storedValues?.every(value => value !== name && value !== name + stamp) ??
+    false
+  const latest = marks.at(-1)
+  if (latest === undefined) return view
+  const { past } = lightCone(run.session.trace, latest.index)
+  const causes = view.events.filter(({ index }) => past.has(index))
+  return {
+    ...view,
+    discarded: marks.filter(isDiscarded),
+    ...(causes.length > 0 && { past: { of: latest, causes } }),
+  }
+}

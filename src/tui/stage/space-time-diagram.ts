@@ -3,7 +3,7 @@ import type { SpaceTimeEvent } from '../../lab/story/space-time-events.ts'
 import { Canvas } from '../canvas.ts'
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import type { Theme } from '../theme.ts'
+import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { Panel } from './panel.ts'
 import type { Lane } from './sequence-diagram.ts'
@@ -18,6 +18,14 @@ export interface SpaceTimeView {
   /** `storedValues` are the values that a node currently holds. They are listed below its lane, one per row. */
   readonly lanes: readonly (Lane & { readonly storedValues?: readonly string[] })[]
   readonly events: readonly SpaceTimeEvent[]
+  readonly past?: CausalPast
+  /** The writes whose value their own node no longer stores. They are struck through. */
+  readonly discarded?: readonly SpaceTimeEvent[]
+}
+
+interface CausalPast {
+  readonly of: SpaceTimeEvent
+  readonly causes: readonly SpaceTimeEvent[]
 }
 
 /** An event with its position: its row, the column of its lane, and the first and last column of its label. */
@@ -91,30 +99,59 @@ const drawHorizontalSegments = (
   canvas: Canvas,
   { start, end, bend, bottom }: MessagePath,
   laneSpacing: number,
-  { glyph }: Theme,
+  glyph: Theme['glyph'],
+  style: Style,
 ): void => {
   const isRight = bend > start.x
   const drawHorizontal = (from: number, to: number, y: number): void =>
-    canvas.text(Math.min(from, to), y, glyph.horizontal.repeat(Math.abs(to - from) + 1), 'message')
+    canvas.text(Math.min(from, to), y, glyph.horizontal.repeat(Math.abs(to - from) + 1), style)
   const from = isRight ? start.right + 1 : start.left - 1
   drawHorizontal(from, bend, start.y)
   const word = sanitizeLine(start.event.message?.info.word ?? '')
   const spare = Math.min(Math.abs(bend - from), laneSpacing - Math.abs(from - start.x)) - stringWidth(word)
   const inset = Math.min(1, spare)
-  if (spare >= 0) canvas.text(isRight ? from + inset : from + 1 - inset - stringWidth(word), start.y, word, 'message')
-  canvas.text(bend, start.y, isRight ? glyph.topRight : glyph.topLeft, 'message')
-  if (end === undefined) canvas.text(bend, bottom, glyph.below, 'message')
+  if (spare >= 0) canvas.text(isRight ? from + inset : from + 1 - inset - stringWidth(word), start.y, word, style)
+  canvas.text(bend, start.y, isRight ? glyph.topRight : glyph.topLeft, style)
+  if (end === undefined) canvas.text(bend, bottom, glyph.below, style)
   else if (end.event.kind === 'lost') canvas.text(bend, bottom, glyph.lost, 'bad')
   else {
     const head = isRight ? end.left - 1 : end.right + 1
     drawHorizontal(bend, head, bottom)
-    canvas.text(bend, bottom, isRight ? glyph.bottomLeft : glyph.bottomRight, 'message')
-    canvas.text(head, bottom, isRight ? glyph.arrowRight : glyph.arrowLeft, 'message')
+    canvas.text(bend, bottom, isRight ? glyph.bottomLeft : glyph.bottomRight, style)
+    canvas.text(head, bottom, isRight ? glyph.arrowRight : glyph.arrowLeft, style)
+  }
+}
+
+/** Draws the lanes and messages that lead to an event again, with heavy lines. */
+const drawPast = (
+  canvas: Canvas,
+  { of, causes }: CausalPast,
+  placed: readonly PlacedEvent[],
+  paths: readonly MessagePath[],
+  laneSpacing: number,
+  { glyph }: Theme,
+): void => {
+  const drawDown = (x: number, top: number, bottom: number): void => {
+    for (let y = Math.max(0, top + 1); y < bottom; y++) canvas.text(x, y, glyph.heavyVertical, 'highlight')
+  }
+  const heavyGlyphs = {
+    ...glyph,
+    horizontal: glyph.heavy,
+    topLeft: glyph.heavyTopLeft,
+    topRight: glyph.heavyTopRight,
+    bottomLeft: glyph.heavyBottomLeft,
+    bottomRight: glyph.heavyBottomRight,
+  }
+  const onPath = placed.filter(({ event }) => event === of || causes.includes(event))
+  for (const { x, y } of onPath) drawDown(x, y, onPath.find(next => next.x === x && next.y > y)?.y ?? y)
+  for (const path of paths.filter(({ end }) => end !== undefined && onPath.includes(end))) {
+    drawDown(path.bend, path.start.y, path.bottom)
+    drawHorizontalSegments(canvas, path, laneSpacing, heavyGlyphs, 'highlight')
   }
 }
 
 /** Describes the diagram for a screen reader. Messages are numbered, so that a listener can tell which one arrives. */
-const describeSpaceTime = ({ lanes, events }: SpaceTimeView, maxEvents: number): Line[] => {
+const describeSpaceTime = ({ lanes, events, past }: SpaceTimeView, maxEvents: number): Line[] => {
   const nameOf = (id: string): string => lanes.find(lane => lane.id === id)?.name ?? id
   const sent = events.flatMap(event => (event.kind === 'sent' ? [event.message.id] : []))
   const describeEvent = (event: SpaceTimeEvent): string => {
@@ -126,8 +163,12 @@ const describeSpaceTime = ({ lanes, events }: SpaceTimeView, maxEvents: number):
       ? `${nameOf(from)} sends ${messageName} to ${nameOf(to)}`
       : `${nameOf(to)} gets ${messageName}`
   }
+  const remarkOn = (event: SpaceTimeEvent): string =>
+    past?.causes.includes(event) ? ` (happened before ${past.of.name})` : ''
   return [
-    ...events.slice(-maxEvents).map(event => [describeEvent(event), labelOf(event)].filter(Boolean).join(': ')),
+    ...events
+      .slice(-maxEvents)
+      .map(event => [describeEvent(event), labelOf(event)].filter(Boolean).join(': ') + remarkOn(event)),
     ...lanes.flatMap(({ name, storedValues }) =>
       storedValues === undefined ? [] : `${name} stores ${storedValues.join(' and ')}`,
     ),
@@ -140,7 +181,7 @@ const describeSpaceTime = ({ lanes, events }: SpaceTimeView, maxEvents: number):
  */
 export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, height: number, theme: Theme): Line[] => {
   if (theme.screenReader) return describeSpaceTime(view, height)
-  const { lanes, events } = view
+  const { lanes, events, past, discarded = [] } = view
   const { glyph } = theme
   const laneSpacing = Math.min(MAX_LANE_SPACING, Math.floor(columns / lanes.length))
   const width = laneSpacing * lanes.length
@@ -169,10 +210,11 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
     for (let y = 0; y < body.height; y++) body.text(columnOf(id), y, glyph.vertical, 'dim')
     for (const [y, word] of storedValues.map(sanitizeLine).entries()) footer.text(leftOf(id, word), y, word, 'strong')
   }
-  for (const path of paths) drawHorizontalSegments(body, path, laneSpacing, theme)
+  for (const path of paths) drawHorizontalSegments(body, path, laneSpacing, glyph, 'message')
+  if (past) drawPast(body, past, placed, paths, laneSpacing, theme)
   for (const { event, left, y } of placed) {
     body.text(left, y, labelOf(event), event.name === '' ? 'plain' : 'strong')
-    body.text(left, y, sanitizeLine(event.name), ['accent', 'strong'])
+    body.text(left, y, sanitizeLine(event.name), discarded.includes(event) ? 'struck' : ['accent', 'strong'])
   }
   if (overflows)
     body.text(0, 0, `${formatCount(hiddenEventCount, 'earlier event')}: ${glyph.left} steps back`.padEnd(width), 'dim')

@@ -5,7 +5,7 @@ import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { PanelPageContext } from '../../lab/panels/data-source.ts'
 import type { Layout } from '../screen/layout.ts'
 import { chartsOfRun, chartsPanel } from './charts.ts'
-import { sequenceDiagramViewOfRun, spaceTimeViewOfRun } from './diagrams-of-run.ts'
+import { sequenceDiagramViewOfRun, spaceTimeViewOfRun, spaceTimeViewWithPast } from './diagrams-of-run.ts'
 import { buildMapViewOfRun, type MapSelectionState } from './map-of-run.ts'
 import { clusterMapPanel } from './map-panel.ts'
 import type { MapView } from './map-view.ts'
@@ -114,7 +114,9 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
     namesInShowList(context.showList, 'panel')
       .flatMap(name => context.run.session.picture(name, pageContextOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, panelFromPicture(picture))),
-  lanes: ({ run }) => [spaceTimePanel(spaceTimeViewOfRun(run))],
+  lanes: ({ run, showList }) => [
+    spaceTimePanel(showList.includes('past') ? spaceTimeViewWithPast(run) : spaceTimeViewOfRun(run)),
+  ],
   tradeoff: ({ run }) => [tradeoffChartPanel(tradeoffPointsToShow(run.session))],
   bars: context => {
     const { session } = context.run

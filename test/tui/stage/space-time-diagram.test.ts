@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { spaceTimeViewOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
+import { spaceTimeViewOfRun, spaceTimeViewWithPast } from '../../../src/tui/stage/diagrams-of-run.ts'
 import { drawSpaceTimeDiagram } from '../../../src/tui/stage/space-time-diagram.ts'
 import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -72,4 +72,42 @@ it('a value is shown with the vector of its write, not that of the message', () 
     ['pizza[1,0,0]', 'sushi[0,1,0]'],
     ['nothing'],
   ])
+})
+
+const viewWithPast = (script: string) =>
+  spaceTimeViewWithPast(createStageRun(lab, parseKnobsAndScript(script, lab.names)))
+
+const pictureWithPast = (script: string, theme = plainTheme): string =>
+  ['', ...drawSpaceTimeDiagram(viewWithPast(script), 46, 10, theme).map(row => plainText(row).trimEnd()), ''].join('\n')
+
+it('heavy lines lead to the latest write from all that happened before it, and from nothing else', () => {
+  expect(pictureWithPast('clock=lamport a@1000 A@2000 B@2500 c@5000')).toMatchInlineSnapshot(`
+    "
+         Alice           Bob           Carol
+        pizza 1           │              │
+           2─pizza─────╮  │              │
+           │           ╎  1━━━━━━━━━━━┓  │
+           │           ╰─▶3           ┃  │
+           │              │           ┗━▶2
+           │              │           tacos 3
+           │              │              │
+    what each one stores ───────────────────────
+         pizza          pizza          tacos
+    "
+  `)
+})
+
+it('a screen reader hears that one write happened before another only if messages lead from one to the other', () => {
+  const heard = (sentAt: number) =>
+    pictureWithPast(`clock=lamport a@1000 A@2000 B@${sentAt} c@5000`, { ...plainTheme, screenReader: true })
+  expect(heard(3500)).toContain('pizza 1 (happened before tacos)')
+  expect(heard(2500)).toContain('pizza 1\n')
+})
+
+it.each([
+  ['clock=wall a@1000 A@2000 b@4000', ['sushi 4s']],
+  ['clock=lamport a@1000 A@2000 b@4000', []],
+  ['clock=vector a@1000 a@1500 b@1500 A@2000', ['pizza [1,0,0]']],
+])('a write is struck through once its own node has discarded it: %s', (script, struck) => {
+  expect(viewWithPast(script).discarded?.map(({ name, stamp }) => `${name} ${stamp}`)).toEqual(struck)
 })
