@@ -54,8 +54,8 @@ base/soft-state:
   Gossip: [gossip]
 base/eventual-consistency:
   The concert moves: [anti-entropy]
-  No limit: [eventual consistency, time to consistency]
-  Convergence: [convergence]
+  No limit: [eventual consistency]
+  Convergence: [convergence, time to consistency]
   Bounded staleness: [bounded staleness]
 base/conflict-resolution:
   Last write wins: [last write wins]

@@ -47,8 +47,7 @@ stops:
     pages:
       - page: the-concert-moves
         scene: Now for the E of BASE.
-      - page: how-late-can-it-get
-        scene: Bob reads from n5, which hears of a write a little later.
+      - how-late-can-it-get
       - after-the-repair
   - lesson: challenges/unreliable-network
     title: "Challenges: an unreliable network"

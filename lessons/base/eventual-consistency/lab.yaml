@@ -26,43 +26,23 @@ panels:
   replicas:
     kind: timeline
     title: when the concert begins, by replica
-    fromMs: 2350
+    fromMs: 2600
     axisMs: 3000
     dense: true
     rows:
-      - label: Alice
-        marks: [{ when: alice.write#2 ok, text: OK for 8pm, sign: ok }]
-      - for: n1..n5
-        label: "*"
+      - label: n1
         bar:
-          [{ text: dead, when: "* is down", tint: bad }, "{*.begins}", { text: empty, when: did restart, tint: plain }]
-      - label: Bob
-        marks:
-          - { when: see stale-read by bob, text: "7pm from n5: stale", sign: bad }
-          - { when: bob.read ok ="8pm", text: "8pm from n5: fresh", sign: ok }
-      - label: all 5
-        thin: true
-        bar:
-          - {
-              text: agree,
-              when: alice.write#2 invoked and (servers has begins="7pm" or servers has begins="8pm"),
-              tint: plain,
-            }
-          - { text: differ, when: alice.write#2 invoked, tint: lit }
-      - label: ""
-        thin: true
-        bar: { text: n5 is cut off, when: did cut and faulty and n1 is up, tint: bad }
-  spread:
-    kind: timeline
-    title: when the concert begins, by replica
-    fromMs: 2600
-    axisMs: 2400
-    dense: true
-    rows:
-      - { label: n1, bar: "{n1.begins}" }
+          [{ text: dead, when: n1 is down, tint: bad }, "{n1.begins}", { text: empty, when: did restart, tint: plain }]
       - label: ""
         for: n1
-        marks: [{ note: applied, text: from Alice }]
+        marks:
+          - { when: alice.write#2 ok, text: OK for 8pm, sign: ok }
+          - note: applied
+            text:
+              - { text: from n2, when: delivered repair from n2 }
+              - { text: from n3, when: delivered repair from n3 }
+              - { text: from n4, when: delivered repair from n4 }
+              - { text: from n5, when: delivered repair from n5 }
       - { label: n2, bar: "{n2.begins}" }
       - label: ""
         for: n2
@@ -96,6 +76,8 @@ panels:
       - { label: n5, bar: "{n5.begins}" }
       - label: ""
         for: n5
+        thin: true
+        bar: { text: cut off, when: not n5 reaches n4, tint: bad }
         marks:
           - note: applied
             text:
@@ -103,77 +85,42 @@ panels:
               - { text: from n2, when: delivered repair from n2 }
               - { text: from n3, when: delivered repair from n3 }
               - { text: from n4, when: delivered repair from n4 }
+      - label: Bob
+        for: bob
+        marks:
+          - { outcome: ok, text: { text: gets 7pm, when: not alice.write#2 ok } }
+          - { outcome: ok, text: { text: "stale: 7pm", when: alice.write#2 ok and n5 has begins="7pm" }, sign: bad }
+          - { outcome: ok, text: { text: gets 8pm, when: n5 has begins="8pm" }, sign: ok }
       - label: all 5
         thin: true
         bar:
-          - {
-              text: agree,
-              when: alice.write#2 invoked and (servers has begins="7pm" or servers has begins="8pm"),
-              tint: plain,
-            }
+          - { text: agree, when: servers has begins="7pm" or servers has begins="8pm", tint: plain }
           - { text: differ, when: alice.write#2 invoked, tint: lit }
-  wiped:
-    kind: timeline
-    title: when the concert begins, by replica
-    fromMs: 2950
-    axisMs: 3000
-    dense: true
-    rows:
-      - label: Alice
-        marks: [{ when: alice.write#2 ok, text: OK for 8pm, sign: ok }]
-      - for: n1..n5
-        label: "*"
-        bar:
-          [{ text: dead, when: "* is down", tint: bad }, "{*.begins}", { text: empty, when: did restart, tint: plain }]
-      - label: all 5
-        thin: true
-        bar:
-          - {
-              text: agree,
-              when: alice.write#2 invoked and (servers has begins="7pm" or servers has begins="8pm"),
-              tint: plain,
-            }
-          - { text: differ, when: alice.write#2 invoked, tint: lit }
-  silence:
+  syncs:
     kind: timeline
     title: the syncs that reach n5
     aside: "bound: {knob bound}"
     fromMs: 1000
-    axisMs: 11000
-    rules: [{ atMs: 7150, text: n4 silent for 6 s }]
-    rows:
-      - { label: "from *", for: n1..n4, marks: [{ when: delivered repair from * to n5, text: "" }] }
-      - { label: network, bar: { text: n5 is cut off, when: faulty, tint: bad }, thin: true }
-      - { label: n5 has, bar: "{n5.begins}" }
-      - label: Bob
-        for: bob
-        marks:
-          - outcome: ok
-            text: [{ text: "stale: 7pm", when: see stale-read by bob, tint: magenta }, { text: served, tint: plain }]
-          - { outcome: fail, text: refused, sign: bad }
-  bound:
-    kind: timeline
-    title: the syncs that reach n5
-    aside: "bound: {knob bound}"
-    fromMs: 2500
-    axisMs: 4000
+    axisMs: 7000
     dense: true
     rows:
-      - { label: "from *", for: n1..n4, marks: [{ when: delivered repair from * to n5, text: "" }] }
-      - { label: network, bar: { text: n5 is cut off, when: faulty, tint: bad }, thin: true }
-      - { label: n5 has, bar: "{n5.begins}" }
+      - { label: "from *", for: n1..n3, marks: [{ when: delivered repair from * to n5, text: "" }] }
+      - label: from n4
+        marks:
+          - { when: delivered repair from n4 to n5, text: "" }
+          - { when: bob.read fail and knob bound=soon, text: silent for over 6 s, sign: note }
+      - { label: n5, bar: [{ text: cut off, when: faulty, tint: bad }, "{n5.begins}"] }
       - label: Bob
         for: bob
         marks:
           - outcome: ok
-            text: [{ text: "stale: 7pm", when: see stale-read by bob, tint: magenta }, { text: served, tint: plain }]
+            text: [{ text: stale, when: see stale-read by bob, tint: bad }, { text: served, tint: plain }]
           - { outcome: fail, text: refused, sign: bad }
     notes:
-      - - { text: "n5 asks each peer every 4 × 1 s = 4 s.", when: bob.read returned and knob pace=second }
-        - { text: "n5 asks each peer every 4 × 0.5 s = 2 s.", when: bob.read returned and knob pace=half }
-        - { text: "n5 asks each peer every 4 × 0.2 s = 0.8 s.", when: bob.read returned and knob pace=fifth }
-        - { text: "n5 asks each peer every 4 × 0.1 s = 0.4 s.", when: bob.read returned and knob pace=tenth }
-      - "Messages sent: {messages}"
+      - - { text: "A round of all peers takes 4 × 1 s = 4 s.", when: knob pace=second }
+        - { text: "A round of all peers takes 4 × 0.5 s = 2 s.", when: knob pace=half }
+        - { text: "A round of all peers takes 4 × 0.2 s = 0.8 s.", when: knob pace=fifth }
+        - { text: "A round of all peers takes 4 × 0.1 s = 0.4 s.", when: knob pace=tenth }
 story:
   asks write: "{client} moves it to {value}"
   answered write: "{client} gets an OK"
@@ -191,7 +138,7 @@ story:
 keys:
   w: { do: 'write(alice begins "8pm")', label: Alice moves it to 8pm }
   # Alice has her OK by then, also when both keys are pressed at once.
-  r: { do: read(bob begins)@2, label: Bob asks, tells: "" }
+  r: { do: read(bob begins)@2, label: Bob asks n5, tells: "" }
   p: { do: cut(n5), label: isolate n5, tells: A partition isolates n5 }
   h: { do: heal, label: heal, tells: The partition heals }
   k: { do: crash(n1), label: n1's disk breaks, tells: n1's disk breaks }
@@ -215,6 +162,15 @@ knobs:
       late: { label: 30 s, set: { store.boundMs: 30000 } }
       soon: { label: 6 s, set: { store.boundMs: 6000 } }
       tight: { label: 1 s, set: { store.boundMs: 1000 } }
+  # The page's commands cut and heal according to this switch.
+  partition:
+    key: f
+    label: cut off for
+    restarts: true
+    values:
+      none: { label: 0 s }
+      short: { label: 3 s }
+      long: { label: 10 s }
 
 predictions:
   - id: how-late
@@ -225,7 +181,7 @@ predictions:
         why: n5 tries to sync every second, but reaches nobody.
         truth: bob.read ok ="8pm"
       - id: until-it-notices-and-stops-answering
-        say: Until it notices the silence
+        say: Until its syncs time out
         why: n5 has a value, and no rule tells it to stop answering.
         truth: bob.read fail or bob.read unknown
       - id: as-long-as-the-cable-is-cut
@@ -234,7 +190,7 @@ predictions:
         truth: bob.read ok ="7pm"
   - id: on-what
     ask: Alice moves a concert from 7pm to 8pm, and n1 confirms. Before it syncs, its disk is replaced by an empty one. What do the five replicas converge on?
-    run: { do: "w@3400 k@3900 K@4500", untilMs: 8000 }
+    run: { do: "w@3340 k@3900 K@4500", untilMs: 8000 }
     options:
       - id: on-8pm-because-it-was-confirmed
         say: On 8pm
@@ -284,14 +240,13 @@ goals:
     needs: [bound]
     why: No sync gets through a partition, however often n5 tries. Its only way to avoid a stale answer is to give none.
     steps:
-      - { say: Bob has asked, when: bob.read returned }
-      - { say: he was not told 7pm, when: bob.read fail }
+      - { say: Bob is not told 7pm, when: bob.read fail, column: not stale }
     lost:
       - { when: bob.read ok, because: "n5 reaches nobody, and no bound kept it from saying 7pm." }
     tips:
       - n5 reaches nobody, so it cannot know the new time. What else could it say?
       - When Bob asks, n5 has been cut off for 11 seconds. By then it has to refuse.
-      - Press l until it says "6 s", then space.
+      - Choose a bound of 6 s.
     solution: { knobs: { bound: soon }, do: "p@3000 w@4000 r@14000" }
     wrong:
       - { do: "p@3000 w@4000 r@14000", because: "n5 answers with what it has, and that is 7pm." }
@@ -302,9 +257,14 @@ goals:
     tradeoff: true
     needs: [bound, pace]
     steps:
-      - { say: three reads are served, when: bob.read#1 ok and bob.read#2 ok and bob.read#3 ok }
-      - { say: the fourth is refused, when: bob.read#4 fail }
-      - { say: at most 250 messages, when: bob.read#4 returned and measure messages <= 250, now: "{messages} so far" }
+      - say: refuse only the last read
+        when: bob.read#1 ok and bob.read#2 ok and bob.read#3 ok and bob.read#4 fail
+        now: [{ text: stale, when: bob.read#4 ok }, { text: "{fail of bob} refused" }]
+        column: Bob's reads
+      - say: at most 250 messages
+        when: bob.read#4 returned and measure messages <= 250
+        now: "{messages}"
+        column: messages
     why: Four syncs at 0.2 s just fit into the 1 s bound. A tighter bound needs more syncs, even when nothing has changed.
     lost:
       - when: bob.read#1 fail or bob.read#2 fail or bob.read#3 fail
@@ -314,7 +274,7 @@ goals:
     tips:
       - How long does a healthy replica need to sync with all four peers?
       - The bound must be below 2.5 s. Take the slowest pace at which four syncs fit into it.
-      - Press l until the bound is 1 s, and c for a sync every 0.2 s. Then press space.
+      - Choose a bound of 1 s, and a sync every 0.2 s.
     solution: { knobs: { bound: tight, pace: fifth }, do: r@3100 r@3700 r@4300 p@4500 w@4600 r@7000, untilMs: 7200 }
     wrong:
       - knobs: { bound: tight, pace: half }
@@ -335,13 +295,17 @@ claims:
     run: { do: "p@3000 w@4000 h@$ms", over: { ms: ["10000", "60000"] }, untilMs: 66000 }
     seeds: 10
     expect: servers has begins="8pm"
+  - id: syncs-cannot-cross
+    say: At any pace, n5 has the old time until the partition heals.
+    run: { do: p@3000 w@3500, over: { pace: [second, half, fifth, tenth] }, untilMs: 13000 }
+    expect: n1..n4 has begins="8pm" and n5 has begins="7pm"
   - id: bound
     say: With a limit n5 refuses once it has been cut off for longer, in every seed.
     run: { knobs: { bound: soon }, do: "p@3000 w@4000 r@14000" }
     seeds: 50
     expect: bob.read fail
   - id: n4-runs-out-first
-    say: n5 begins to refuse between 7.0 and 7.3 s, where the picture draws its line.
+    say: n5 begins to refuse between 7.0 and 7.3 s, when n4 has been silent for 6 s.
     run: { knobs: { bound: soon }, do: "p@5000 w@5100 r@7000 r@7300", untilMs: 7500 }
     expect: bob.read#1 ok and bob.read#2 fail
   - id: one-dead

@@ -21,7 +21,7 @@ colours: { 7pm: magenta, 8pm: cyan }
 panels:
   replicas:
     kind: timeline
-    title: what each replica says
+    title: when the concert begins, by replica
     fromMs: 100
     axisMs: 800
     dense: true
@@ -29,12 +29,12 @@ panels:
       - for: n1..n3
         label: "*"
         bar: [{ text: dead, when: "* is down", tint: bad }, "{*.begins}"]
+      - { label: "", thin: true, bar: { text: cut off, when: did cut, tint: bad } }
       - label: Bob
         for: bob
         marks:
           - { outcome: ok, text: { text: "{bob.answer}", when: not see new-then-old by bob } }
           - { when: see new-then-old by bob, text: back to 7pm, sign: bad }
-    rules: [{ when: did cut, text: n3 cut off }]
 story:
   asks write: "{client} moves it to {value}"
   asks read: "{client} asks {at}"
@@ -69,8 +69,8 @@ puzzle:
   tips:
     - n2 never goes back. When does Bob ask anybody else?
     - Keep the write from n3. Let Bob read it from n2, then make him switch.
-    - Press p, w, r and space. When Bob has read 8pm, press k and r.
-  solution: p@300 w@300 r@300 k@1300 r@1300
+    - Press p, w and r. When Bob has read 8pm, press k and r.
+  solution: p@300 w@400 r@600 k@1300 r@1400
   wrong:
     - { do: w@300 r@300 k@1300 r@1300, because: "n3 had caught up before Bob switched to it." }
     - { do: p@300 w@300 r@300 r@1300, because: "n3 is stale, but Bob sticks to n2 as long as it answers." }

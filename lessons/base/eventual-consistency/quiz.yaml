@@ -55,6 +55,7 @@ items:
         why: With no failure and no other write, the name does become "Ada". A reliable test still asserts that, after polling.
   - id: order
     page: after-the-repair
+    optional: true
     kind: order
     stem: Alice wrote a value while the replica n5 was isolated. In which order does this happen?
     misconceptions: [eventually-means-soon]
@@ -70,6 +71,7 @@ items:
   - {
       id: second-hand-run,
       page: after-the-repair,
+      optional: true,
       kind: run,
       prediction: second-hand,
       misconceptions: [eventually-means-soon],

@@ -74,7 +74,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'base/conflict-resolution', released: 'hf4jfa7bdbox' },
   { lab: 'base/conflict-resolution', released: 'hf4jfa7bdd5p', equals: 'hf4jfa7bdbox' },
   { lab: 'base/conflict-resolution/puzzle', released: '11acw97bdgw1' },
-  { lab: 'base/eventual-consistency', released: 'osscw97bd0rj' },
+  { lab: 'base/eventual-consistency', released: 'osscw97bd0rj', equals: 'osscw97bdf8k' },
   { lab: 'base/eventual-consistency/puzzle', released: 'n2acw9t97sf1' },
   { lab: 'base/soft-state', released: '4egmi9f27emf', equals: '4egmi9f27qy1' },
   { lab: 'base/soft-state', released: '4egmi9f27ofp', equals: '4egmi9f27qy1' },
