@@ -121,9 +121,8 @@ challenges/debugging:
 challenges/releasing-safely:
   Canary deployment: [canary deployment]
   Gradual rollout: [gradual rollout]
+  A faster way back: [blue-green deployment, feature flag]
   Two versions at once: [version compatibility]
-  Blue-green deployment: [blue-green deployment]
-  Feature flags: [feature flag]
 failures/symmetric-partition:
   Two leaders: [partition, symmetric partition]
   Split brain: [split brain, "partitions: causes"]

@@ -1286,7 +1286,7 @@ entries:
     term: rollback
     says: Undoing changes to return to an earlier state. A database rolls back a failed transaction, and a team a bad release. A former leader rolls back writes that its successor lacks, even confirmed ones if it confirmed them before a majority had them.
     example: Version 2 starts to fail, so the team deploys version 1 again. That does not undo what version 2 wrote to the database.
-    page: challenges/releasing-safely#canary-deployment
+    page: challenges/releasing-safely#two-versions-at-once
     see: [siblings, split-brain]
     source: Azure Well-Architected Framework, Safe deployment practices; MongoDB manual, Rollbacks During Replica Set Failover
   - id: round-trip

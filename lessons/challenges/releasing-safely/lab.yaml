@@ -21,77 +21,39 @@ map:
 colours: { v1: blue, v2: magenta, blue: blue }
 panels:
   fleet:
-    kind: timeline
-    title: what each server runs
-    axisMs: 4000
-    windowMs: 12000
-    rows:
-      - { label: "*", for: n1..n4, bar: "{*.version}" }
-      - { label: recs, thin: true, bar: { text: down, when: recs is down, tint: bad } }
-      - { label: failures, marks: [{ when: 'sent reply like "no:" from n1..n4', text: "", sign: bad }] }
-    notes:
-      - each server gets 2 requests a second
-      - - { text: "✗ failed requests: {fail}", when: measure fail >= 1, tint: bad }
-        - no request has failed
-  canary:
-    kind: timeline
-    title: what each server runs
-    axisMs: 4000
-    windowMs: 12000
-    rows:
-      - { label: "*", for: n1..n4, bar: "{*.version}" }
-      - { label: recs, thin: true, bar: { text: down, when: recs is down, tint: bad } }
-      - { label: failures, marks: [{ when: 'sent reply like "no:" from n1..n4', text: "", sign: bad }] }
-      - { label: rollback, thin: true, bar: { text: 2 s, when: users fail and not knob deployed=none, tint: lit } }
-    notes:
-      - each server gets 2 requests a second
-      - - { text: "✗ failed requests: {fail}", when: measure fail >= 1, tint: bad }
-        - no request has failed
-  load:
-    kind: timeline
-    title: each v2 server adds 2 calls/s to recs
-    axisMs: 7000
-    windowMs: 12000
-    dense: true
-    rows:
-      - { label: "server 4: +2 = 8/s", bar: { text: v2, when: knob deployed=all } }
-      - { label: "server 3: +2 = 6/s", bar: { text: v2, when: knob deployed=three or knob deployed=all } }
-      - { label: { text: "limit:         5/s", tint: lit }, thin: true, bar: { text: capacity of recs, tint: lit } }
-      - { label: "server 2: +2 = 4/s", bar: { text: v2, when: not knob deployed=none and not knob deployed=one } }
-      - { label: "server 1:      2/s", bar: { text: v2, when: not knob deployed=none } }
-      - { label: failures, marks: [{ when: 'sent reply like "no:" from n1..n4', text: "", sign: bad }] }
-  queue:
-    kind: gauges
-    title: with v2 on all four servers
-    gauges:
-      - { label: calls in the queue at recs, amount: fact queue of recs, max: 16, tint: lit }
-      - label: requests sent
-        amount: { events: delivered request to lb and knob deployed=all }
-        max: 40
-        tint: plain
-      - { label: requests failed, amount: fail, max: 40, tint: bad }
-  steps:
-    kind: timeline
-    title: v2 reaches one more server at each step
-    fromMs: 0
-    rules:
-      - { when: users fail, text: first failure }
-    axisMs: 8000
-    windowMs: 8500
-    dense: true
-    rows:
-      - { label: "server 4: +2 = 8/s", bar: { text: v2, when: knob deployed=all } }
-      - { label: "server 3: +2 = 6/s", bar: { text: v2, when: knob deployed=three or knob deployed=all } }
-      - { label: { text: "limit:         5/s", tint: lit }, thin: true, bar: { text: capacity of recs, tint: lit } }
-      - { label: "server 2: +2 = 4/s", bar: { text: v2, when: not knob deployed=none and not knob deployed=one } }
-      - { label: "server 1:      2/s", bar: { text: v2, when: not knob deployed=none } }
-      - { label: failures, marks: [{ when: 'sent reply like "no:" from n1..n4', text: "", sign: bad }] }
-      - { label: rollback, thin: true, bar: { text: 2 s, when: users fail and not knob deployed=none, tint: lit } }
-    notes:
-      - Each v2 server adds 2 calls a second to the
-      - load on recs, the recommendation service.
-      - - { text: "✗ failed requests: {fail}", when: measure fail >= 1, tint: bad }
-        - no request has failed
+    kind: balancer
+    title: the shop
+    aside:
+      - { text: flag turned off, when: knob deployed=hidden }
+      - { text: switched back to blue, when: knob deployed=standby and knob live=blue }
+      - { text: green is live, when: knob deployed=standby }
+      - { text: "flag: {knob flag}", when: knob deployed=all and not did set }
+      - { text: "canary missed it, rolled back", when: knob verdict=passed and knob deployed=none, tint: bad }
+      - { text: "canary caught it, rolled back", when: knob verdict=pending and knob deployed=none }
+      - { text: rolled back after 2 s, when: users fail and knob deployed=none }
+      - { text: rolling back, when: users fail and did set and (knob recs=fragile or knob deployed=three) }
+      - { text: "canary passed, so all get v2", when: knob verdict=passed }
+      - { text: watching the canary, when: knob verdict=pending }
+      - ""
+    users: 8 requests/s
+    node: lb
+    servers: n1..n4
+    lines:
+      - - { text: blue v1, when: knob deployed=standby and * shows version=v1, tint: blue }
+        - { text: green v2, when: knob deployed=standby, tint: ok }
+        - { text: flag off, when: 'knob deployed=hidden or * shows version="v2 off"', tint: magenta }
+        - "{*.version}"
+    overwritten: version
+    dependency:
+      node: recs
+      state:
+        - { text: "down after {calls of recs} calls", when: recs is down, tint: bad }
+        - { text: "has had {calls of recs} calls", when: knob recs=fragile }
+        - { text: "gets 0/s, max 5/s", when: knob deployed=none or knob flag=none }
+        - { text: "gets 2/s, max 5/s", when: knob deployed=one or knob flag=quarter }
+        - { text: "gets 4/s, max 5/s", when: knob deployed=two or knob flag=half }
+        - { text: "gets 6/s, max 5/s", when: knob deployed=three or knob flag=most, tint: bad }
+        - { text: "gets 8/s, max 5/s", tint: bad }
   rename:
     kind: table
     title: v2 renames a field, and v1 reads it
@@ -108,75 +70,6 @@ panels:
       - label: ""
         cells: [{ text: "✓ v1 works", tint: ok }, ""]
     frames: [{ columns: [1], label: v1 reads only this }]
-  drain:
-    kind: timeline
-    title: requests around the switch
-    axisMs: 1000
-    rules: [{ when: knob live=blue, text: switch }]
-    rows:
-      - label: new ones
-        thin: true
-        bar: [{ text: to green, when: knob live=green, tint: ok }, { text: to blue, tint: blue }]
-      - label: { text: "green *, v2", tint: ok }
-        for: n3,n4
-        bar: { text: busy, when: 'measure fact "waits for recs" of * max >= 1', tint: ok }
-      - label: ""
-        thin: true
-        bar: { text: draining, when: 'knob live=blue and measure fact "waits for recs" of n3,n4 max >= 1', tint: lit }
-      - label: { text: "blue, v1", tint: blue }
-        marks: [{ when: "delivered request to n1,n2", text: { text: "", tint: blue } }]
-    notes:
-      - "Bar: a request to v2, which waits for recs."
-      - "Dot: a request to v1, which answers at once."
-      - - { text: "✗ failed requests: {unserved}", when: measure unserved >= 1, tint: bad }
-        - "{ok} requests served, and none has failed"
-  switch:
-    kind: timeline
-    title: where the requests go
-    axisMs: 3000
-    windowMs: 6000
-    rows:
-      - label: { text: "blue, v1", tint: blue }
-        bar:
-          - { text: down, when: "n1,n2 is down", tint: old }
-          - { text: live, when: knob live=blue, tint: blue }
-          - { text: idle, tint: old }
-        marks: [{ when: "delivered request to n1,n2", text: "" }]
-      - label: { text: "green, v2", tint: ok }
-        bar:
-          - { text: live, when: knob live=green, tint: ok }
-          - { text: idle, tint: old }
-        marks: [{ when: "delivered request to n3,n4", text: "" }]
-      - label: ""
-        thin: true
-        bar:
-          { text: green drains, when: 'knob live=blue and measure fact "waits for recs" of n3,n4 max >= 1', tint: lit }
-    notes:
-      - "● a request arrives"
-      - - { text: "✗ failed requests: {unserved}", when: measure unserved >= 1, tint: bad }
-        - "{ok} requests served, and none has failed"
-  flag:
-    kind: gauges
-    title: all four servers run v2
-    aside: "flag: {knob flag}"
-    gauges:
-      - label: calls a second to recs
-        amount:
-          - { of: 0, when: knob flag=none }
-          - { of: 2, when: knob flag=quarter }
-          - { of: 4, when: knob flag=half }
-          - { of: 6, when: knob flag=most }
-          - 8
-        max: 8
-        limit: 5
-        limitLabel: can serve
-        tint: magenta
-      - { label: queue at recs, amount: fact queue of recs, max: 10, tint: plain }
-      - label: requests
-        max: 40
-        parts:
-          - { name: served, amount: ok, tint: ok }
-          - { name: failed, amount: fail, tint: bad }
 cards:
   lb: ["{unanswered} ✗"]
   app: ["{version}"]
@@ -188,6 +81,7 @@ story:
   asks read: ""
   answered read: ""
   refused: "A request fails // {times} requests fail"
+  after crash: "The {node} {service crashes|services crash}"
   after restart: "{node} {is|are} up"
   lost request: ""
   cannot reach: ""
@@ -204,6 +98,8 @@ knobs:
       three: { set: { n1..n3.version: v2, n1..n3.extras: [recs] } }
       all: { set: { n1..n4.version: v2, n1..n4.extras: [recs] } }
       green: { set: { n1..n2.version: blue, n3..n4.version: green, n3..n4.extras: [recs], recs.workers: 4 } }
+      standby: { set: { n3..n4.version: v2, n3..n4.extras: [recs] } }
+      hidden: { set: { n1..n4.version: v2 } }
   live:
     label: traffic goes to
     values:
@@ -220,6 +116,27 @@ knobs:
       quarter: { label: 25%, set: { n2..n4.extras: [], n2..n4.version: v2 off } }
       half: { label: 50%, set: { n2.extras: [], n2.version: v2 off, n4.extras: [], n4.version: v2 off } }
       most: { label: 75%, set: { n4.extras: [], n4.version: v2 off } }
+  recs:
+    values:
+      slow: {}
+      fragile: { set: { recs.processingMs: 20 } }
+  verdict:
+    values: { none: {}, pending: {}, passed: {} }
+  canaries:
+    key: v
+    label: canary
+    restarts: true
+    values: { one: { label: 1 server }, two: { label: 2 servers }, three: { label: 3 servers } }
+  watch:
+    key: i
+    label: watch
+    restarts: true
+    values: { one: { label: 1 s }, two: { label: 2 s }, three: { label: 3 s }, five: { label: 5 s } }
+  back:
+    key: r
+    label: way back
+    restarts: true
+    values: { redeploy: {}, standby: { label: blue-green }, flag: {} }
 keys:
   a: { do: set(deployed=all), label: v2 on all, tells: v2 goes live on all four servers }
   m: { do: set(deployed=three), label: v2 on three, tells: "v2 goes live on n1, n2 and n3" }
@@ -234,6 +151,12 @@ keys:
     do: set(deployed=two) set(deployed=none)@when(users fail)+2000
     label: try v2 on two
     tells: v2 goes live on n1 and n3, with an automatic rollback
+  d:
+    do: >-
+      set(deployed=all) crash(recs)@when(measure calls of recs >= 10)
+      set(deployed=none)@when(users fail)+2000
+    label: deploy v2
+    tells: v2 goes live on all four servers
   e:
     do: set(deployed=all) set(deployed=none)@when(users fail)+2000
     label: try v2 on all
@@ -243,6 +166,34 @@ keys:
   s: { do: "restart(n1,n2)@1000", label: start blue, tells: Blue starts and will be up in 1 s }
   z: { do: "crash(n1,n2)", label: stop blue, tells: Blue has been shut down }
   x: { do: crash(recs), label: kill recs, tells: The recs service is down }
+  # Eight requests are one second.
+  p:
+    do: >-
+      crash(recs)@when(measure calls of recs >= 10)
+      set(verdict=pending)
+      set(deployed=one)@when(knob canaries=one and users invoked)
+      set(deployed=two)@when(knob canaries=two and users invoked)
+      set(deployed=three)@when(knob canaries=three and users invoked)
+      set(verdict=passed)@when(measure fail = 0 and
+      ((knob watch=one and measure operations >= 9)
+      or (knob watch=two and measure operations >= 17)
+      or (knob watch=three and measure operations >= 25)
+      or (knob watch=five and measure operations >= 41)))
+      set(deployed=all)@when(knob verdict=passed)
+      set(deployed=none)@when(users fail)+2000
+    label: start the canary
+    tells: The canary servers get v2
+  j:
+    do: >-
+      crash(recs)@when(measure calls of recs >= 10)
+      set(deployed=all)@when(not knob back=standby and users invoked)
+      set(deployed=standby)@when(knob back=standby and users invoked)
+      set(live=green)@when(knob back=standby and users invoked)
+      set(deployed=none)@when(knob back=redeploy and users fail)+2000
+      set(live=blue)@when(knob back=standby and users fail)
+      set(deployed=hidden)@when(knob back=flag and users fail)
+    label: release v2 to everybody
+    tells: Everybody gets v2
 
 predictions:
   - id: full-load
@@ -255,7 +206,8 @@ predictions:
       - say: Three in eight
         why: That would be right if recs refused the 3 extra calls. It queues them, and they delay all the others.
         truth: measure fail >= 1 and measure fail <= 25
-      - say: Nearly all
+      - id: nearly-all
+        say: Nearly all of them
         why: The queue at recs keeps growing, so its answers come too late.
         truth: measure fail >= 33
   - id: switch-back
@@ -330,10 +282,16 @@ goals:
     tradeoff: true
     why: Half of 8 is 4 calls a second, and recs can serve 5. Everybody has the security fix, and nothing was redeployed.
     steps:
-      - say: at least 15 of 40 requests use recs
-        when: measure calls of recs >= 15 and measure ok >= 40
-        now: "{calls of recs} so far"
-      - { say: no request fails, when: measure ok >= 1 and measure fail = 0 }
+      - say: over a third use recs
+        when: measure calls of recs >= 15 and measure ok >= 40 and not knob flag=quarter
+        column: use recs
+        now:
+          - { text: 0%, when: knob flag=none }
+          - { text: 25%, when: knob flag=quarter }
+          - { text: 50%, when: knob flag=half }
+          - { text: 75%, when: knob flag=most }
+          - { text: 100% }
+      - { say: no request fails, when: measure ok >= 1 and measure fail = 0, now: "{fail}", column: failed }
     lost:
       - {
           when: measure fail >= 1,
@@ -344,10 +302,43 @@ goals:
     tips:
       - What share of 8 requests a second stays below 5?
       - Half of the traffic is 4 calls a second.
-      - Press f until it says "50%". Then press space.
+      - Press f three times.
     solution: { knobs: { deployed: all, flag: half } }
     wrong:
       - { knobs: { deployed: all, flag: most }, untilMs: 6000, because: "That is 6 calls a second, and recs serves 5." }
+  - id: catch
+    say: Catch it in the canary
+    needs: [canaries, watch]
+    tradeoff: true
+    why: A canary must get enough requests to meet the fault. A smaller one hurts fewer users, but takes longer.
+    steps:
+      - say: at most 12 fail
+        when: measure operations >= 64 and measure fail <= 12
+        now: "{fail}"
+        column: failed
+      - say: watch for at most 3 s
+        when: users invoked and not knob watch=five
+        column: delay
+        now:
+          - { text: 1 s, when: knob watch=one }
+          - { text: 2 s, when: knob watch=two }
+          - { text: 3 s, when: knob watch=three }
+          - { text: 5 s }
+    tips:
+      - Each v2 server calls recs twice a second. When does the tenth call come?
+      - One server needs 5 s for ten calls, and two need half that.
+      - Press v once and i twice.
+    solution: { knobs: { recs: fragile, canaries: two, watch: three }, do: p@0 }
+    wrong:
+      - knobs: { recs: fragile, watch: three }
+        do: p@0
+        because: The canary passed before the tenth call, so the fault hit everybody.
+      - knobs: { recs: fragile, watch: five }
+        do: p@0
+        because: That is safe, but every good release waits 5 s too.
+      - knobs: { recs: fragile, canaries: three, watch: two }
+        do: p@0
+        because: The canary found the fault, but three servers failed until the rollback.
 
 claims:
   - id: half-is-fine
@@ -358,6 +349,15 @@ claims:
     say: A gradual rollout meets the overload at the third server and rolls back.
     run: { do: c@0 h@1500 m@3000 b@when(users fail), untilMs: 7000 }
     expect: knob deployed=none and measure fail >= 1 and measure fail <= 15
+  - id: slow-way-back
+    say: With v2 everywhere, 19 requests fail until v1 has been deployed again.
+    run: { knobs: { recs: fragile }, do: j@0 }
+    expect: measure fail = 19
+    measure: fail
+  - id: fast-ways-back
+    say: With blue-green or a flag, only the requests that were already waiting for recs fail.
+    run: { knobs: { recs: fragile }, do: j@0, over: { back: [standby, flag] } }
+    expect: measure fail = 3
   - id: late-switch
     say: Blue still gets requests if the switch comes long after its start.
     run: { knobs: { deployed: green, live: green }, do: z@0 s@100 l@31000, untilMs: 33000 }

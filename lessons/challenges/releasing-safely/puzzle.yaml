@@ -21,27 +21,28 @@ map:
 colours: { v1: blue, v2: magenta }
 panels:
   fleet:
-    kind: timeline
-    title: what each server runs
-    axisMs: 8000
-    windowMs: 12000
-    rows:
-      - { label: "*", for: n1..n4, bar: { text: "{*.version}", when: did set } }
-      - label: recs
-        thin: true
-        bar:
-          - { text: down, when: recs is down, tint: bad }
-          - {
-              text: overloaded,
-              when: knob capacity=low and not knob deployed=none and not knob deployed=one,
-              tint: lit,
-            }
-      - { label: failures, marks: [{ when: 'sent reply like "no:" from n1..n4', text: "", sign: bad }] }
-    notes:
-      - Each server gets 2 requests a second.
-      - A failed request starts a rollback of 2 s.
-      - - { text: "✗ failed requests: {fail}", when: measure fail >= 1, tint: bad }
-        - no request has failed
+    kind: balancer
+    title: the shop
+    aside:
+      - { text: rolled back after 2 s, when: users fail and knob deployed=none }
+      - { text: rolling back, when: users fail }
+      - { text: all have v2, when: knob deployed=all }
+      - a rollback takes 2 s
+    users: 8 requests/s
+    node: lb
+    servers: n1..n4
+    lines: ["{*.version}"]
+    overwritten: version
+    dependency:
+      node: recs
+      state:
+        - { text: down, when: recs is down, tint: bad }
+        - { text: is up, when: knob capacity=ample }
+        - { text: "gets 0/s, max 3/s", when: knob deployed=none }
+        - { text: "gets 2/s, max 3/s", when: knob deployed=one }
+        - { text: "gets 4/s, max 3/s", when: knob deployed=two, tint: bad }
+        - { text: "gets 6/s, max 3/s", when: knob deployed=three, tint: bad }
+        - { text: "gets 8/s, max 3/s", tint: bad }
 cards:
   lb: ["{unanswered} ✗"]
   app: ["{version}"]

@@ -6,12 +6,12 @@ items:
     misconceptions: [green-means-users-are-fine]
     options:
       - {
-          say: About 0.5%,
+          say: About 1 in 200,
           why: "That is the rise for the whole site, and it all comes from a hundredth of the traffic.",
         }
-      - { say: About 5%, why: That would raise the site's rate only to about 0.15%. }
+      - { say: About 1 in 20, why: That would raise the site's rate only to about 0.15%. }
       - {
-          say: About 50%,
+          say: About 1 in 2,
           right: true,
           why: "Of 1,000 requests, 5 more fail, and the canary gets only 10. Measure the canary separately, or the average hides it.",
         }
@@ -22,12 +22,12 @@ items:
     misconceptions: [rollback-undoes-everything]
     options:
       - {
-          say: Opening them fails,
+          say: They can no longer be opened,
           right: true,
           why: "The switch moves traffic, not data. The new format was not backward compatible.",
         }
-      - { say: They are rolled back, why: The database has committed them and knows nothing of the switch. }
-      - { say: Green serves them, why: Green only finishes the requests that it already has. }
+      - { say: They are rolled back too, why: The database has committed them and knows nothing of the switch. }
+      - { say: Green goes on serving them, why: Green only finishes the requests that it already has. }
   - id: canary-misses
     page: the-canary-is-fine
     kind: multiple
@@ -44,14 +44,15 @@ items:
       - { say: An error on every tenth request, why: A busy server shows that within seconds. }
   - id: outside-the-flag
     page: feature-flags
+    optional: true
     kind: single
     stem: v2 adds a search box behind a feature flag, and upgrades the HTTP library. With the flag off, the canary leaks memory and v1 does not. What now?
     misconceptions: [flags-turn-off-a-release]
     options:
-      - say: Roll the canary back to v1
+      - say: Roll the canary back
         right: true
         why: A flag controls only the code behind it. The rest of v2 runs either way, so the leak is most likely there.
       - say: Roll v2 out with the flag off
         why: The canary already runs that way, so the other servers would leak too.
-      - say: Remove the search box
+      - say: Remove the new search box
         why: The flag is off, so the search box is not being used. The new library is.

@@ -43,3 +43,41 @@ describe('the panel of a load balancer', () => {
     for (const name of ['nearby', 'n1', 'n2', 'n3']) expect(draw(four, width).join('\n')).toContain(` ${name} `)
   })
 })
+
+describe('the panel of a load balancer during a release', () => {
+  const fleet = resolveLabWithBuiltIns(bundledCourse.lesson('challenges/releasing-safely').lab)
+  const panelAt = (ms, script, settings = {}) => {
+    const session = LabSession.create(fleet, { settings, commands: parseScript(script, fleet.names) })
+    return panelFromPicture(session.advanceTo(ms * 1000).picture('fleet', { setupEndUs: 0, colourOf: () => undefined }))
+  }
+  const textAt = (...args) =>
+    panelAt(...args)
+      .describe(theme)
+      .map(plainText)
+      .join('\n')
+
+  it('wires only the servers that call the dependency, and draws its queue', () => {
+    expect(textAt(1000, 'c@0').match(/^n\d(?=.*calls recs)/gm)).toEqual(['n1'])
+    const picture = panelAt(4000, 'a@0').draw(46, 11, theme).map(plainText).join('\n')
+    expect(picture).toMatch(/╰─+┴─+┬─+┴─+╯ *\n *●{12} recs gets 8\/s/)
+  })
+
+  it('keeps the version that was rolled back, and does not count a refusal as served', () => {
+    const text = textAt(4000, 'x@0 o@0')
+    expect(text).toMatch(/n1: v2 \(struck out\), v1, 3 served, 5 lost\./)
+    expect(text).toContain('n2: v1, 8 served.')
+  })
+
+  it('follows a change of backends, and links no standby server to the clients', () => {
+    const idleAt = ms =>
+      textAt(ms, 'l@1000', { deployed: 'standby', live: 'green' }).match(/^n\d(?=: gets no requests)/gm)
+    expect([idleAt(900), idleAt(1100)]).toEqual([
+      ['n1', 'n2'],
+      ['n3', 'n4'],
+    ])
+  })
+
+  it('scales its gauge to the requests so far if the workload has no end', () => {
+    expect(panelAt(2000, '').draw(46, 11, theme).map(plainText).at(-1)).toMatch(/█{20,} 16 served, +0 failed/)
+  })
+})

@@ -12,7 +12,21 @@ export const balancerPanelSchema = z.strictObject({
   servers: z
     .string()
     .min(1)
-    .describe("The servers. The first may be outside the balancer's `backends`, and is then linked to the clients."),
+    .describe(
+      "The servers. The first may be missing from the balancer's `backends` in `roles` or `nodes`, and is then linked to the clients.",
+    ),
   lines: z.array(liveLabelSchema).min(1).max(3).describe('The live labels in each box; `*` is the server.'),
+  overwritten: z
+    .string()
+    .min(1)
+    .describe('A fact, such as `version`, whose previous value stays in the box, struck through.')
+    .optional(),
+  dependency: z
+    .strictObject({
+      node: z.string().min(1).describe('The node.'),
+      state: liveLabelSchema.describe('A live label beside its name.'),
+    })
+    .describe('A node below the servers, with its queue and a wire from each server that has it among its `extras`.')
+    .optional(),
   caption: liveLabelSchema.describe('A sentence below the picture.').optional(),
 })

@@ -5,11 +5,21 @@ export interface ServerBox {
   readonly isDown: boolean
   /** The clients reach it without the balancer. */
   readonly isDirect: boolean
+  readonly isBackend: boolean
+  readonly callsDependency: boolean
+  /** Stands before the first line. */
+  readonly overwritten: TintedLabel | undefined
   readonly lines: readonly TintedLabel[]
   readonly queued: number
   readonly longestQueue: number
   readonly served: number
   readonly lost: number
+}
+
+export interface Dependency {
+  readonly name: TintedLabel
+  readonly state: TintedLabel
+  readonly queued: number
 }
 
 /** Clients above a load balancer, above its servers. */
@@ -20,4 +30,5 @@ export interface ServersShape {
   readonly delay: string | undefined
   readonly balancer: TintedLabel
   readonly servers: readonly ServerBox[]
+  readonly dependency: Dependency | undefined
 }

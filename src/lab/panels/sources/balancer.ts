@@ -2,7 +2,7 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import { isAwaitingReply } from '../../../kernel/operation.ts'
 import { sum } from '../../../kernel/sum.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
-import { FACT_LABELS, NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
+import { FACT_LABELS, NOTE_TEXTS, REPLY_PREFIXES } from '../../../kernel/trace-texts.ts'
 import { compileSpec } from '../../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../../sim/distribution.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -11,32 +11,41 @@ import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { formatDurationUs } from '../format-quantity.ts'
-import type { TintedLabel } from '../label.ts'
+import { struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GaugesShape } from '../shapes/gauges.ts'
 import type { ServerBox } from '../shapes/servers.ts'
 
-type Tally = Pick<ServerBox, 'served' | 'lost' | 'longestQueue'>
+type Counts = Pick<ServerBox, 'served' | 'lost' | 'longestQueue'>
+/** `values` has the last two different values of the fact `overwritten`, the latest first. */
+type Tally = Counts & { readonly values: readonly string[] }
 type Tallies = { readonly [server: string]: Tally }
 
-const NONE: Tally = { served: 0, lost: 0, longestQueue: 0 }
+const NONE: Tally = { served: 0, lost: 0, longestQueue: 0, values: [] }
 const BLANK: TintedLabel = { text: '' }
 const MIN_DELAY_MS = 30
 
+const factOf = (run: RunView, server: NodeId, name: string | undefined): string | undefined =>
+  name === undefined ? undefined : run.view(server).facts.find(({ label }) => label === name)?.value
+
 const queueOf = (run: RunView, server: NodeId): number =>
-  run.status(server) === 'down'
-    ? 0
-    : Number.parseInt(run.view(server).facts.find(({ label }) => label === FACT_LABELS.queue)?.value ?? '0', 10)
+  run.status(server) === 'down' ? 0 : Number.parseInt(factOf(run, server, FACT_LABELS.queue) ?? '0', 10)
+
+type NodeLists = { readonly backends?: readonly NodeId[]; readonly extras?: readonly NodeId[] }
+
+const currentOptions = ({ world, spec }: RunView, node: NodeId): NodeLists =>
+  (world.nodes[node]?.config ?? spec.nodes.find(({ id }) => id === node)?.config ?? {}) as NodeLists
 
 const observe = (
   before: Tallies,
   { cause, effects }: TraceEvent,
   run: RunView,
   servers: readonly NodeId[],
+  overwritten: string | undefined,
 ): Tallies => {
   let tallies = before
-  const raise = (server: NodeId, field: keyof Tally, raised: (count: number) => number): void => {
+  const raise = (server: NodeId, field: keyof Counts, raised: (count: number) => number): void => {
     if (!servers.includes(server)) return
     const tally = tallies[server] ?? NONE
     const count = raised(tally[field])
@@ -44,14 +53,22 @@ const observe = (
   }
   for (const effect of effects) {
     if (effect.type === 'sent' && effect.message.info.purpose === 'reply')
-      raise(effect.message.from, 'served', count => count + 1)
+      raise(
+        effect.message.from,
+        effect.message.info.label.startsWith(REPLY_PREFIXES.fail) ? 'lost' : 'served',
+        count => count + 1,
+      )
     else if (effect.type === 'lost' && effect.message.info.purpose === 'request')
       raise(effect.message.to, 'lost', count => count + 1)
     else if (effect.type === 'note' && effect.text === NOTE_TEXTS.queueFull)
       raise(effect.node, 'lost', count => count + 1)
   }
-  if (cause.type === 'deliver') raise(cause.node, 'longestQueue', () => queueOf(run, cause.node))
-  return tallies
+  if (cause.type !== 'deliver' || !servers.includes(cause.node)) return tallies
+  raise(cause.node, 'longestQueue', () => queueOf(run, cause.node))
+  const tally = tallies[cause.node] ?? NONE
+  const value = factOf(run, cause.node, overwritten)
+  if (value === undefined || value === tally.values[0]) return tallies
+  return { ...tallies, [cause.node]: { ...tally, values: [value, ...tally.values.slice(0, 1)] } }
 }
 
 const delayText = ({ spec, clients: [client] }: RunView, balancer: NodeId): string | undefined => {
@@ -67,7 +84,7 @@ const outcomeOf = ({ history, lab, clients }: RunView): GaugesShape => {
       workload.clients.filter(client => clients.includes(client)).map(() => workload.maxOperationsPerClient),
     ),
   )
-  const max = Math.max(1, history.length, Number.isFinite(expected) ? expected : 0)
+  const max = Math.max(1, history.length, expected < Number.MAX_SAFE_INTEGER ? expected : 0)
   const digits = String(max).length
   const text = `${String(served).padStart(digits)} served, ${String(failed).padStart(digits)} failed`
   return {
@@ -94,16 +111,20 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const users = compileLiveLabel(definition.users, lab, [...path, 'users'])
   const caption = compileCaption(definition.caption, lab, path)
+  const dependency =
+    definition.dependency && requireNode(definition.dependency.node, lab.nodes, [...path, 'dependency', 'node'])
+  const dependencyState = compileLiveLabel(definition.dependency?.state, lab, [...path, 'dependency', 'state'])
+  const { role, config } = lab.nodes.find(({ id }) => id === balancer)!
+  const { backends: defaultBackends = [] } = Object.assign({}, lab.roles[role]?.config, config) as NodeLists
   const boxes = servers.map(server => ({
     server,
     lines: definition.lines.map((label, index) => compileLiveLabel(label, lab, [...path, 'lines', index], server)),
   }))
   return {
-    observe: (tallies = {}, event, run) => observe(tallies, event, run, servers),
+    observe: (tallies = {}, event, run) => observe(tallies, event, run, servers, definition.overwritten),
     picture: (run, pageContext, tallies = {}) => {
       const nameOf = (text: NodeId): TintedLabel => ({ text, tint: pageContext.colourOf(text) ?? 'strong' })
-      const config = run.spec.nodes.find(({ id }) => id === balancer)?.config
-      const { backends = [] } = (config ?? {}) as { readonly backends?: readonly NodeId[] }
+      const { backends = [] } = currentOptions(run, balancer)
       return {
         title: definition.title,
         aside: aside(run, pageContext)?.text,
@@ -115,14 +136,29 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
             balancer: nameOf(balancer),
             servers: boxes
               .filter(({ server }) => run.servers.includes(server))
-              .map(({ server, lines }, index) => ({
-                name: nameOf(server),
-                isDown: run.faulty && run.status(server) === 'down',
-                isDirect: index === 0 && !backends.includes(server),
-                lines: lines.map(label => label(run, pageContext) ?? BLANK),
-                queued: queueOf(run, server),
-                ...(tallies[server] ?? NONE),
-              })),
+              .map(({ server, lines }, index) => {
+                const { values, ...counts } = tallies[server] ?? NONE
+                const former = values.find(value => value !== factOf(run, server, definition.overwritten))
+                return {
+                  name: nameOf(server),
+                  isDown: run.faulty && run.status(server) === 'down',
+                  isDirect: index === 0 && ![...backends, ...defaultBackends].includes(server),
+                  isBackend: backends.includes(server),
+                  callsDependency: (currentOptions(run, server).extras ?? []).some(node => node === dependency),
+                  overwritten: former === undefined ? undefined : struckLabel(former),
+                  lines: lines.map(label => label(run, pageContext) ?? BLANK),
+                  queued: queueOf(run, server),
+                  ...counts,
+                }
+              }),
+            dependency:
+              dependency && run.servers.includes(dependency)
+                ? {
+                    name: nameOf(dependency),
+                    state: dependencyState(run, pageContext) ?? BLANK,
+                    queued: queueOf(run, dependency),
+                  }
+                : undefined,
           },
           outcomeOf(run),
           ...caption(run, pageContext),

@@ -1,5 +1,5 @@
 import type { TintedLabel } from '../../../lab/panels/label.ts'
-import type { ServerBox, ServersShape } from '../../../lab/panels/shapes/servers.ts'
+import type { Dependency, ServerBox, ServersShape } from '../../../lab/panels/shapes/servers.ts'
 import { Canvas } from '../../canvas.ts'
 import type { Line } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
@@ -13,18 +13,23 @@ const ROOMY_PITCH = 13
 const QUEUE_ROW = 2
 const DEAD: TintedLabel = { text: 'dead', tint: 'bad' }
 
-const centre = (canvas: Canvas, x: number, width: number, y: number, label: TintedLabel): void => {
-  const { text, style } = textSpanOfLabel(label)
-  canvas.text(x + Math.max(0, (width - stringWidth(text) + 1) >> 1), y, text.slice(0, Math.max(0, width)), style)
+const centre = (canvas: Canvas, x: number, width: number, y: number, ...labels: readonly TintedLabel[]): void => {
+  const spans = labels.map(textSpanOfLabel)
+  let left = Math.max(0, (width - stringWidth(spans.map(({ text }) => text).join(' ')) + 1) >> 1)
+  for (const { text, style } of spans) {
+    canvas.text(x + left, y, text.slice(0, Math.max(0, width - left)), style)
+    left += stringWidth(text) + 1
+  }
 }
 
-const linesOf = ({ isDown, lines }: ServerBox): readonly TintedLabel[] => (isDown ? [DEAD] : lines)
+const linesOf = ({ isDown, lines, overwritten }: ServerBox): readonly (readonly TintedLabel[])[] =>
+  isDown ? [[DEAD]] : lines.map((line, row) => (row === 0 && overwritten ? [overwritten, line] : [line]))
 
 const drawQueue = (canvas: Canvas, server: ServerBox, x: number, width: number, { glyph }: Theme): void => {
   const places = Math.min(server.longestQueue, width)
   const taken = Math.min(places, Math.ceil((server.queued * places) / Math.max(1, server.longestQueue)))
   const left = x + ((width - places + 1) >> 1)
-  canvas.text(x + (width >> 1), QUEUE_ROW, glyph.vertical, 'dim')
+  if (server.isBackend || server.isDirect) canvas.text(x + (width >> 1), QUEUE_ROW, glyph.vertical, 'dim')
   canvas.text(left, QUEUE_ROW, glyph.open.repeat(places), 'dim')
   canvas.text(left, QUEUE_ROW, glyph.event.repeat(taken), 'cyan')
 }
@@ -40,7 +45,7 @@ const drawBox = (canvas: Canvas, server: ServerBox, x: number, width: number, { 
   for (let y = top + 1; y < bottom; y++) canvas.text(x, y, side + ' '.repeat(inner) + side, style)
   canvas.text(x, bottom, glyph.bottomLeft + edge + glyph.bottomRight, style)
   centre(canvas, x + 1, inner, top, { ...name, text: ` ${name.text} ` })
-  for (const [row, label] of linesOf(server).entries()) centre(canvas, x + 1, inner, top + 1 + row, label)
+  for (const [row, labels] of linesOf(server).entries()) centre(canvas, x + 1, inner, top + 1 + row, ...labels)
   const margin = width < ROOMY_PITCH ? '' : ' '
   const lostText = `${margin}${glyph.bad} ${lost}${margin}`
   if (served > 0) canvas.text(x + 1, bottom, `${margin}${glyph.ok} ${served}${margin}`, 'ok')
@@ -67,7 +72,37 @@ const drawWires = (canvas: Canvas, shape: ServersShape, middles: readonly number
   canvas.text(middles[0]!, 1, glyph.vertical, 'dim')
 }
 
-const heightOf = ({ servers }: ServersShape): number => QUEUE_ROW + 3 + (servers[0]?.lines.length ?? 0)
+const rowBelowBoxes = ({ servers }: ServersShape): number => QUEUE_ROW + 3 + (servers[0]?.lines.length ?? 0)
+
+const heightOf = (shape: ServersShape): number => rowBelowBoxes(shape) + (shape.dependency ? 2 : 0)
+
+const drawDependency = (
+  canvas: Canvas,
+  { name, state, queued }: Dependency,
+  callers: readonly number[],
+  x: number,
+  y: number,
+  { glyph }: Theme,
+): void => {
+  if (callers.length > 0) {
+    const [first, last] = [Math.min(x, ...callers), Math.max(x, ...callers)]
+    canvas.text(first, y, glyph.horizontal.repeat(last - first), 'dim')
+    for (const caller of callers)
+      canvas.text(
+        caller,
+        y,
+        caller === first ? glyph.bottomLeft : caller === last ? glyph.bottomRight : glyph.teeUp,
+        'dim',
+      )
+    canvas.text(x, y, x === first ? glyph.topLeft : x === last ? glyph.topRight : glyph.teeDown, 'dim')
+  }
+  const [title, { text, style }] = [textSpanOfLabel(name), textSpanOfLabel(state)]
+  const left = Math.max(0, x - (stringWidth(title.text) >> 1))
+  const queue = glyph.event.repeat(Math.max(0, Math.min(queued, left - 1)))
+  canvas.text(left - 1 - queue.length, y + 1, queue, 'cyan')
+  canvas.text(left, y + 1, title.text, title.style)
+  canvas.text(left + stringWidth(title.text) + 1, y + 1, text, style)
+}
 
 const draw = (shape: ServersShape, width: number, height: number, theme: Theme): readonly Line[] => {
   const canvas = new Canvas(width, Math.min(height, heightOf(shape)), theme)
@@ -81,21 +116,30 @@ const draw = (shape: ServersShape, width: number, height: number, theme: Theme):
     drawQueue(canvas, server, lefts[index]!, boxWidth, theme)
     drawBox(canvas, server, lefts[index]!, boxWidth, theme)
   }
+  if (shape.dependency) {
+    const callers = middles.filter((_, index) => shape.servers[index]!.callsDependency)
+    drawDependency(canvas, shape.dependency, callers, (width - 1) >> 1, rowBelowBoxes(shape), theme)
+  }
   return canvas.lines()
 }
 
-const describe = ({ users, delay, balancer, servers }: ServersShape): readonly string[] => [
+const describe = ({ users, delay, balancer, servers, dependency }: ServersShape): readonly string[] => [
   `From ${users.text} to ${balancer.text}${delay === undefined ? '' : `: ${delay}`}`,
   ...servers.map(server => {
     const facts = [
       server.isDirect && `asked without ${balancer.text}`,
-      ...linesOf(server).map(({ text }) => text),
+      !server.isDirect && !server.isBackend && `gets no requests from ${balancer.text}`,
+      ...linesOf(server)
+        .flat()
+        .map(({ text }) => text),
+      server.callsDependency && `calls ${dependency?.name.text}`,
       server.longestQueue > 0 && `${server.queued} waiting (at most ${server.longestQueue})`,
       `${server.served} served`,
       server.lost > 0 && `${server.lost} lost`,
     ]
     return `${server.name.text}: ${facts.filter(Boolean).join(', ')}`
   }),
+  ...(dependency ? [`${dependency.name.text}: ${dependency.state.text}, ${dependency.queued} waiting`] : []),
 ]
 
 export const serversPanel = (shape: ServersShape): Panel => ({
