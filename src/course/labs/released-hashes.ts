@@ -114,7 +114,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'challenges/physical-clocks', released: 'pvwt6sr6wafl', equals: 'pvwt6sr6wgbb' },
   { lab: 'challenges/physical-clocks', released: 'pvwt6sr6wgbb' },
   { lab: 'challenges/physical-clocks/puzzle', released: 'rpft6sr6wyqm' },
-  { lab: 'challenges/releasing-safely', released: 'frys3wr6wiy1' },
+  { lab: 'challenges/releasing-safely', released: 'frys3wr6wiy1', equals: 'frys3wr6wx9n' },
   { lab: 'challenges/releasing-safely/puzzle', released: 'hefs3wr6w3cc' },
   { lab: 'challenges/unreliable-network', released: '7yen1tg266j8' },
   { lab: 'challenges/unreliable-network', released: '7yen1tg26n73', equals: '7yen1tg266j8' },
