@@ -12,9 +12,8 @@ stops:
   - lesson: cap/consistency
     title: "CAP: consistency"
     pages:
-      - page: one-gate-three-copies
-        scene: A replica is a node that holds a copy of the data.
-      - the-wrong-gate
+      - page: the-wrong-gate
+        scene: A replica is a node with a copy.
       - a-careful-store
       - page: the-c-of-cap
         scene: In a partition, nodes run but cannot reach each other.

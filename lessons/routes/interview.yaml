@@ -10,10 +10,10 @@ stops:
   - lesson: cap/consistency
     title: Consistency
     pages:
-      - page: one-gate-three-copies
-        scene: With replicas, what does a read return? Here one of them, the leader, takes all writes.
-      - the-wrong-gate
+      - page: the-wrong-gate
+        scene: What does a read return?
       - a-careful-store
+      - the-price-of-checking
       - page: the-c-of-cap
         scene: In a partition, nodes run but cannot reach each other.
   - lesson: cap/cp-or-ap

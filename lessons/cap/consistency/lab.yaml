@@ -26,79 +26,44 @@ map:
   - "n1      n2      n3   "
   - "alice   bob     carol"
 cards:
-  store: ["gate {gate}"]
-words: { unanswered: no answer }
+  store: ["{gate}"]
+words: { unanswered: no answer, "1": gate 1, "2": gate 2, "3": gate 3, "4": gate 4 }
 colours: { "1": magenta, "2": cyan, gate 1: magenta, gate 2: cyan }
 panels:
+  gates:
+    kind: replicas
+    title: each replica's gate
+    aside:
+      - { text: "C kept, A given up", when: did cut and carol.read unknown }
+      - { text: "A kept, C given up", when: did cut and see stale-read }
+      - round trips below
+    nodes: n1..n3
+    holds: ["{*.gate}", { text: no gate yet, tint: old }]
+    overwritten: gate
+    roundTrips: true
+    above:
+      n1:
+        - Alice
+        - - { text: "✓ OK, gate 2", when: alice.write#2 ok, tint: ok }
+          - { text: sets gate 2…, when: alice.write#2 invoked, tint: cyan }
+      n2:
+        - { text: Bob, when: knob store=all-one }
+        - [{ text: "reads {bob.answer}", when: bob.read ok }, { text: asks…, when: bob.read open }]
+      n3:
+        - Carol
+        - - { text: asks…, when: carol.read open }
+          - { text: "✗ reads {carol.answer}", when: carol.read ok and not carol.read ok =2 and see stale-read or see new-then-old, tint: bad }
+          - { text: "reads {carol.answer}", when: carol.read ok }
+          - { text: ✗ no answer, when: carol.read unknown, tint: bad }
+  told:
+    kind: requests
+    title: who was told which gate, and when
+    labels: { write: "sets {value}", read: "gets {value}", reading: asks }
   requests:
     kind: requests
     title: who was told which gate, and when
     explain: linearizable
-    labels: { write: "writes gate {value}", read: "gets gate {value}", reading: asks }
-  pair:
-    kind: requests
-    title: who was told which gate, and when
-    clients: alice,carol
-    labels: { write: "writes gate {value}", read: "gets gate {value}", reading: asks }
-  durations:
-    kind: requests
-    title: how long each request took, to scale
-    clients: alice,carol
-    scale: time
-    labels: { write: "writes gate {value}", read: "waits, then gets gate {value}", reading: asks }
-  replicas:
-    kind: timeline
-    title: the gate that each replica shows
-    fromMs: 500
-    axisMs: 700
-    rows:
-      - label: "*"
-        for: n1..n3
-        bar: [{ text: gate 2, when: "* has gate=2" }, { text: gate 1, when: "* has gate=1" }]
-        marks: [{ when: "delivered replicate alice.write#2 to *", text: { text: stores gate 2, when: "* has gate=1" } }]
-    rules: [{ when: alice.write#2 ok, text: Alice has her OK }]
-  now:
-    kind: table
-    title: the replicas now
-    aside: { text: n3 is not updated yet, when: n2 has gate=2 and n3 has gate=1 }
-    columns: [Alice → n1, Bob → n2, Carol → n3]
-    rows:
-      - label: shows
-        cells:
-          - [{ text: "[gate 2]", when: n1 has gate=2, tint: cyan }, { text: "[gate 1]", tint: magenta }]
-          - [{ text: "[gate 2]", when: n2 has gate=2, tint: cyan }, { text: "[gate 1]", tint: magenta }]
-          - [{ text: "[gate 2]", when: n3 has gate=2, tint: cyan }, { text: "[gate 1]", tint: magenta }]
-  # Alice's first write may have to wait for the election, so her quicker one counts.
-  waits:
-    kind: gauges
-    title: who waits
-    aside: "leader: {knob leader}"
-    gauges:
-      - {
-          label: Alice,
-          amount: [{ of: latency of alice min, when: alice.write#2 ok }],
-          unit: ms,
-          max: 600,
-          limit: 100,
-          limitLabel: at most,
-          tint: plain,
-        }
-      - label: Carol
-        amount: latency of carol max
-        unit: ms
-        max: 600
-        limit: 300
-        limitLabel: at most
-        tint: plain
-        note: { text: stale read, when: see stale-read, tint: bad }
-  # Twice the latencies under `network`.
-  distances:
-    kind: table
-    title: round trips
-    columns: [n1 to n2, n2 to n3, n1 to n3]
-    rows:
-      - { label: "", cells: [20 ms, 240 ms, 320 ms] }
-    notes: ["Alice uses n1, and Carol n3."]
+    labels: { write: "sets {value}", read: "gets {value}", reading: asks }
 story:
   asks write: "{client} puts the flight at gate {value}"
   answered write: "{client} gets her OK"
@@ -118,7 +83,7 @@ story:
   becomes leader: ""
   completes the majority: "Committed: {by} has stored it too"
 keys:
-  w: { do: write(alice gate), label: move the flight }
+  w: { do: write(alice gate), label: Alice moves the flight }
   r: { do: read(bob gate), label: Bob reads }
   s: { do: read(carol gate), label: Carol reads }
   p: { do: cut(n3), label: isolate n3, tells: A partition isolates n3 }
@@ -177,12 +142,12 @@ predictions:
     run: { do: "write(alice gate 2)@650 s@690", untilMs: 1150 }
     options:
       - id: she-hears-gate-1-n3-knows-nothing-else
-        say: She reads gate 1 at once
+        say: She gets gate 1
         why: n3 can ask another node before it answers.
         truth: carol.read ok =1
         misconceptions: [copies-are-always-equal]
       - id: she-hears-gate-2-a-little-later
-        say: She waits for gate 2
+        say: She gets gate 2, but later
         why: n3 asked n1 first, and that took a third of a second.
         truth: carol.read ok =2
       - id: n3-refuses-to-answer
@@ -227,11 +192,14 @@ goals:
     why: Carol asked after Alice had her OK, but n3 answered before the news reached it.
     steps:
       - { say: Alice has her OK, when: alice.write#2 ok }
-      - { say: "Carol asks later: gate 1", when: see stale-read by carol }
+      - { say: then Carol reads gate 1, when: see stale-read by carol }
+    lost:
+      - { when: alice.write#3 invoked, because: "That moves the flight again. Move it only once." }
+      - { when: n3 has gate=2 and not see stale-read and not carol.read open, because: "n3 has heard of gate 2 by now." }
     tips:
       - For how long after Alice's OK does n3 still show gate 1?
-      - Press w, then → until Alice has her OK. Then let Carol ask.
-      - Press w, then → until "Alice has her OK" is ticked, then s and space.
+      - Let Carol ask as soon as Alice has her OK.
+      - Press w. When Alice has her OK, press s.
     solution: { knobs: { reads: local }, do: w@650 s@690 }
     wrong:
       - { do: w@650 s@690, because: "n3 asked n1 first, and Carol heard gate 2." }
@@ -242,15 +210,18 @@ goals:
         }
   - id: placed
     say: Fresh, and quick for both
-    why: Carol needs 240 ms to reach n2, and n2 needs 20 ms to hear from n1. Moving the leader shifts the waiting between clients.
-    needs: [leader]
+    why: Carol's round trip to n2 takes 240 ms, and n2's to n1 another 20 ms. The leader's place decides who waits.
+    needs: [leader, reads]
     tradeoff: true
     steps:
-      - { say: Carol gets gate 2, when: carol.read ok =2 }
-      - {
-          say: both within their limits,
-          when: measure latency of alice min <= 100 and measure latency of carol max <= 300,
-        }
+      - say: Alice's OK in 100 ms
+        when: alice.write#2 ok and measure latency of alice min <= 100
+        column: Alice
+        now: [{ text: "{latency of alice min} ms", when: alice.write#2 ok }]
+      - say: Carol reads gate 2 within 300 ms
+        when: carol.read ok =2 and measure latency of carol max <= 300
+        column: Carol
+        now: [{ text: stale, when: see stale-read }, { text: "{latency of carol max} ms" }]
     lost:
       - { when: see stale-read, because: "n3 answered at once, but with the old gate." }
       - when: alice.write#2 ok and measure latency of alice min >= 101
@@ -258,12 +229,12 @@ goals:
       - when: measure latency of carol max >= 301
         because: Carol's read goes to n1 and back, which alone takes 320 ms.
     tips:
-      - Add up two round trips for each request, one to the leader and one from there to its nearest neighbour.
+      - Add up the round trips of each request, to the leader and from there to its nearest neighbour.
       - Carol cannot afford the trip to n1, and Alice cannot afford the trip to n3.
-      - Leave reads via the leader, make n2 the leader with m, and press space.
-    solution: { knobs: { leader: n2 }, do: "write(alice gate 2)@700 read(carol gate)@when(alice.write ok =2)+1" }
+      - Read via the leader, and make n2 the leader.
+    solution: { knobs: { leader: n2, reads: confirmed }, do: "write(alice gate 2)@700 read(carol gate)@when(alice.write ok =2)+1" }
     wrong:
-      - knobs: { reads: local }
+      - knobs: { leader: n2, reads: local }
         do: write(alice gate 2)@700 read(carol gate)@when(alice.write ok =2)+1
         because: n3 answered at once, but with the old gate.
   - id: isolated
@@ -294,7 +265,7 @@ goals:
     tips:
       - In which order could a single copy give two different answers?
       - The old gate has to be read first.
-      - Press !, then w, s and space. After Alice's OK, press r and space.
+      - Press w and s. When Alice has her OK, press r.
     solution: { knobs: { store: all-one }, do: w@650 s@650 r@1000 }
     wrong:
       - {
@@ -315,7 +286,7 @@ goals:
     tips:
       - Who else could tell n3 about gate 2?
       - Bob's read has seen gate 2, so it can pass it on.
-      - Press e, then space.
+      - Turn read repair on.
     solution:
       knobs: { store: all-one, repair: "on" }
       do: x@600 w@650 r@700 read(carol gate)@when(bob.read ok)+1

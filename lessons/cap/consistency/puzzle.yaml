@@ -19,11 +19,37 @@ map:
   - "n1          n2      n3   "
   - "alice bob           carol"
 cards:
-  store: ["gate {gate}"]
-words: { unanswered: no answer }
-colours: { "1": magenta, "2": cyan }
+  store: ["{gate}"]
+words: { unanswered: no answer, "1": gate 1, "2": gate 2 }
+colours: { gate 1: magenta, gate 2: cyan }
 panels:
-  pairs: { kind: quorum, title: the gate in each pair }
+  gates:
+    kind: replicas
+    title: each replica's gate
+    aside: and whom each waits for
+    nodes: n1..n3
+    holds: "{*.gate}"
+    overwritten: gate
+    above:
+      n1:
+        - - { text: "Alice: waits…", when: alice.write open }
+          - { text: "Alice: ✓ OK", when: alice.write ok min 2, tint: ok }
+          - { text: Alice gave up, when: alice.write unknown, tint: bad }
+          - Alice
+        - - { text: "Bob: waits…", when: bob.read open }
+          - { text: "Bob: {bob.answer}", when: bob.read ok }
+          - { text: Bob gave up, when: bob.read unknown, tint: bad }
+          - Bob
+      n3:
+        - ""
+        - - { text: "Carol: waits…", when: carol.read open }
+          - { text: "Carol: {carol.answer}", when: see new-then-old, tint: bad }
+          - { text: "Carol: {carol.answer}", when: carol.read ok }
+          - Carol
+    requests:
+      - { of: alice, kind: write, label: Alice }
+      - { of: bob, kind: read, label: Bob }
+      - { of: carol, kind: read, label: Carol }
 story:
   asks write: "{client} writes gate {value}"
   asks read: "{client} asks {at} for the gate"
@@ -55,7 +81,7 @@ puzzle:
   tips:
     - What is left of a write that never gets its OK?
     - Leave gate 2 on n1 alone. Bob's read needs a second replica, and Carol's does not need n1.
-    - Press p, w and space. When Alice gives up, press h and r. When Bob has read, press s.
+    - Press p and w. When Alice gives up, press h and r. When Bob has read, press s.
   solution: p@300 w@300 h@800 r@800 s@1100
   wrong:
     - { do: w@300 r@1100 s@1900, because: "The write reached a majority, so every read finds it." }

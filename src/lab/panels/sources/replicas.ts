@@ -38,6 +38,7 @@ interface ReplicasState {
 }
 
 const INITIAL_STATE: ReplicasState = { versions: {}, lost: [] }
+const LEADING_ROLES: readonly unknown[] = ['leader', 'primary']
 const BLANK: TintedLabel = { text: '' }
 const MESSAGE_WORDS: { readonly [purpose: string]: string } = { acknowledge: 'got it', repair: 'compare' }
 const REQUEST_WORDS: { readonly [purpose: string]: string } = { request: 'ask', reply: 'reply' }
@@ -187,7 +188,9 @@ const compileBox = (
     const first: TintedLabel = isDown ? { text: 'dead', tint: 'dim' } : { text: withTimestamp(text, current), tint }
     const gone = isDown ? current : previous
     const second = gone ? struckLabel(withTimestamp(valueText(lab, gone.value), gone)) : BLANK
+    const leads = !isDown && LEADING_ROLES.includes(run.view(node).role)
     return {
+      leads,
       name: { text: name, tint: pageContext.colourOf(name) ?? 'strong' },
       isDown,
       above: labels.map(label => label(run, pageContext) ?? BLANK),

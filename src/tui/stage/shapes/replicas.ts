@@ -54,7 +54,7 @@ const rowsInside = ({ boxes }: ReplicasShape): number => Math.max(...boxes.map((
 
 const drawBoxes = (canvas: Canvas, shape: ReplicasShape, layout: Layout, bottom: number, { glyph }: Theme): void => {
   const top = bottom - rowsInside(shape) - 1
-  for (const [index, { name, isDown, above, lines }] of shape.boxes.entries()) {
+  for (const [index, { name, isDown, leads, above, lines }] of shape.boxes.entries()) {
     const { x, width } = layout.boxes[index]!
     const style = isDown ? 'dim' : 'plain'
     const inner = Math.max(0, width - 2)
@@ -63,7 +63,7 @@ const drawBoxes = (canvas: Canvas, shape: ReplicasShape, layout: Layout, bottom:
     canvas.text(x, top, glyph.topLeft + edge + glyph.topRight, style)
     for (let y = top + 1; y < bottom; y++) canvas.text(x, y, side + ' '.repeat(inner) + side, style)
     canvas.text(x, bottom, glyph.bottomLeft + edge + glyph.bottomRight, style)
-    write(canvas, x + 1, top, { ...name, text: ` ${name.text} ` }, inner)
+    write(canvas, x + 1, top, { ...name, text: ` ${leads ? `${glyph.star} ` : ''}${name.text} ` }, inner)
     for (const [row, label] of above.entries()) centre(canvas, x, width, top - rowsAbove(shape) + row, label)
     for (const [row, label] of lines.entries()) centre(canvas, x + 1, inner, top + 1 + row, label)
   }
@@ -190,8 +190,8 @@ const describe = ({ boxes, walls, wires, requests, headings }: ReplicasShape): r
       ...row.cells.flatMap(({ text }, index) => (text === '' ? [] : `${headings[index]} ${text}`.trim())),
     ].join(', ')
   return [
-    ...boxes.flatMap(({ above, lines }, index) => [
-      `${name(index)}: ${list(lines)}`,
+    ...boxes.flatMap(({ leads, above, lines }, index) => [
+      `${name(index)}${leads ? ', which leads' : ''}: ${list(lines)}`,
       ...(list(above) === '' ? [] : [`At ${name(index)}: ${list(above)}`]),
     ]),
     ...wires.filter(({ isCut }) => isCut).map(({ left, right }) => `${name(left)} cannot reach ${name(right)}`),
