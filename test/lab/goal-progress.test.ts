@@ -34,3 +34,8 @@ it("reports a mistake in any entry of a step's `now`", () => {
   expect(() => labWith([{ text: 'dead', when: 'n9 is down' }, { text: 'up' }])).toThrow(/n9/)
   expect(() => labWith([{ text: '{lateness}', when: 'calm' }, { text: 'up' }])).toThrow(/lateness/)
 })
+
+it('writes a measure that ends in |ms as a duration', () => {
+  expect(progressAfter('{latency of alice|ms}', 'link(alice|n1 latencyMs=100)@5 read(alice x)@10')).toBe('200 ms')
+  expect(() => labWith('{latency of alice|hours}')).toThrow()
+})

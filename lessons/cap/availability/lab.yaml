@@ -39,9 +39,6 @@ cards:
   crowd: [""]
   door: ["99.9 %"]
   web: [server]
-cardSets:
-  uptime:
-    web: ["99 %"]
 words: { nothing: for sale }
 called: { front: front }
 story:
@@ -56,119 +53,64 @@ story:
   diverged: ""
   converged: ""
 panels:
-  served:
+  bikes:
+    kind: replicas
+    title: the last bike
+    nodes: n1..n3
+    holds: ["{*.bike}", for sale]
+    above:
+      n1:
+        - Alice
+        - - { text: ✗ refused, when: alice.write fail, tint: bad }
+          - { text: ✗ no answer, when: alice.write unknown, tint: bad }
+          - { text: "✓ OK after {latency of alice max|ms}", when: alice.write ok, tint: ok }
+          - { text: waits…, when: alice.write open }
+      n2:
+        - { text: shoppers, when: knob who=crowd }
+        - { text: ✓ served, when: knob who=crowd and customers ok, tint: ok }
+      n3:
+        - { text: shoppers, when: knob who=crowd }
+        - { text: ✓ served, when: knob who=crowd and customers ok, tint: ok }
+    caption:
+      - text: "dashboard: {ok} of {operations} ✓   CAP: not available ✗"
+        when: knob who=crowd and see refused-at-live-node
+        tint: lit
+      - { text: "n1 is running, but does not serve Alice.", when: see refused-at-live-node, tint: lit }
+      - { text: "n1 is dead, so CAP expects no answer from it.", when: n1 is down and measure unserved of alice >= 1, tint: lit }
+      - { text: "CAP: available ✓   the customer has left ✗", when: measure latency of alice max >= 5000, tint: lit }
+  # A row's downtime is a year times the product of its parts' shares. The claims check the sums.
+  website:
     kind: table
-    title: the rule
-    aside: a running node must serve
-    columns: [running, serves Alice]
-    cellWidth: 16
+    title: the website
+    columns: [uptime, "", "", all down]
+    cellWidth: 6
     rows:
-      - label: n1
+      - label: balancers
         cells:
-          - [{ text: "no", when: n1 is down, tint: old }, { text: "[yes]", tint: cyan }]
-          - - { text: "[no, it refuses]", when: alice.write fail, tint: bad }
-            - { text: "[no answer]", when: alice.write unknown, tint: bad }
-            - { text: "[yes]", when: alice.write ok, tint: ok }
-            - { text: she waits, when: alice.write open }
-            - { text: not asked yet, tint: old }
-    notes:
-      - - { text: "✗ the rule is broken: not available", when: see refused-at-live-node, tint: bad }
-        - { text: "✓ the rule holds: n1 need not answer", when: n1 is down, tint: ok }
-        - {
-            text: "✓ the rule holds, but n2 missed the sale",
-            when: alice.write ok after cut and not n2 has bike=sold,
-            tint: ok,
-          }
-        - { text: "✓ the rule holds", when: alice.write ok, tint: ok }
-        - ""
-  waiting:
-    kind: timeline
-    title: Alice's sale
-    axisMs: 8000
-    rows:
-      - { label: n1, bar: { text: "running, isolated", when: did cut, tint: cyan } }
-      - label: Alice
-        for: alice
-        bar: { text: waiting, when: alice.write open, tint: plain }
-        marks: [{ outcome: ok, text: OK, sign: ok }]
-    notes:
-      - [{ text: "CAP: ✓ available, as it sets no deadline", when: alice.write ok, tint: ok }, ""]
-      - [{ text: "a user: ✗ {latency of alice max|ms} is too long to wait", when: alice.write ok, tint: bad }, ""]
-  measures:
-    kind: table
-    title: one run, two verdicts
-    columns: [served, refused]
-    rows:
-      - label: shoppers at n2, n3
-        cells: [{ text: "{ok of customers}", tint: ok }, "{unserved of customers}"]
-      - label: Alice at isolated n1
+          - { text: "[99.9 %]", tint: magenta }
+          - { text: "[99.9 %]", when: knob balancers=two, tint: magenta }
+          - ""
+          - - { text: "?", when: not ended and not visitors invoked }
+            - { text: 8.8 h, when: knob balancers=one, tint: bad }
+            - 32 s
+      - label: servers
         cells:
-          ["{ok of alice}", [{ text: "{unserved of alice}", when: measure unserved of alice >= 1, tint: bad }, "0"]]
-    frames:
-      - { columns: [2], label: { text: one is too many for CAP, when: see refused-at-live-node, tint: lit } }
+          - [{ text: "[99.9 %]", when: knob grade=premium, tint: cyan }, { text: "[99 %]", tint: cyan }]
+          - - { text: "", when: knob servers=one }
+            - { text: "[99.9 %]", when: knob grade=premium, tint: cyan }
+            - { text: "[99 %]", tint: cyan }
+          - - { text: "", when: not knob servers=three }
+            - { text: "[99.9 %]", when: knob grade=premium, tint: cyan }
+            - { text: "[99 %]", tint: cyan }
+          - - { text: "?", when: not ended and not visitors invoked }
+            - { text: 3.7 days, when: knob grade=basic and knob servers=one, tint: bad }
+            - { text: 53 min, when: knob grade=basic and knob servers=two, tint: bad }
+            - { text: 8.8 h, when: knob servers=one, tint: bad }
+            - { text: 32 s, when: knob grade=basic or knob servers=two }
+            - 0.03 s
     notes:
-      - { text: "dashboard: ✓ {ok} of {operations} served", tint: ok }
-      - { text: "CAP: ✗ not available: n1 runs, yet refuses", when: see refused-at-live-node, tint: bad }
-  # The balancers' part is their share of a year: 0.1 % for one, and 0.1 % of that for two.
-  downtime:
-    kind: gauges
-    title: downtime in a year
-    gauges:
-      - label: shop
-        unit: ms
-        parts:
-          - name: no balancer is up
-            amount: [{ of: 31557600, when: knob balancers=one }, 31558]
-            tint: magenta
-          - name: no web server is up
-            amount:
-              - { of: downtime of visitors, minus: 31557600, when: knob balancers=one }
-              - { of: downtime of visitors, minus: 31558 }
-            tint: cyan
-  target:
-    kind: gauges
-    title: downtime in a year
-    gauges:
-      - label: { text: shop, when: not visitors invoked }
-        unit: ms
-        amount: 0
-        value: { text: not open yet, tint: old }
-        limit: 300000
-        limitLabel: "goal: 5 min ="
-      - label: { text: shop, when: visitors invoked }
-        unit: ms
-        parts:
-          - name: no balancer is up
-            amount: [{ of: 31557600, when: knob balancers=one }, 31558]
-            tint: magenta
-          - name: no web server is up
-            amount:
-              - { of: downtime of visitors, minus: 31557600, when: knob balancers=one }
-              - { of: downtime of visitors, minus: 31558 }
-            tint: cyan
-        limit: 300000
-        limitLabel: "goal: 5 min ="
-  prices:
-    kind: table
-    title: a month's rent
-    aside:
-      - { text: "you pay $200", when: knob grade=basic and knob servers=one and knob balancers=one }
-      - { text: "you pay $300", when: knob grade=basic and knob servers=one and knob balancers=two }
-      - { text: "you pay $300", when: knob grade=basic and knob servers=two and knob balancers=one }
-      - { text: "you pay $400", when: knob grade=basic and knob servers=two and knob balancers=two }
-      - { text: "you pay $400", when: knob grade=basic and knob servers=three and knob balancers=one }
-      - { text: "you pay $500", when: knob grade=basic and knob servers=three and knob balancers=two }
-      - { text: "you pay $400", when: knob grade=premium and knob servers=one and knob balancers=one }
-      - { text: "you pay $500", when: knob grade=premium and knob servers=one and knob balancers=two }
-      - { text: "you pay $700", when: knob grade=premium and knob servers=two and knob balancers=one }
-      - { text: "you pay $800", when: knob grade=premium and knob servers=two and knob balancers=two }
-      - { text: "you pay $1000", when: knob grade=premium and knob servers=three and knob balancers=one }
-      - { text: "you pay $1100", when: knob grade=premium and knob servers=three and knob balancers=two }
-    columns: [down, each]
-    rows:
-      - { label: balancer, cells: [0.1 %, $100] }
-      - { label: basic server, cells: [1 %, $100] }
-      - { label: premium server, cells: [0.1 %, $300] }
+      - A request needs one part from each row.
+      - [{ text: "The site is down for {downtime of visitors|ms} a year.", when: ended or visitors invoked, tint: lit }, ""]
 workloads:
   reading:
     { clients: [customers], ratePerS: 200, every: even, mix: { read: 1 }, keys: [bike], startMs: 1000, count: 500 }
@@ -194,7 +136,7 @@ knobs:
       alone: { label: "1", set: { store.r: 1, store.w: 1, alice.timeoutMs: 60000 } }
   servers:
     key: g
-    label: web servers
+    label: servers
     values:
       one: { label: "1", without: [web2, web3] }
       two: { label: "2", without: [web3], set: { door.backends: [web1, web2] } }
@@ -208,8 +150,8 @@ knobs:
     key: i
     label: balancer
     values:
-      one: { label: alone, without: [spare], links: { visitors>balancer: { loss: 0.001 } } }
-      two: { label: with a spare, links: { visitors>balancer: { loss: 0.000001 } } }
+      one: { label: "1", without: [spare], links: { visitors>balancer: { loss: 0.001 } } }
+      two: { label: "2", links: { visitors>balancer: { loss: 0.000001 } } }
 
 predictions:
   - id: slow-yes
@@ -239,7 +181,7 @@ predictions:
         misconceptions: [consistent-stores-stop]
         truth: measure ok of customers <= 250
       - id: alice-and-a-third-of-them
-        say: Alice and a third of the 500
+        say: Alice and some shoppers
         why: Every third request went to n1 at first, but then front asked another node and left n1 out.
         truth: measure ok of customers >= 251 and measure ok of customers <= 499
       - say: Only Alice
@@ -275,7 +217,7 @@ goals:
     tips:
       - n1 confirms a sale only when another node has it, too.
       - Partition the network first. Then let Alice sell.
-      - Press p, then w, then space.
+      - Press p, then w.
     solution: p@500 w@1000
     wrong:
       - { do: w@1000, because: "n1 reaches the others, and the sale counts." }
@@ -301,8 +243,26 @@ goals:
     tradeoff: true
     knobs: { who: visitors }
     steps:
-      - { say: down 5 min a year at most, when: visitors invoked and measure downtime of visitors <= 315576 }
-      - { say: for $500 at most, when: visitors invoked and (knob grade=basic or knob servers=one) }
+      - say: down 5 min at most
+        when: visitors invoked and measure downtime of visitors <= 315576
+        column: down a year
+        now: "{downtime of visitors|ms}"
+      - say: for $500 at most
+        when: visitors invoked and (knob grade=basic or knob servers=one)
+        column: rent
+        now:
+          - { text: $300, when: knob grade=basic and knob servers=one and knob balancers=two }
+          - { text: $200, when: knob grade=basic and knob servers=one }
+          - { text: $400, when: knob grade=basic and knob servers=two and knob balancers=two }
+          - { text: $300, when: knob grade=basic and knob servers=two }
+          - { text: $500, when: knob grade=basic and knob balancers=two }
+          - { text: $400, when: knob grade=basic }
+          - { text: $500, when: knob servers=one and knob balancers=two }
+          - { text: $400, when: knob servers=one }
+          - { text: $800, when: knob servers=two and knob balancers=two }
+          - { text: $700, when: knob servers=two }
+          - { text: $1100, when: knob balancers=two }
+          - { text: $1000 }
     lost:
       - when: visitors invoked and knob balancers=one
         because: The only balancer is down for nearly nine hours, however many servers stand behind it.
@@ -315,7 +275,7 @@ goals:
     tips:
       - Which part causes most of the downtime? Two parts that are each down 1 % of the time are both down 0.01 %.
       - The balancer needs a spare. With the other $300, the servers must be down together less than 0.001 % of the time.
-      - Choose 3 basic servers with g and b, and a spare balancer with i. Then press space.
+      - Choose 3 basic servers, and 2 balancers.
     solution: { knobs: { who: visitors, servers: three, balancers: two }, do: read(visitors bike)@400, untilMs: 600 }
     wrong:
       - knobs: { who: visitors, servers: two, balancers: two }
@@ -337,7 +297,7 @@ goals:
     tips:
       - Which nodes does the rule apply to?
       - A node that has crashed does not have to answer.
-      - Press k, w and space.
+      - Press k and w.
     solution: k@500 w@500
     wrong:
       - { do: j@500 w@500, because: "n1 was running and refused, whatever happened to the others." }

@@ -18,27 +18,27 @@ cards:
   store: ["{bike}"]
 words: { nothing: for sale }
 panels:
-  sale:
-    kind: timeline
-    title: Alice's sale
-    axisMs: 1200
-    dense: true
-    rows:
-      - label: Alice
-        for: alice
-        bar: { text: waiting, when: alice.write open, tint: plain }
-        marks:
-          - { outcome: ok, text: OK, sign: ok }
-          - { outcome: unknown, text: gives up, sign: bad }
-      - label: n1
-        bar: [{ text: crashed, when: n1 is down, tint: old }, { text: "running, isolated", when: did cut, tint: cyan }]
-      - label: n2
-        marks: [{ when: delivered request from alice to n2, text: takes over }]
-      - label: Bob
-        marks:
-          - { when: bob.read ok =sold, text: sees "sold", sign: ok }
-          - { when: see stale-read by bob, text: sees "for sale", sign: bad }
-    rules: [{ atMs: 1000, text: 1 s is up }]
+  bikes:
+    kind: replicas
+    title: the last bike
+    nodes: n1..n3
+    holds: ["{*.bike}", for sale]
+    above:
+      n1:
+        - - { text: Alice moved on, when: measure attempts of alice max >= 2, tint: old }
+          - { text: "Alice: ✓ OK", when: alice.write ok, tint: ok }
+          - { text: Alice gave up, when: alice.write unknown, tint: bad }
+          - { text: Alice waits…, when: alice.write open }
+          - Alice
+      n2:
+        - - { text: "Alice: ✓ OK", when: alice.write ok from n2, tint: ok }
+          - { text: Alice gave up, when: measure attempts of alice max >= 2 and alice.write unknown, tint: bad }
+          - { text: Alice waits…, when: measure attempts of alice max >= 2 }
+      n3:
+        - - { text: "Bob: for sale", when: see stale-read by bob, tint: bad }
+          - { text: "Bob: sold", when: bob.read ok =sold, tint: ok }
+          - Bob, online
+    caption: "Alice had her OK after {latency of alice max|ms}."
 story:
   asks write: "{client} sends the sale to {at}"
   asks read: "{client} looks at the bike"
@@ -84,7 +84,7 @@ puzzle:
   tips:
     - When n1 is isolated, is it good for Alice that it says OK?
     - n1 must not confirm alone. A sale through n2 takes four messages, so leave time for those.
-    - Press o, then f twice, then space.
+    - Choose 2 replicas and 0.5 s. Then press space.
   solution: { knobs: { needs: two, failover: medium } }
   wrong:
     - {

@@ -1,5 +1,6 @@
 items:
   - id: lone-node
+    optional: true
     page: who-notices
     kind: single
     stem: Three nodes decide by majority. A partition isolates n3, which tells its clients "try n1". Is this available in the sense of CAP?
@@ -18,7 +19,7 @@ items:
         why: CAP's rule covers every running node, including n3.
         misconception: up-means-available
   - id: what-counts
-    page: six-seconds
+    page: cap-has-no-clock
     kind: multiple
     stem: A running node is isolated. Which answers count as available in CAP?
     misconceptions: [up-means-available]

@@ -5,7 +5,7 @@ import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import { type KnobSettings, parseKnobSettings } from '../language/knob-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
-import { parseMeasureExpression, splitPlaceholders } from '../language/measure-expression.ts'
+import { parseMeasureExpression, splitPlaceholders, withoutDurationUnit } from '../language/measure-expression.ts'
 import { parseScript } from '../language/script-text.ts'
 import { findingsMentionedIn } from '../run/condition-holds.ts'
 import type { Lab } from './lab.ts'
@@ -126,7 +126,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
     for (const { text } of choices)
       for (const [position, piece] of splitPlaceholders(text).entries())
-        if (position % 2 === 1) withLabErrorPath(nowPath, () => parseMeasureExpression(piece, context.names))
+        if (position % 2 === 1) withLabErrorPath(nowPath, () => parseMeasureExpression(withoutDurationUnit(piece), context.names))
     return {
       description,
       when: parseConditionAtPath(when, context.names, [...partPath, 'when']),

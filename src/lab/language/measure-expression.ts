@@ -148,3 +148,6 @@ export const parseMeasureExpression = (text: string, names: LabNames | null = nu
  * hold placeholders without their braces.
  */
 export const splitPlaceholders = (text: string): readonly string[] => text.split(/\{([^{}]+)\}/)
+
+/** A placeholder that ends in `|ms` is shown as a duration, such as `53 min`. */
+export const withoutDurationUnit = (placeholder: string): string => placeholder.replace(/\|\s*ms\s*$/, '')

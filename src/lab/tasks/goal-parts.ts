@@ -1,5 +1,6 @@
 import type { Goal } from '../definition/tasks.ts'
-import { parseMeasureExpression, splitPlaceholders } from '../language/measure-expression.ts'
+import { parseMeasureExpression, splitPlaceholders, withoutDurationUnit } from '../language/measure-expression.ts'
+import { formatQuantity } from '../panels/format-quantity.ts'
 import { type ConditionContext, conditionHolds, goalHoldsNow } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 
@@ -24,8 +25,10 @@ const formatValue = (value: number): string =>
 const interpolateMeasures = (text: string, context: ConditionContext): string | null => {
   const parts = splitPlaceholders(text).map((part, index) => {
     if (index % 2 === 0) return part
-    const value = context.measure(parseMeasureExpression(part))
-    return value === null ? null : formatValue(value)
+    const measure = withoutDurationUnit(part)
+    const value = context.measure(parseMeasureExpression(measure))
+    if (value === null) return null
+    return measure === part ? formatValue(value) : formatQuantity(value, 'ms')
   })
   return parts.includes(null) ? null : parts.join('')
 }
