@@ -45,7 +45,7 @@ panels:
       n1:
         - Alice
         - - { text: "✓ OK, gate 2", when: alice.write#2 ok, tint: ok }
-          - { text: sets gate 2…, when: alice.write#2 invoked, tint: cyan }
+          - { text: sets gate 2, when: alice.write#2 invoked, tint: cyan }
       n2:
         - { text: Bob, when: knob store=all-one }
         - [{ text: "reads {bob.answer}", when: bob.read ok }, { text: asks…, when: bob.read open }]
