@@ -13,7 +13,7 @@ stops:
     title: "CAP: consistency"
     pages:
       - page: the-wrong-gate
-        scene: A replica is a node with a copy.
+        scene: A replica holds a copy of the data.
       - a-careful-store
       - page: the-c-of-cap
         scene: In a partition, nodes run but cannot reach each other.

@@ -40,7 +40,7 @@ cards:
   door: ["99.9 %"]
   web: [server]
 words: { nothing: for sale }
-called: { front: front }
+called: { front: the load balancer }
 story:
   asks write: "{client} wants to sell the bike"
   answered write: "The sale counts"
@@ -56,6 +56,7 @@ panels:
   bikes:
     kind: replicas
     title: the last bike
+    aside: { text: "{ok} of {operations} requests served", when: knob who=crowd and customers ok }
     nodes: n1..n3
     holds: ["{*.bike}", for sale]
     above:
@@ -72,16 +73,18 @@ panels:
         - { text: shoppers, when: knob who=crowd }
         - { text: ✓ served, when: knob who=crowd and customers ok, tint: ok }
     caption:
-      - text: "dashboard: {ok} of {operations} ✓   CAP: not available ✗"
-        when: knob who=crowd and see refused-at-live-node
-        tint: lit
       - { text: "n1 is running, but does not serve Alice.", when: see refused-at-live-node, tint: lit }
-      - { text: "n1 is dead, so CAP expects no answer from it.", when: n1 is down and measure unserved of alice >= 1, tint: lit }
-      - { text: "CAP: available ✓   the customer has left ✗", when: measure latency of alice max >= 5000, tint: lit }
+      - {
+          text: "n1 is dead, so CAP expects no answer from it.",
+          when: n1 is down and measure unserved of alice >= 1,
+          tint: lit,
+        }
+      - { text: "Alice has her OK, but the customer has left.", when: measure latency of alice max >= 5000, tint: lit }
   # A row's downtime is a year times the product of its parts' shares. The claims check the sums.
   website:
     kind: table
     title: the website
+    aside: in one year
     columns: [uptime, "", "", all down]
     cellWidth: 6
     rows:
@@ -110,7 +113,14 @@ panels:
             - 0.03 s
     notes:
       - A request needs one part from each row.
-      - [{ text: "The site is down for {downtime of visitors|ms} a year.", when: ended or visitors invoked, tint: lit }, ""]
+      - [
+          {
+            text: "The site is down for {downtime of visitors|ms} a year.",
+            when: ended or visitors invoked,
+            tint: lit,
+          },
+          "",
+        ]
 workloads:
   reading:
     { clients: [customers], ratePerS: 200, every: even, mix: { read: 1 }, keys: [bike], startMs: 1000, count: 500 }
@@ -148,7 +158,7 @@ knobs:
       premium: { links: { balancer>web1..web3: { loss: 0.001 } } }
   balancers:
     key: i
-    label: balancer
+    label: balancers
     values:
       one: { label: "1", without: [spare], links: { visitors>balancer: { loss: 0.001 } } }
       two: { label: "2", links: { visitors>balancer: { loss: 0.000001 } } }
@@ -177,15 +187,15 @@ predictions:
     options:
       - id: everybody-the-store-needs-n1
         say: Everybody
-        why: The database needs two of three nodes, and n2 and n3 are two.
+        why: n2 and n3 are enough to serve the shoppers.
         misconceptions: [consistent-stores-stop]
         truth: measure ok of customers <= 250
       - id: alice-and-a-third-of-them
         say: Alice and some shoppers
-        why: Every third request went to n1 at first, but then front asked another node and left n1 out.
+        why: Every third request went to n1 at first, but then the load balancer asked another node and left n1 out.
         truth: measure ok of customers >= 251 and measure ok of customers <= 499
       - say: Only Alice
-        why: front left n1 out, and the other two nodes served everybody.
+        why: The load balancer left n1 out, and the other two nodes served everybody.
         truth: measure ok of customers >= 500 and see refused-at-live-node by alice
       - say: Nobody
         why: Alice's till asks n1 directly, and n1 cannot confirm a sale.
@@ -243,7 +253,7 @@ goals:
     tradeoff: true
     knobs: { who: visitors }
     steps:
-      - say: down 5 min at most
+      - say: down 5 min a year
         when: visitors invoked and measure downtime of visitors <= 315576
         column: down a year
         now: "{downtime of visitors|ms}"

@@ -22,7 +22,13 @@ panels:
     kind: replicas
     title: the last bike
     nodes: n1..n3
-    holds: ["{*.bike}", for sale]
+    holds:
+      # A replica stores the sale before it knows whether enough others will.
+      - text: unconfirmed
+        when: "* has bike=sold and (not alice.write ok or alice.write ok from n2 and not * reaches n3)"
+        tint: old
+      - "{*.bike}"
+      - for sale
     above:
       n1:
         - - { text: Alice moved on, when: measure attempts of alice max >= 2, tint: old }
@@ -78,7 +84,7 @@ puzzle:
   why:
     works: n1 cannot confirm alone, so the till moves to n2 after 0.5 s. The sale then takes 0.2 s.
     tempting: If one replica is enough, the isolated n1 says OK, and Bob is offered a sold bike.
-    production: Most users never notice that a database is not available in CAP's sense, provided that their clients can fail over.
+    production: Most users never notice that a database is not available in CAP's sense, provided that their clients can try another node.
     at: bob.read ok
     day: 2
   tips:

@@ -90,7 +90,7 @@ items:
       - say: "No: a majority cannot reach five nines"
         why: Five nines are within reach if few requests come to a node that is cut off.
         misconception: consistent-stores-stop
-      - say: "No: an isolated node would refuse"
+      - say: "No: an isolated node would have to refuse"
         right: true
         why: A node without a majority has to refuse, and CAP requires every running node to answer every request.
       - say: "Yes: its refusals are quick and rare"

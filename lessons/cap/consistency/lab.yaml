@@ -45,6 +45,7 @@ panels:
       n1:
         - Alice
         - - { text: "✓ OK, gate 2", when: alice.write#2 ok, tint: ok }
+          - { text: ✗ no answer, when: alice.write#2 unknown, tint: bad }
           - { text: sets gate 2, when: alice.write#2 invoked, tint: cyan }
       n2:
         - { text: Bob, when: knob store=all-one }
@@ -52,7 +53,11 @@ panels:
       n3:
         - Carol
         - - { text: asks…, when: carol.read open }
-          - { text: "✗ reads {carol.answer}", when: carol.read ok and not carol.read ok =2 and see stale-read or see new-then-old, tint: bad }
+          - {
+              text: "✗ reads {carol.answer}",
+              when: carol.read ok and not carol.read ok =2 and see stale-read or see new-then-old,
+              tint: bad,
+            }
           - { text: "reads {carol.answer}", when: carol.read ok }
           - { text: ✗ no answer, when: carol.read unknown, tint: bad }
   told:
@@ -115,7 +120,7 @@ knobs:
     key: l
     restarts: true
     values:
-      confirmed: { label: via leader }
+      confirmed: { label: checked }
       local: { set: { store.reads: local } }
   leader:
     key: m
@@ -195,7 +200,10 @@ goals:
       - { say: then Carol reads gate 1, when: see stale-read by carol }
     lost:
       - { when: alice.write#3 invoked, because: "That moves the flight again. Move it only once." }
-      - { when: n3 has gate=2 and not see stale-read and not carol.read open, because: "n3 has heard of gate 2 by now." }
+      - {
+          when: n3 has gate=2 and not see stale-read and not carol.read open,
+          because: "n3 has heard of gate 2 by now.",
+        }
     tips:
       - For how long after Alice's OK does n3 still show gate 1?
       - Let Carol ask as soon as Alice has her OK.
@@ -231,8 +239,12 @@ goals:
     tips:
       - Add up the round trips of each request, to the leader and from there to its nearest neighbour.
       - Carol cannot afford the trip to n1, and Alice cannot afford the trip to n3.
-      - Read via the leader, and make n2 the leader.
-    solution: { knobs: { leader: n2, reads: confirmed }, do: "write(alice gate 2)@700 read(carol gate)@when(alice.write ok =2)+1" }
+      - Choose checked reads, and make n2 the leader.
+    solution:
+      {
+        knobs: { leader: n2, reads: confirmed },
+        do: "write(alice gate 2)@700 read(carol gate)@when(alice.write ok =2)+1",
+      }
     wrong:
       - knobs: { leader: n2, reads: local }
         do: write(alice gate 2)@700 read(carol gate)@when(alice.write ok =2)+1

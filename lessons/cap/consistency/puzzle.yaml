@@ -25,8 +25,7 @@ colours: { gate 1: magenta, gate 2: cyan }
 panels:
   gates:
     kind: replicas
-    title: each replica's gate
-    aside: and whom each waits for
+    title: who waits for which replicas
     nodes: n1..n3
     holds: "{*.gate}"
     overwritten: gate

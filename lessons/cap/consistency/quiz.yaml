@@ -26,7 +26,7 @@ items:
       - say: Their reads are stale.
         why: The node hears from the leader what it has missed, and waits for that before it answers.
         misconception: copies-are-always-equal
-      - say: Their reads are slower.
+      - say: Their reads take much longer.
         right: true
         why: It waits until it has the changes that it missed. Replicas may differ, but the answers are up to date.
       - say: Their reads return errors.

@@ -126,7 +126,8 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
     for (const { text } of choices)
       for (const [position, piece] of splitPlaceholders(text).entries())
-        if (position % 2 === 1) withLabErrorPath(nowPath, () => parseMeasureExpression(withoutDurationUnit(piece), context.names))
+        if (position % 2 === 1)
+          withLabErrorPath(nowPath, () => parseMeasureExpression(withoutDurationUnit(piece), context.names))
     return {
       description,
       when: parseConditionAtPath(when, context.names, [...partPath, 'when']),
