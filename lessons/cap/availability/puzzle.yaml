@@ -34,12 +34,12 @@ panels:
         - - { text: Alice moved on, when: measure attempts of alice max >= 2, tint: old }
           - { text: "Alice: ✓ OK", when: alice.write ok, tint: ok }
           - { text: Alice gave up, when: alice.write unknown, tint: bad }
-          - { text: Alice waits…, when: alice.write open }
+          - { text: Alice waits, when: alice.write open }
           - Alice
       n2:
         - - { text: "Alice: ✓ OK", when: alice.write ok from n2, tint: ok }
           - { text: Alice gave up, when: measure attempts of alice max >= 2 and alice.write unknown, tint: bad }
-          - { text: Alice waits…, when: measure attempts of alice max >= 2 }
+          - { text: Alice waits, when: measure attempts of alice max >= 2 }
       n3:
         - - { text: "Bob: for sale", when: see stale-read by bob, tint: bad }
           - { text: "Bob: sold", when: bob.read ok =sold, tint: ok }

@@ -243,11 +243,11 @@ goals:
     solution:
       {
         knobs: { leader: n2, reads: confirmed },
-        do: "write(alice gate 2)@700 read(carol gate)@when(alice.write ok =2)+1",
+        do: "write(alice gate 2)@1300 read(carol gate)@when(alice.write ok =2)+1",
       }
     wrong:
       - knobs: { leader: n2, reads: local }
-        do: write(alice gate 2)@700 read(carol gate)@when(alice.write ok =2)+1
+        do: write(alice gate 2)@1300 read(carol gate)@when(alice.write ok =2)+1
         because: n3 answered at once, but with the old gate.
   - id: isolated
     say: Leave Carol waiting

@@ -84,7 +84,7 @@ it('marks the end of a core in a plan, but not of a whole lesson', () => {
 })
 
 it('counts predictions for their lesson', () => {
-  const trial = begun(5).press('1')
+  const trial = begun(4).press('1')
   expect(lessonProgress(trial.model.progress, 'cap/consistency').predictions.size).toBe(1)
 })
 
@@ -123,7 +123,7 @@ it('is opened by its name, alone and in a group', async () => {
   const start = async (wanted: object) => (await resolveLearnTarget({ name: 'essentials', ...wanted }, course)).start
   expect(await start({})).toEqual({ kind: 'route', id: 'essentials' })
   expect(await start({ from: '2' })).toEqual({ kind: 'route', id: 'essentials', from: pages[3] })
-  expect(await start({ from: '2', pageIdOrNumber: 'the-wrong-gate' })).toMatchObject({ from: pages[4] })
+  expect(await start({ from: '2', pageIdOrNumber: 'a-careful-store' })).toMatchObject({ from: pages[4] })
   await expect(start({ pageIdOrNumber: 'the-wrong-gate' })).rejects.toThrow('has no page the-wrong-gate')
   expect(await start({ pageIdOrNumber: 'far-away' })).toMatchObject({ from: pages[2] })
   expect(await start({ isWorkshop: true })).toEqual({ kind: 'lesson', lesson: 'start/why-distribute' })
