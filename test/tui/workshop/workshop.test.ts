@@ -149,9 +149,10 @@ describe('before and afterwards', () => {
     const { people, lessons, misconceptions } = JSON.parse(out)
     expect(people).toEqual({ count: 2 })
     expect(misconceptions).toMatchObject([{ still: { count: 1 }, cleared: { count: 1 } }])
-    expect(lessons[0].pages.slice(0, 3)).toMatchObject([
+    expect(lessons[0].pages.slice(0, 4)).toMatchObject([
       { skippedGoal: { count: 2 }, neededTips: { count: 2 }, medianMinutes: 3 },
       { votes: { first: { right: 0, of: 2 }, second: { right: 1, of: 2 } } },
+      { cameThisFar: { count: 0 } },
       { cameThisFar: { count: 2 }, stopped: { count: 0 } },
     ])
     expect(out).not.toContain('b&b')
@@ -180,7 +181,7 @@ describe('before and afterwards', () => {
     expect(out).toMatch(
       /partly measured.*0:30 +5 min +Closing.*Page 1\.1: [\w ]+\(goal, 3 min\).*Page 1\.2: [\w ]+\(vote, 3 min\)/s,
     )
-    expect(out).toMatch(/Show +Press w, then space, then s, then space\./)
+    expect(out).toMatch(/Show +Press w, then s\./)
     expect(/(\d) RIGHT/.exec(out)?.[1]).toBe('2')
     expect((await command('teach', 'cap', '--minutes', '12')).err).toContain('give at least --minutes')
   })
