@@ -184,8 +184,9 @@ fallacies/latency:
 fallacies/bandwidth:
   Small messages wait, too: ["fallacy 3: bandwidth is infinite", bufferbloat]
   A rate limit: [rate limit]
-  Photos do not shrink: [compression, binary format]
-  Send what is shown: [pagination, projection, lazy loading]
+  A calm night: [compression]
+  Send what is shown: [pagination, projection]
+  Photos do not shrink: [binary format, lazy loading]
 fallacies/secure:
   Somebody else's Wi-Fi: ["fallacy 4: the network is secure", DNS hijacking, eavesdropping]
   Man in the middle: [man in the middle]

@@ -29,8 +29,7 @@ stops:
         scene: Three nodes copy a database. Their leader takes the writes.
       - small-messages-wait-too
       - a-rate-limit
-      - page: send-what-is-shown
-        scene: A phone's link is slower still. This one needs 8 s to load 200 products.
+      - send-what-is-shown
   - lesson: fallacies/secure
     title: "Fallacy 4: The network is secure"
     remedy: Encrypt with TLS, check the certificate, and authenticate every caller.

@@ -54,40 +54,43 @@ story:
   asks read: The phone asks for the page
   answered read: The page has loaded
 panels:
-  # Fixed times are the results of other runs, and each has a claim below.
   queue:
     kind: table
-    title: the queue for the link
-    aside: 12.5 MB a second
+    title: the link's queue
+    aside: 12.5 MB leave per second
     cellWidth: 6
-    columns: [back, "", "", "", front →]
+    columns: [n1 →, "", "", "", → n2]
     rows:
       - label: ""
         cells:
           - - { text: "[beat]", when: measure fact "on the way" of backup >= 3500, tint: cyan }
             - ""
-          - - { text: "[backup]", when: measure fact "on the way" of backup >= 3500, tint: blue }
+          - - { text: "[1 MB]", when: measure fact "on the way" of backup >= 3500, tint: blue }
             - { text: "[beat]", when: measure fact "on the way" of backup >= 2500, tint: cyan }
             - ""
-          - - { text: "[backup]", when: measure fact "on the way" of backup >= 2500, tint: blue }
+          - - { text: "[1 MB]", when: measure fact "on the way" of backup >= 2500, tint: blue }
             - { text: "[beat]", when: measure fact "on the way" of backup >= 1500, tint: cyan }
             - ""
-          - - { text: "[backup]", when: measure fact "on the way" of backup >= 1500, tint: blue }
+          - - { text: "[1 MB]", when: measure fact "on the way" of backup >= 1500, tint: blue }
             - { text: "[beat]", when: measure fact "on the way" of backup >= 500, tint: cyan }
+            - { text: "[beat]", when: backup.put open, tint: cyan }
             - ""
-          - - { text: "[backup]", when: measure fact "on the way" of backup >= 500, tint: blue }
+          - - { text: "[1 MB]", when: measure fact "on the way" of backup >= 500, tint: blue }
+            - { text: "[64 kB]", when: backup.put open, tint: blue }
             - { text: "[beat]", tint: cyan }
     notes:
       - - {
-            text: "A heartbeat waits 0.3 s, behind 4 MB.",
+            text: "A heartbeat waits 0.3 s behind 4 MB of backup.",
             when: measure fact "on the way" of backup >= 3500,
             tint: bad,
           }
         - { text: "A heartbeat waits behind {backup.on the way}.", when: measure fact "on the way" of backup >= 500 }
+        - { text: A heartbeat waits for one small piece at most., when: backup.put open }
         - A heartbeat goes straight through.
   beats:
     kind: timeline
-    title: heartbeats on the same link
+    title: one shared link
+    aside: [{ text: 4 MB to back up, when: knob pack=on }, 16 MB to back up]
     fromMs: 250
     axisMs: 500
     dense: true
@@ -95,7 +98,7 @@ panels:
       - label: backup
         bar:
           - { text: floods, when: measure fact "on the way" of backup >= 500, tint: blue }
-          - { text: flows, when: backup.put open, tint: blue }
+          - { text: "flows at {knob speed}", when: backup.put open and not knob speed=full, tint: blue }
       - label: n1 sends
         marks: [{ when: sent heartbeat from n1 to n2, text: "" }]
       - label: n2 hears
@@ -107,97 +110,38 @@ panels:
         marks:
           - { when: n2 is leader, text: now n2, sign: note }
           - { when: n3 is leader, text: now n3, sign: note }
-  gaps:
-    kind: table
-    title: what an order finds on the link
-    cellWidth: 5
-    columns: [back, "", "", front →]
-    rows:
-      - label: "no\nlimit"
-        cells:
-          - { text: "[order]", tint: cyan }
-          - { text: "[backup]", tint: blue }
-          - { text: "[backup]", tint: blue }
-          - { text: "[backup]", tint: blue }
-      - label: "90 %\nlimit"
-        cells:
-          [
-            { text: "[backup]", tint: blue },
-            { text: gap, tint: old },
-            { text: "[order]", tint: cyan },
-            { text: "[backup]", tint: blue },
-          ]
-  slowest:
-    kind: gauges
-    title: the slowest order
-    gauges:
-      - { label: no limit, amount: 573, unit: ms, max: 600, tint: bad }
-      - { label: 90 % limit, amount: latency of customers max, unit: ms, max: 600, tint: ok }
-  limited:
-    kind: gauges
-    title: a rate limit on the backup
-    gauges:
-      - label: the link's bandwidth
-        value: 12.5 MB a second
-        unit: share
-        parts:
-          - { name: the backup, amount: 0.9, tint: blue }
-          - { name: left for others, amount: 0.1, tint: plain }
-      - { label: "slowest order, no limit", amount: 573, unit: ms, max: 600, tint: bad }
-      - label: slowest order, 90 % limit
-        amount: latency of customers max
-        unit: ms
-        max: 600
-        tint: ok
-        note: "orders so far: {ok of customers}"
-  night:
-    kind: gauges
-    title: one link, 12.5 MB a second
-    aside: [{ text: 4 MB to send, when: knob pack=on }, 16 MB to send]
-    gauges:
-      - label: a heartbeat's wait in the queue
-        amount: [{ of: fact "on the way" of backup, per: 12.5 }, 0] # 12.5 kB leave in a millisecond
-        unit: ms
-        max: 330
-        limit: 170
-        limitLabel: too late at
-        note: [{ text: "{backup.on the way} of backup are ahead of it", tint: blue }, No backup data is ahead of it.]
-      - label: backup time
-        amount: [latency of backup max, { of: waiting of backup, per: 0.001 }, 0]
-        unit: ms
-        max: 2000
-        limit: 1000
-        limitLabel: goal
-  zipped:
-    kind: gauges
-    title: the bytes of 200 products
-    gauges:
-      - label: without gzip
-        unit: bytes
-        max: 5100000
-        value: 5 MB in 8 s
-        parts:
-          - { name: JPEG photos, amount: 4800000, tint: magenta }
-          - { name: text, amount: 200000, tint: cyan }
-      - label: { text: with gzip, when: phone.read ok }
-        unit: bytes
-        max: 5100000
-        value: "{bytes of shop|bytes} in {latency of phone|ms}"
-        parts:
-          - { name: JPEG photos, amount: 4800000, tint: magenta }
-          - { name: text, amount: { of: bytes of shop, minus: 4800000 }, tint: cyan }
+    notes:
+      - { text: "The slowest order took {latency of customers max|ms}.", when: not knob speed=full }
   page:
     kind: gauges
-    title: the phone's link, 625 kB a second
+    title: the phone's link
+    aside: 625 kB per second
     gauges:
-      - label: one product
+      - label: "a response with {knob items} products"
         unit: bytes
-        max: 25000
+        max: 5100000
+        value: "{bytes of shop|bytes}"
         parts:
-          - { name: photo, amount: [{ of: 0, when: knob fields=two }, 24000], tint: magenta }
-          - { name: text, amount: [{ of: 50, when: knob fields=two }, 1000], tint: cyan }
-      - { label: "before: 200 products, all fields", amount: 8044, unit: ms, max: 8200, limit: 1000, limitLabel: goal }
-      - label: "this page: {knob items} products"
+          # A photo has 24 kB.
+          - name: photos
+            tint: magenta
+            amount:
+              - { of: 0, when: knob fields=two or measure bytes of shop = 0 }
+              - { of: 4800000, when: knob items=all }
+              - { of: 2400000, when: knob items=hundred }
+              - { of: 720000, when: knob items=thirty }
+              - { of: 480000, when: knob items=some }
+              - 240000
+          - name: text
+            tint: cyan
+            amount:
+              - { of: bytes of shop, when: knob fields=two }
+              - { of: bytes of shop, minus: 4800000, when: knob items=all }
+              - { of: bytes of shop, minus: 2400000, when: knob items=hundred }
+              - { of: bytes of shop, minus: 720000, when: knob items=thirty }
+              - { of: bytes of shop, minus: 480000, when: knob items=some }
+              - { of: bytes of shop, minus: 240000 }
+      - label: the phone waits
         amount: [latency of phone min, { of: waiting of phone, per: 0.001, when: phone.read open }]
         unit: ms
         max: 8200
@@ -211,6 +155,7 @@ knobs:
     values:
       night: { label: a cluster and a backup, without: [phone, shop] }
       bus: { label: a phone, without: [customers, n1..n3, backup, vault] }
+      quiet: { label: "a cluster and a backup, no orders", without: [customers, phone, shop] }
   pack:
     key: i
     label: compress
@@ -326,20 +271,32 @@ goals:
     why: Compression left only 4 MB to send, and the rate limit kept them from piling up. Neither is enough alone.
     needs: [pack, speed]
     tradeoff: true
-    knobs: { scene: night }
     steps:
-      - { say: it takes at most 1 s, when: measure latency of backup max <= 1000 }
+      - say: it takes at most 1 s
+        when: measure latency of backup max <= 1000
+        now: "{latency of backup max} ms"
+        column: backup takes
       - { say: n1 stays the leader, when: backup.put ok and n1 is leader and measure term <= 1 }
-      - { say: half the link stays free, when: backup.put ok and (knob speed=low or knob speed=limited) }
+      - say: half the link stays free
+        when: backup.put ok and (knob speed=low or knob speed=limited)
+        now:
+          - { text: 80 %, when: knob speed=low }
+          - { text: 60 %, when: knob speed=limited }
+          - { text: 10 %, when: knob speed=high }
+          - { text: 0 % }
+        column: link free
     lost:
       - when: backup.put ok and knob speed=high and knob pack=on
-        because: That was quick, but 90 % leaves little room for a burst of orders. A lower limit is fast enough.
+        because: That was quick, but 90 % leaves little room for a burst.
       - when: measure term >= 2
-        because: Without a rate limit, 4 MB enter the queue at once, compressed or not. The heartbeats wait behind them.
+        because: Compressed or not, 4 MB enter the queue at once.
+      - { when: backup.put ok and knob pack=off, because: "16 MB take over a second, even with the whole link." }
+      - when: backup.put ok and knob speed=low
+        because: 20 % of the link is 2.5 MB a second, so even 4 MB take 1.6 s.
     tips:
       - How long do 16 MB take, even with the whole link?
       - Compression shortens the transfer, and a rate limit keeps the queue short.
-      - Press i, choose 40 % with g, then press n and space.
+      - Press i, and choose 40 % with g.
     solution: { knobs: { speed: limited, pack: "on" }, do: n@1000, untilMs: 2500 }
     wrong:
       - because: It ends sooner, but fills the queue while it runs.
@@ -357,20 +314,36 @@ goals:
         untilMs: 3000
   - id: in-a-second
     say: Fill the screen in 1 s
-    why: At 25 kB each, the link carries 25 products a second, so 20 arrive in time.
+    why: Photos are compressed already, so only sending fewer helps.
     needs: [items]
     tradeoff: true
     knobs: { scene: bus }
     steps:
-      - { say: 12 photos or more, when: phone.read ok and knob fields=all and not knob items=ten }
-      - { say: loaded within 1 s, when: measure latency of phone min <= 1000 }
+      - say: 12 photos or more
+        when: phone.read ok and knob fields=all and not knob items=ten
+        now:
+          - { text: "0", when: knob fields=two }
+          - { text: "200", when: knob items=all }
+          - { text: "100", when: knob items=hundred }
+          - { text: "30", when: knob items=thirty }
+          - { text: "20", when: knob items=some }
+          - { text: "10" }
+        column: photos
+      - say: loaded within 1 s
+        when: measure latency of phone min <= 1000
+        now: "{latency of phone min} ms"
+        column: wait
     lost:
       - { when: phone.read ok and knob fields=two, because: "That was fast, but the projection left out the photos." }
-      - { when: phone.read ok and knob items=ten, because: Ten products leave part of the screen empty. }
+      - { when: phone.read ok and knob items=ten, because: Ten products do not fill the screen. }
+      - when: phone.read ok and knob gzip=on and knob items=all
+        because: gzip shrinks the text, but not the photos.
+      - when: phone.read ok and (knob items=all or knob items=hundred or knob items=thirty)
+        because: The link carries only 25 products a second.
     tips:
       - How many products fit through the link in one second?
       - 625 kB is 25 products. Choose a page size between 12 and 25.
-      - Keep all fields, choose 20 with a, then press r and space.
+      - Keep all fields, and choose 20 with a.
     solution: { knobs: { scene: bus, items: some }, do: r@500, untilMs: 3000 }
     wrong:
       - because: That was fast, but the projection left out the photos.
@@ -381,7 +354,7 @@ goals:
         knobs: { scene: bus, items: thirty }
         do: r@500
         untilMs: 3000
-      - because: Nearly all of the page is photos, and gzip does not shrink them.
+      - because: gzip shrinks the text, but photos are compressed already.
         knobs: { scene: bus, gzip: "on" }
         do: r@500
         untilMs: 12000

@@ -60,7 +60,8 @@ items:
     low: It waits longer. A byte has eight bits.
     high: It waits less. The link sends 12.5 megabytes in a second.
   - id: worth-gzip
-    page: on-the-bus
+    page: photos-do-not-shrink
+    optional: true
     kind: multiple
     stem: Which of these get much smaller with gzip?
     misconceptions: [compression-always-helps]
@@ -95,14 +96,14 @@ items:
       - say: Compression
         why: Photos are compressed already, so hardly anything is saved.
         misconception: compression-always-helps
-      - say: A binary format
+      - say: A more compact encoding
         why: It drops field names and packs numbers, but does not compress photos.
         misconception: compression-always-helps
       - say: 15 parallel requests
         why: The same bytes still have to cross the same link.
         misconception: other-traffic-does-not-matter
   - id: zip-then-lock
-    page: on-the-bus
+    page: photos-do-not-shrink
     optional: true
     kind: single
     stem: A backup should be compressed and encrypted. In which order?
@@ -118,7 +119,7 @@ items:
         why: The order matters. Encrypted data looks random, and random data does not shrink.
         misconception: compression-always-helps
   - id: below-the-fold
-    page: send-what-is-shown
+    page: photos-do-not-shrink
     optional: true
     kind: single
     stem: An article has 60 photos, and most readers leave after the third. What saves the most bandwidth?
@@ -135,11 +136,12 @@ items:
         why: That saves round trips, but still sends all 60.
   - id: hidden-bursts
     page: a-rate-limit
+    optional: true
     kind: single
     stem: Calls stall for a second now and then. Your monitoring shows the link at 10 %, averaged over a minute. Can the link be the cause?
     misconceptions: [other-traffic-does-not-matter]
     options:
-      - say: Yes, short bursts can fill it
+      - say: Yes, a few short bursts can fill it
         right: true
         why: A link that is full for 6 s a minute averages 10 %. Monitor peaks and queues, too.
       - say: No, it has room to spare
