@@ -186,7 +186,7 @@ fallacies/bandwidth:
   A rate limit: [rate limit]
   A calm night: [compression]
   Send what is shown: [pagination, projection]
-  Photos do not shrink: [binary format, lazy loading]
+  Send what is shown (More): [lazy loading, binary format]
 fallacies/secure:
   Somebody else's Wi-Fi: ["fallacy 4: the network is secure", DNS hijacking, eavesdropping]
   Man in the middle: [man in the middle]

@@ -314,7 +314,7 @@ goals:
         untilMs: 3000
   - id: in-a-second
     say: Fill the screen in 1 s
-    why: Photos are compressed already, so only sending fewer helps.
+    why: The link carries 25 products a second. Photos are compressed already, so only sending fewer helps.
     needs: [items]
     tradeoff: true
     knobs: { scene: bus }

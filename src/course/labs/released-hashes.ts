@@ -159,7 +159,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'fallacies/backoff', released: '5mbyzmr6w7dm', equals: '5mbyzmr6wbmk' },
   { lab: 'fallacies/backoff', released: '5mbyzmr6wbmk' },
   { lab: 'fallacies/backoff/puzzle', released: 'qs7yzmr6w4dn' },
-  { lab: 'fallacies/bandwidth', released: 'ry1g8h4yf4bg' },
+  { lab: 'fallacies/bandwidth', released: 'ry1g8h4yf4bg', equals: 'ry1g8h4yf5cm' },
   { lab: 'fallacies/bandwidth/puzzle', released: 'd5o0s72xacwt' },
   { lab: 'fallacies/behind-the-firewall', released: 'ykwohpqq9v61' },
   { lab: 'fallacies/behind-the-firewall', released: 'ykwohpqq9xp1', equals: 'ykwohpqq9v61' },
