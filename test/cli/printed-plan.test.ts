@@ -209,7 +209,7 @@ it('the screen and @ count only the pages of the plan, and the last one says wha
   expect(trial.lesson.lesson.pages[trial.lesson.page].id).toBe('send-what-is-shown')
   expect(trial.text).toMatch(/enter next( lesson|: The network is secure)/)
   expect(trial.press('#').text).toContain('page 4')
-  expect(trial.press('@ 3 . 5 enter').text).toMatch(/type 1\.3[\s\S]*Lesson 3 has pages 1 to 4/)
+  expect(trial.press('@ 3 . 4 0 enter').text).toMatch(/type 1\.3[\s\S]*Lesson 3 has pages 1 to 4/)
 })
 
 it('--page still takes the permanent number', async () => {
