@@ -22,8 +22,6 @@ stops:
     pages:
       - one-room-left
       - who-gets-the-room
-      - page: bob-does
-        scene: "This is CP: consistency first."
       - the-other-way
       - a-refusal-or-an-apology
   - lesson: pacelc/latency-or-consistency

@@ -20,10 +20,8 @@ stops:
     title: CP or AP?
     pages:
       - one-room-left
-      - somebody-has-to-wait
       - who-gets-the-room
-      - page: bob-does
-        scene: "This is CP: consistency first."
+      - how-much-can-it-take
       - the-other-way
       - page: a-refusal-or-an-apology
         closing: Many hotels even overbook on purpose.

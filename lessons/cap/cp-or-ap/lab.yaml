@@ -34,82 +34,37 @@ words:
     Alice+Bob: both,
     Bob+Alice: both,
   }
+colours: { Alice: cyan, Bob: magenta }
 panels:
-  sides:
-    kind: timeline
-    title: who has the room, on each side
-    aside: 2 + 3 nodes
-    axisMs: 3500
-    rows:
-      - { label: network, bar: { text: partition, when: faulty, tint: bad } }
-      - label: Alice
-        for: alice
-        marks:
-          - { when: alice.write invoked, text: { text: books, when: knob policy=CP } }
-          - { outcome: ok, text: confirmed, sign: ok }
-          - { when: alice.write unknown, text: no answer, sign: bad }
-      - label: Alice's side
-        bar:
-          - { text: both, when: n1 has room=Alice and n1 has room=Bob, tint: blue }
-          - { text: Alice, when: n1 has room=Alice, tint: cyan }
-          - { text: Bob, when: n1 has room=Bob, tint: magenta }
-          - { text: unconfirmed, when: 'n1 shows "room?"=Alice', tint: lit }
-      - label: Bob's side
-        bar:
-          - { text: both, when: n4 has room=Alice and n4 has room=Bob, tint: blue }
-          - { text: Alice, when: n4 has room=Alice, tint: cyan }
-          - { text: Bob, when: n4 has room=Bob, tint: magenta }
-      - { label: Bob, for: bob, marks: [{ outcome: ok, text: confirmed, sign: ok }] }
+  hotel:
+    kind: cluster
+    title: who has the room?
+    aside: "{knob policy}"
+    nodes: n1..n5
+    lines:
+      - [{ text: dead, when: "* is down", tint: bad }, "{*.room?}?", "{*.room}", { text: free, tint: old }]
+    overwritten: room
+    # Any earlier, it would give the first prediction away.
+    quorum: { text: a majority, when: alice invoked or did crash or see two-leaders }
+    above:
+      n1:
+        - Alice
+        - - { text: ✓ booked, when: alice.write ok, tint: ok }
+          - { text: waits, when: alice.write open }
+          - { text: gave up, when: alice.write unknown, tint: bad }
+      n4:
+        - Bob
+        - - { text: ✓ booked, when: bob.write ok, tint: ok }
+          - { text: waits, when: bob.write open }
+          - { text: gave up, when: bob.write unknown, tint: bad }
     notes:
-      - - {
-            text: "CP: one confirmation, but Alice was not served",
-            when: knob policy=CP and bob.write ok and alice.write unknown,
-          }
-        - {
-            text: "AP: both served, but Alice's booking is gone",
-            when: alice.write ok and bob.write ok and servers has room=Bob and not n1 has room=Alice,
-          }
-        - { text: "AP: both served, and both bookings are kept", when: servers has room=Alice and servers has room=Bob }
-  votes:
-    kind: gauges
-    title: running nodes that reach each other
-    gauges:
-      - label: { text: all, when: not did cut }
-        parts:
-          [
-            {
-              name: enough to confirm,
-              tint: ok,
-              amount: [{ of: 3, when: "n1,n3 is down" }, { of: 4, when: did crash }, 5],
-            },
-          ]
-        value:
-          [
-            { text: "3", when: "n1,n3 is down", tint: ok },
-            { text: "4", when: did crash, tint: ok },
-            { text: "5", tint: ok },
-          ]
-        max: 5
-        limit: 3
-        limitLabel: majority
-      - label: { text: Alice's side, when: did cut }
-        amount: [{ of: 1, when: n1 is down }, 2]
-        tint: bad
-        max: 5
-        limit: 3
-        limitLabel: majority
-      - label: { text: Bob's side, when: did cut and n3 is up }
-        amount: 3
-        tint: ok
-        max: 5
-        limit: 3
-        limitLabel: majority
-      - label: { text: Bob's side, when: did cut and n3 is down }
-        amount: 2
-        tint: bad
-        max: 5
-        limit: 3
-        limitLabel: majority
+      - - { text: Both bookings are kept., when: servers has room=Alice and servers has room=Bob }
+        - text: Alice's confirmed booking is gone.
+          when: alice.write ok and servers has room=Bob and not n1 has room=Alice
+          tint: bad
+        - { text: "One room, two confirmations.", when: alice.write ok and bob.write ok, tint: bad }
+        - { text: Bob's committed booking has replaced Alice's., when: alice.write invoked and n1 has room=Bob }
+        - { text: 'A node shows "?" until it hears of a commit.', when: 'n1 shows "room?"=Alice or n2 shows "room?"=Alice' }
   costs:
     kind: table
     title: which costs less?
@@ -127,6 +82,7 @@ story:
   asks write: "{client} asks {at} for the room"
   answered write: "{client} has the room"
   converged: The replicas agree again
+  diverged: ""
   false-suspicion: ""
   two-leaders: "{node} does not know that {others} leads"
   acked-write-lost: "{by}'s confirmed booking is gone"
@@ -141,7 +97,27 @@ keys:
     do: write(alice room Alice)@1000 write(bob room Bob)@1020
     label: both book
     tells: Both guests will book in a second
+  d:
+    do: >-
+      cut(n1|n2..n5)@when(knob split=one)
+      cut(n1,n2|n3..n5)@when(knob split=two)
+      cut(n1..n3|n4,n5)@when(knob split=three)
+      cut(n1..n4|n5)@when(knob split=four)
+      cut(n1,n2|n3|n4,n5)@when(knob split=twice)
+    label: divide the nodes
+    tells: The network is partitioned
 knobs:
+  split:
+    key: s
+    label: split
+    initial: two
+    restarts: true
+    values:
+      one: { label: 1+4 }
+      two: { label: 2+3 }
+      three: { label: 3+2 }
+      four: { label: 4+1 }
+      twice: { label: 2+1+2 }
   policy:
     key: m
     label: mode
@@ -167,11 +143,11 @@ predictions:
     run: { do: "p@500 w@1000 b@1020 h@3200", untilMs: 4000 }
     options:
       - id: both-each-side-serves-its-own-guest
-        say: Both
+        say: Both of them
         why: A booking counts only when three of the five nodes have it, and Alice's side has two.
         truth: alice.write ok and bob.write ok
       - id: neither-a-store-that-must-agree-has-to-stop
-        say: Neither
+        say: Neither of them
         why: Three of the five nodes can still agree. They are on Bob's side.
         truth: not alice.write ok and not bob.write ok
       - id: only-alice-the-leader-is-on-her-side
@@ -249,13 +225,13 @@ goals:
           because: "In CP, Alice's side has two of five nodes, so it confirms nothing during the partition.",
         }
     steps:
-      - { say: both have a confirmation, when: alice.write ok and bob.write ok }
+      - { say: both have a confirmation, when: alice.write ok and bob.write ok, column: both served }
       - { say: the partition has healed, when: did cut and calm }
-      - { say: all nodes have both, when: servers has room=Alice and servers has room=Bob and see converged }
+      - { say: all nodes have both, when: servers has room=Alice and servers has room=Bob and see converged, column: both kept }
     tips:
       - Can the side of two confirm anything? And what happens when the two bookings meet?
       - Both sides must confirm on their own, and the merge must keep both values.
-      - Press m, c and space, and wait until the partition heals.
+      - Choose AP and siblings.
     solution: { knobs: { policy: AP, conflict: siblings }, do: p@500 w@1000 b@1020 h@2000 }
     wrong:
       - {
@@ -271,7 +247,7 @@ goals:
   - id: standstill
     say: Stop the whole hotel
     tradeoff: true
-    why: Four nodes run, but no three reach each other. A majority means three of all five, and dead nodes still count towards the five.
+    why: No three running nodes reach each other, and a dead node still counts towards the five.
     steps:
       - { say: neither guest is served, when: alice.write unknown and bob.write unknown }
       - { say: at most one node is dead, when: "alice.write invoked and not n1,n3 is down" }
@@ -284,10 +260,61 @@ goals:
     tips:
       - What does the database need in order to confirm anything?
       - Make sure that no three running nodes can reach each other.
-      - Press p, j, a and space.
+      - Press p, j and a.
     solution: p@500 j@500 a@500
     wrong:
       - { do: p@500 k@500 a@500, because: "n1 was already on the minority side. The other three carry on." }
+  - id: hers-alone
+    say: Give only Alice the room
+    tradeoff: true
+    needs: [policy, split]
+    why: CP serves whoever is with the majority, and now that is Alice. The price is that Bob gets no answer.
+    steps:
+      - say: the hotel serves her
+        when: alice.write ok
+        column: served
+        now:
+          - { text: "Alice, Bob", when: alice.write ok and bob.write ok }
+          - { text: Alice, when: alice.write ok }
+          - { text: Bob, when: bob.write ok }
+          - { text: nobody }
+      - say: no apologies
+        when: alice.write unknown or bob.write unknown
+        column: apologies
+        now: [{ text: 1 owed, when: alice.write ok and bob.write ok }, { text: 0 owed }]
+    tips:
+      - Which mode ever leaves a guest without a confirmation, and which guest is it?
+      - In CP, Alice needs a majority on her side, and Bob must be on the other.
+      - Choose CP and 3+2.
+    solution: { knobs: { policy: CP, split: three }, do: d@500 w@1000 b@1020, untilMs: 3300 }
+    wrong:
+      - knobs: { policy: AP, split: one }
+        do: d@500 w@1000 b@1020
+        because: In AP, even a single node confirms a booking.
+      - knobs: { policy: AP, split: two }
+        do: d@500 w@1000 b@1020
+        because: Each side confirms without asking the other.
+      - knobs: { policy: AP, split: three }
+        do: d@500 w@1000 b@1020
+        because: AP counts no votes, so the smaller side confirms too.
+      - knobs: { policy: AP, split: four }
+        do: d@500 w@1000 b@1020
+        because: Each desk confirms at once, and the last write wins.
+      - knobs: { policy: AP, split: twice }
+        do: d@500 w@1000 b@1020
+        because: AP needs no majority, so both desks stay open.
+      - knobs: { policy: CP, split: one }
+        do: d@500 w@1000 b@1020
+        because: The majority is on Bob's side.
+      - knobs: { policy: CP, split: two }
+        do: d@500 w@1000 b@1020
+        because: The majority is on Bob's side.
+      - knobs: { policy: CP, split: four }
+        do: d@500 w@1000 b@1020
+        because: Both reach the majority, which only puts bookings in order. Nobody checks that the room is still free.
+      - knobs: { policy: CP, split: twice }
+        do: d@500 w@1000 b@1020
+        because: No side has a majority, so both desks are closed.
 
 claims:
   - id: majority-goes-on

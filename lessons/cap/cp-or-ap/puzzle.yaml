@@ -16,37 +16,25 @@ map:
 cards:
   store: ["{room}", "{role}"]
 words: { nothing: free, leader: leads, follower: follows, candidate: wants to lead, unanswered: no answer }
+colours: { Alice: cyan }
 panels:
-  logs:
-    kind: table
-    title: Alice's booking in each log
-    columns: [n1, n2, n3, n4, n5]
-    cellWidth: 6
-    rows:
-      - label: ""
-        cells:
-          - [
-              { text: "[Alice]", when: n1 has room=Alice or n1 shows "room?"=Alice, tint: cyan },
-              { text: none, tint: old },
-            ]
-          - [
-              { text: "[Alice]", when: n2 has room=Alice or n2 shows "room?"=Alice, tint: cyan },
-              { text: none, tint: old },
-            ]
-          - [
-              { text: "[Alice]", when: n3 has room=Alice or n3 shows "room?"=Alice, tint: cyan },
-              { text: none, tint: old },
-            ]
-          - [
-              { text: "[Alice]", when: n4 has room=Alice or n4 shows "room?"=Alice, tint: cyan },
-              { text: none, tint: old },
-            ]
-          - [
-              { text: "[Alice]", when: n5 has room=Alice or n5 shows "room?"=Alice, tint: cyan },
-              { text: none, tint: old },
-            ]
+  hotel:
+    kind: cluster
+    title: who has the room?
+    aside: CP
+    nodes: n1..n5
+    lines:
+      - [{ text: dead, when: "* is down", tint: bad }, "{*.room?}?", "{*.room}", { text: free, tint: old }]
+    overwritten: room
+    quorum: a majority
+    above:
+      n1:
+        - Alice
+        - - { text: ✓ booked, when: alice.write ok, tint: ok }
+          - { text: waits, when: alice.write open }
+          - { text: gave up, when: alice.write unknown, tint: bad }
     notes:
-      - - { text: "✓ Committed: a majority has it", when: "n2,n3 has room=Alice", tint: ok }
+      - - { text: "✓ Committed: a majority has it.", when: "n2,n3 has room=Alice", tint: ok }
         - It counts once a leader has it on 3 of 5.
 story:
   asks write: "{client} asks {at} for the room"
@@ -77,9 +65,9 @@ puzzle:
     - when: alice.write unknown and (n3 is leader or n4 is leader or n5 is leader)
       because: The other side has elected a leader without her booking, and its log will win.
   tips:
-    - Why was Alice's booking dropped in the lesson?
-    - A new leader overwrote it. Keep the other side from electing one until the partition heals.
-    - Press j, p, w and space. When Alice gives up, press h.
+    - What could remove Alice's booking from n1's log?
+    - A new leader would overwrite it. Keep the other side from electing one until the partition heals.
+    - Press j, p and w. When Alice gives up, press h.
   solution: j@400 p@400 w@400 h@1900
   wrong:
     - { do: p@400 w@400 h@1900, because: "Three nodes elected a leader without her booking, and its log wins." }

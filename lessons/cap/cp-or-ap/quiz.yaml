@@ -1,6 +1,6 @@
 items:
   - id: three-cut-one-two
-    page: why-a-majority
+    page: how-much-can-it-take
     kind: single
     stem: Three nodes decide by majority. A partition separates one of them. Who can still write?
     misconceptions: [consistent-stores-stop]
@@ -8,7 +8,7 @@ items:
       - say: Nobody, until it heals
         why: Two of three are a majority, so they go on.
         misconception: consistent-stores-stop
-      - say: Whoever reaches the other two
+      - say: Whoever is with the larger group
         right: true
         why: Two of three are a majority. The single node has to refuse.
       - say: Whoever reaches the old leader
@@ -16,6 +16,7 @@ items:
       - say: Everybody, on both sides
         why: That would be an AP database. Here the single node has no majority, so it has to refuse.
   - id: asked-again
+    optional: true
     page: who-gets-the-room
     kind: single
     stem: In a CP cluster, a booking times out during a partition. What becomes of it after healing?
@@ -24,13 +25,13 @@ items:
       - say: It counts only if the guest asks again.
         why: The booking may still be in a log. If a node that has it leads afterwards, it can commit it.
         misconception: no-answer-means-not-done
-      - say: It counts if any node has it in its log.
+      - say: It counts if any node still has it in its log.
         why: The booking may have reached only a minority, and then a new leader can drop it.
       - say: It counts if a leader later commits it.
         right: true
         why: A timeout leaves the outcome open. A leader that has the booking may go on to commit it, or be replaced by one that drops it.
   - id: configuration
-    page: why-a-majority
+    page: how-much-can-it-take
     kind: line
     stem: During a partition, both sides confirmed a booking of the same room. Which line allowed it?
     language: yaml
@@ -58,6 +59,7 @@ items:
         why: This line chose which booking was dropped. By then both guests had a yes.
         misconception: copies-soon-agree
   - id: which-act-hurts
+    optional: true
     page: who-gets-the-room
     kind: multiple
     stem: Five nodes decide by majority and are split into 2 and 3. Where can a guest book and get a confirmation?
@@ -90,7 +92,8 @@ items:
       - say: showing a customer's news feed
         why: A stale feed is better than none, and it catches up by itself.
   - id: two-dead
-    page: why-a-majority
+    optional: true
+    page: how-much-can-it-take
     kind: run
     misconceptions: [consistent-stores-stop]
     prediction: two-dead

@@ -10,6 +10,7 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 const shop = bundledCourse.lesson('failures/symmetric-partition').lab
 const theatre = bundledCourse.lesson('failures/asymmetric-partition')
 const army = bundledCourse.lesson('failures/byzantine').lab
+const hotel = bundledCourse.lesson('cap/cp-or-ap').lab
 const theme = createTheme({ colour: false, unicode: true })
 
 const run = (definition, script, ms, settings = {}) => {
@@ -52,6 +53,22 @@ describe('machines side by side', () => {
 
   it('marks a value that no quorum has', () => {
     expect(read(run(shop, SPLIT, 2000, { design: 'majority' }), 'cities')).toContain('n1 in Berlin, leads, A?')
+  })
+
+  it.each(['CP', 'AP'])('strikes out an overwritten value in %s, only where it was stored', policy => {
+    const session = run(hotel, 'p@500 w@1000 b@1020 h@2000', 4000, { policy })
+    expect(read(session, 'hotel')).toMatch(/n2, Bob, Alice \(struck out\)\.\nn3, Bob\./)
+    expect(draw(session, 'hotel').join('')).toContain('│―Alice│')
+  })
+
+  it('strikes out no value that is kept as a sibling', () => {
+    const session = run(hotel, 'p@500 w@1000 b@1020 h@2000', 4000, { policy: 'AP', conflict: 'siblings' })
+    expect(read(session, 'hotel')).toContain('n2, both.')
+  })
+
+  it("judges the sides in the lab's own word, and only while that applies", () => {
+    expect(read(run(hotel, 'p@500', 501), 'hotel')).toMatch(/connected: 2 of 5\.\n.*connected: 3 of 5\./s)
+    expect(read(run(hotel, 'p@500 w@600', 601), 'hotel')).toContain('connected: 3 of 5, a majority.')
   })
 
   it.each(['n1', 'n1..n5,alice,bob'])('rejects the machines %s', nodes => {

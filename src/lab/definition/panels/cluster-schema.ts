@@ -25,6 +25,10 @@ export const clusterPanelSchema = z.strictObject({
     .describe('Keys whose values are shown: with `?` while uncommitted, and struck through once deleted.')
     .optional(),
   lines: z.array(liveLabelSchema).describe('Further live labels in each box; `*` is the machine.').optional(),
+  overwritten: text.describe('A key whose last overwritten value stays in the box, struck through.').optional(),
+  quorum: liveLabelSchema
+    .describe('The name for enough machines (default `a quorum`). While no choice applies, the sides are only counted.')
+    .optional(),
   status: liveLabelSchema.describe('With `centre`: a live label on the box of each honest machine.').optional(),
   above: z
     .record(z.string(), z.array(liveLabelSchema))

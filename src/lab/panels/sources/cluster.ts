@@ -18,10 +18,12 @@ interface ClusterState {
   readonly countdowns?: Countdowns | undefined
   /** The last value that each machine had, by `node key`. */
   readonly lastValues: ReadonlyMap<string, string>
+  /** The values that each machine had before those. */
+  readonly earlierValues: ReadonlyMap<string, string>
 }
 
 const MAX_MACHINES = 6
-const INITIAL_STATE: ClusterState = { lastValues: new Map() }
+const INITIAL_STATE: ClusterState = { lastValues: new Map(), earlierValues: new Map() }
 const BLANK: TintedLabel = { text: '' }
 
 const storedValue = (run: RunView, node: NodeId, key: string): { text: string; isCommitted: boolean } | undefined => {
@@ -46,6 +48,13 @@ const valuesLine = (
     return gone === undefined ? [] : struckLabel(gone)
   })
 
+const overwrittenLabel = (run: RunView, state: ClusterState, node: NodeId, key: string): TintedLabel => {
+  const isDeleted = storedValue(run, node, key) === undefined
+  const gone = (isDeleted ? state.lastValues : state.earlierValues).get(`${node} ${key}`)
+  const hasSiblings = (lookup(run.view(node).values, key)?.siblings?.length ?? 0) > 1
+  return gone === undefined || hasSiblings || run.status(node) === 'down' ? BLANK : struckLabel(gone)
+}
+
 const timerLine = (run: RunView, { countdowns }: ClusterState, node: NodeId): ClusterMachine['lines'][number] => {
   const status = run.status(node)
   if (status !== 'up') return [{ text: status === 'down' ? 'dead' : 'frozen', tint: 'bad' }]
@@ -63,7 +72,7 @@ const headOf = (run: RunView, node: NodeId): Pick<ClusterMachine, 'name' | 'fram
   return { name: { text: node, tint: 'strong' }, frame: 'plain' }
 }
 
-const sidesOf = (run: RunView, nodes: readonly NodeId[]): readonly Side[] => {
+const sidesOf = (run: RunView, nodes: readonly NodeId[], enough: string | undefined): readonly Side[] => {
   const isSeparated = (a: NodeId, b: NodeId): boolean => run.isCut(a, b) && run.isCut(b, a)
   const starts = [...nodes.keys()].filter(index =>
     nodes.slice(0, index).every(left => nodes.slice(index).every(right => isSeparated(left, right))),
@@ -72,19 +81,19 @@ const sidesOf = (run: RunView, nodes: readonly NodeId[]): readonly Side[] => {
   return starts.map((first, index) => {
     const members = nodes.slice(first, starts[index + 1])
     const running = members.filter(node => run.status(node) === 'up').length
-    const verdict: TintedLabel =
-      2 * running > nodes.length ? { text: 'a quorum', tint: 'ok' } : { text: 'too few', tint: 'bad' }
+    const verdict = (text: string): TintedLabel =>
+      2 * running > nodes.length ? { text, tint: 'ok' } : { text: 'too few', tint: 'bad' }
     return {
       first,
       last: first + members.length - 1,
       count: `${running} of ${nodes.length}`,
-      verdict: needsQuorum ? verdict : undefined,
+      verdict: needsQuorum && enough !== undefined ? verdict(enough) : undefined,
     }
   })
 }
 
 const compileMachine = (definition: Definition, node: NodeId, site: string, lab: Lab, path: DefinitionPath) => {
-  const { timers, keys, lines = [], above = {} } = definition
+  const { timers, keys, overwritten, lines = [], above = {} } = definition
   const texts = lines.map((line, index) => compileLiveLabel(line, lab, [...path, 'lines', index], node))
   const labels = (lookup(above, node) ?? []).map((label, index) =>
     compileLiveLabel(label, lab, [...path, 'above', node, index], node),
@@ -99,6 +108,7 @@ const compileMachine = (definition: Definition, node: NodeId, site: string, lab:
         ...(timers ? [timerLine(run, state, node)] : []),
         ...(keys ? [valuesLine(run, pageContext, state, node, keys)] : []),
         ...texts.map(text => [text(run, pageContext) ?? BLANK]),
+        ...(overwritten ? [[overwrittenLabel(run, state, node, overwritten)]] : []),
       ],
       site,
       above: labels.map(label => label(run, pageContext) ?? BLANK),
@@ -111,7 +121,8 @@ const compileMachine = (definition: Definition, node: NodeId, site: string, lab:
 }
 
 export const createClusterDataSource: PanelDataSourceFactory<Definition, ClusterState> = (definition, lab, path) => {
-  const { title, nodes, timers, keys = [], above = {}, notes = [] } = definition
+  const { title, nodes, timers, keys = [], overwritten, above = {}, notes = [] } = definition
+  const watchedKeys = overwritten ? [...keys, overwritten] : keys
   const machines = Object.entries(typeof nodes === 'string' ? { '': nodes } : nodes).flatMap(([site, text]) =>
     parseStaticNodeSet(text, lab.names, [...path, 'nodes']).map(node =>
       compileMachine(definition, node, site, lab, path),
@@ -125,17 +136,22 @@ export const createClusterDataSource: PanelDataSourceFactory<Definition, Cluster
     throw new LabError([...path, 'above', stranger], `"${stranger}" has no box; use one of ${ids.join(', ')}.`)
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const centre = compileLiveLabel(definition.centre, lab, [...path, 'centre'])
+  const quorum = compileLiveLabel(definition.quorum ?? 'a quorum', lab, [...path, 'quorum'])
   const captions = notes.map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
   return {
     observe: (state = INITIAL_STATE, event, run) => {
       const countdowns = timers ? countdownsAfterEvent(state.countdowns, event) : undefined
-      let { lastValues } = state
+      let { lastValues, earlierValues } = state
       if (event.cause.type === 'deliver' && ids.includes(event.cause.node))
-        for (const key of keys) {
+        for (const key of watchedKeys) {
           const [entry, text] = [`${event.cause.node} ${key}`, storedValue(run, event.cause.node, key)?.text]
-          if (text !== undefined && text !== lastValues.get(entry)) lastValues = new Map(lastValues).set(entry, text)
+          const last = lastValues.get(entry)
+          if (text === undefined || text === last) continue
+          lastValues = new Map(lastValues).set(entry, text)
+          if (last !== undefined) earlierValues = new Map(earlierValues).set(entry, last)
         }
-      return countdowns === state.countdowns && lastValues === state.lastValues ? state : { countdowns, lastValues }
+      const isSame = countdowns === state.countdowns && lastValues === state.lastValues
+      return isSame ? state : { countdowns, lastValues, earlierValues }
     },
     picture: (run, pageContext, state = INITIAL_STATE) => {
       const present = machines.filter(({ node }) => run.world.nodes[node] !== undefined)
@@ -155,6 +171,7 @@ export const createClusterDataSource: PanelDataSourceFactory<Definition, Cluster
                 sides: sidesOf(
                   run,
                   present.map(({ node }) => node),
+                  quorum(run, pageContext)?.text,
                 ),
               },
           ...(lines.length > 0 ? [{ kind: 'text', lines } as const] : []),

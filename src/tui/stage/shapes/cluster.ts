@@ -37,6 +37,10 @@ const centreLine = (canvas: Canvas, { x, width }: Span, y: number, line: Line, t
 const joined = (labels: readonly TintedLabel[]): Line =>
   labels.flatMap((label, index) => [...(index > 0 ? [textSpanOfLabel({ text: ' ' })] : []), textSpanOfLabel(label)])
 
+/** In a narrow box, a struck value gives up its closing bar before it loses any letters. */
+const fitStruck = (label: TintedLabel, width: number): TintedLabel =>
+  label.tint === 'struck' && stringWidth(label.text) === width + 1 ? { ...label, text: label.text.slice(0, -1) } : label
+
 const drawContent = (
   canvas: Canvas,
   span: Span,
@@ -45,7 +49,7 @@ const drawContent = (
   theme: Theme,
 ): void => {
   if (!('share' in content)) {
-    centreLine(canvas, span, y, joined(content), theme)
+    centreLine(canvas, span, y, joined(content.map(label => fitStruck(label, span.width))), theme)
     return
   }
   const width = Math.max(0, span.width)
