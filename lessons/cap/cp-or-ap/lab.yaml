@@ -64,7 +64,10 @@ panels:
           tint: bad
         - { text: "One room, two confirmations.", when: alice.write ok and bob.write ok, tint: bad }
         - { text: Bob's committed booking has replaced Alice's., when: alice.write invoked and n1 has room=Bob }
-        - { text: 'A node shows "?" until it hears of a commit.', when: 'n1 shows "room?"=Alice or n2 shows "room?"=Alice' }
+        - {
+            text: 'A node shows "?" until it hears of a commit.',
+            when: 'n1 shows "room?"=Alice or n2 shows "room?"=Alice',
+          }
   costs:
     kind: table
     title: which costs less?
@@ -110,7 +113,6 @@ knobs:
   split:
     key: s
     label: split
-    initial: two
     restarts: true
     values:
       one: { label: 1+4 }
@@ -227,7 +229,11 @@ goals:
     steps:
       - { say: both have a confirmation, when: alice.write ok and bob.write ok, column: both served }
       - { say: the partition has healed, when: did cut and calm }
-      - { say: all nodes have both, when: servers has room=Alice and servers has room=Bob and see converged, column: both kept }
+      - {
+          say: all nodes have both,
+          when: servers has room=Alice and servers has room=Bob and see converged,
+          column: both kept,
+        }
     tips:
       - Can the side of two confirm anything? And what happens when the two bookings meet?
       - Both sides must confirm on their own, and the merge must keep both values.
