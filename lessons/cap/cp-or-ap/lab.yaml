@@ -278,7 +278,7 @@ goals:
     steps:
       - say: the hotel serves her
         when: alice.write ok
-        column: served
+        column: who's served
         now:
           - { text: "Alice, Bob", when: alice.write ok and bob.write ok }
           - { text: Alice, when: alice.write ok }

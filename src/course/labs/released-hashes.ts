@@ -87,7 +87,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'cap/availability/puzzle', released: 'a2kv1gmq40e7' },
   { lab: 'cap/consistency', released: '6yr0i8lt0fut', equals: '6yr0i8lt0y56' },
   { lab: 'cap/consistency/puzzle', released: 'twev1g8h2gmw' },
-  { lab: 'cap/cp-or-ap', released: 'n3q0i812wjkq' },
+  { lab: 'cap/cp-or-ap', released: 'n3q0i812wjkq', equals: 'n3q0i812wnkl' },
   { lab: 'cap/cp-or-ap/puzzle', released: '9k7q15e7rx1k' },
   { lab: 'cap/misconceptions', released: 'bp6kk3nbalhi' },
   { lab: 'cap/misconceptions/puzzle', released: 'nvzvll25r9eb' },
