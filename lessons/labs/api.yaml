@@ -88,3 +88,48 @@ knobs:
     values:
       kept: { label: reused }
       new: { label: one per page, set: { page.connection: new } }
+story: { asks read: "{client} loads the page from {at}", answered read: "{client} has the page" }
+panels:
+  calls: { kind: waterfall, title: loading the page, of: "alice,bob.read", maxCalls: 4, axisMs: 400 }
+goals:
+  - id: round-trips
+    say: Alice's page has 100 items, and fetches them one by one. Load it in under half a second.
+    steps:
+      - {
+          say: under 500 ms,
+          when: alice.read ok and measure latency of alice min <= 500,
+          now: "{latency of alice min} ms",
+        }
+    why: Each call costs a round trip. Fewer calls, or calls that overlap, spend less time waiting.
+    tips:
+      - Load the page first. Where does the time go?
+      - Ask for many items in one call.
+      - Press i twice, then r.
+    solution: { knobs: { batch: all }, do: r@0, untilMs: 2000 }
+  - id: bytes
+    say: One call now fetches all 100 items, with their photos. Get below 0.1 s.
+    knobs: { batch: all }
+    steps:
+      - {
+          say: under 100 ms,
+          when: alice.read ok and measure latency of alice min <= 100,
+          now: "{latency of alice min} ms",
+        }
+    why: The photos took most of the time on the link. The page only shows names, so it need not fetch them.
+    tips:
+      - What is in an item, and what does the page show?
+      - Ask for the names only.
+      - Press c, then r.
+    solution: { knobs: { fields: name }, do: r@0, untilMs: 2000 }
+  - id: stale-copy
+    say: The edge caches pages, and by default keeps its copy after a write. Let Alice read an old page.
+    knobs: { batch: all, by: edge }
+    steps:
+      - { say: Bob gets an OK, when: bob.write ok }
+      - { say: Alice reads an old value, when: see stale-read by alice }
+    why: The edge served its copy, which lasts for 2 s. To prevent that, a write has to invalidate it.
+    tips:
+      - When does the edge get its copy?
+      - Load the page before and after Bob writes.
+      - Press r, then b, then r.
+    solution: { do: r@0 b@600 r@800, untilMs: 3000 }

@@ -74,3 +74,60 @@ cards:
   server:
     - queue {queue}
     - busy {busy}
+crowds:
+  c1: [a customer, customers]
+  c2: [a customer, customers]
+  c3: [a customer, customers]
+story:
+  c1 answered read: "{client} {is|are} served"
+  c2 answered read: "{client} {is|are} served"
+  c3 answered read: "{client} {is|are} served"
+called: { c1: customers, front: the balancer }
+panels:
+  servers:
+    kind: balancer
+    title: one address
+    aside: 30 requests a second
+    users: customers
+    node: front
+    servers: n1..n3
+    lines: ["queue {*.queue}"]
+goals:
+  - id: dead-server
+    say: Kill a server. Do the other two take over?
+    steps:
+      - { say: n1 is dead, when: n1 is down }
+      - { say: 5 requests fail, when: "measure unserved >= 5", now: "{unserved}" }
+    why: Nobody told the balancer, so n1 kept its turn. Spare servers help only if requests avoid the dead one.
+    tips:
+      - How does the balancer choose a server?
+      - Kill n1, and let time pass.
+      - Press k.
+    solution: { do: k@1000, untilMs: 4000 }
+  - id: no-failure
+    say: Kill n1 again, but let no request fail.
+    steps:
+      - { say: n1 is dead, when: n1 is down }
+      - {
+          say: 50 more are served,
+          when: c1 ok after crash min 17 and c2 ok after crash min 17 and c3 ok after crash min 16,
+        }
+      - { say: none fails, when: measure unserved = 0, now: "{unserved} failed" }
+    why: A request that n1 did not answer went to another server. Health checks alone notice a crash only after a while.
+    tips:
+      - What could the balancer do when a server does not answer?
+      - Let it retry elsewhere.
+      - Press i, then k.
+    solution: { knobs: { again: "on" }, do: k@1000, untilMs: 6000 }
+  - id: all-needed
+    say: Make one dead server fail nearly every request.
+    steps:
+      - { say: n1 is dead, when: n1 is down }
+      - { say: 20 requests fail, when: "measure unserved >= 20", now: "{unserved}" }
+      - { say: a request needs all three, when: knob needs=all }
+    why: When a request needs every server, each further server is one more way to fail.
+    tips:
+      - How many servers does a request need?
+      - Let it need all three.
+      - Press j three times, then k.
+    solution: { knobs: { needs: all }, do: k@1000, untilMs: 4000 }

@@ -14,6 +14,9 @@ untilMs: 30000
 deadlineMs: 2000
 settlingMs: 1000
 verdicts: [linearizable, sequential, causal, read-your-writes, monotonic-reads]
+cards:
+  store: ["post {post}", "reply {reply}"]
+words: { no post: "", no reply: "" }
 # Pressed together, r comes before b, w before a, s before c: what one client asks at the same instant would have no order.
 keys:
   w: { do: write(alice post), label: Alice posts }
@@ -37,3 +40,59 @@ knobs:
     values:
       wait: { label: in causal order }
       ignore: { label: on arrival, set: { store.waitForCauses: false } }
+panels:
+  replicas:
+    kind: table
+    title: what each replica shows
+    columns: [post, reply]
+    rows:
+      - {
+          label: "n1, Alice",
+          cells: [["[{n1.post}]", { text: nothing, tint: old }], ["[{n1.reply}]", { text: nothing, tint: old }]],
+        }
+      - {
+          label: "n2, Bob",
+          cells: [["[{n2.post}]", { text: nothing, tint: old }], ["[{n2.reply}]", { text: nothing, tint: old }]],
+        }
+      - {
+          label: "n3, Carol",
+          cells: [["[{n3.post}]", { text: nothing, tint: old }], ["[{n3.reply}]", { text: nothing, tint: old }]],
+        }
+    notes:
+      - - { text: All three are cut off from each other., when: not n1 reaches n2, tint: bad }
+        - { text: n1 cannot reach n3., when: not n1 reaches n3, tint: bad }
+goals:
+  - id: stale-read
+    say: Each replica answers by itself. Let Bob miss a post that Alice has had confirmed.
+    steps:
+      - { say: Alice has posted, when: alice.write ok }
+      - { say: Bob reads no post, when: see stale-read by bob }
+    why: n1 said OK at once, and told the others afterwards. Causal consistency allows a replica to be late.
+    tips:
+      - When does n2 hear of the post?
+      - Read before time passes.
+      - Press w, then r.
+    solution: { do: w@0 r@5, untilMs: 1000 }
+  - id: reply-first
+    say: Here replicas show updates as they arrive. Let Carol see Bob's reply without the post that he read.
+    knobs: { causes: ignore }
+    steps:
+      - { say: Bob has read the post, when: bob.read ok =1 }
+      - { say: n3 shows only the reply, when: n3 has reply=2 and not n3 has post=1 }
+    why: The reply overtook its cause. With delivery in causal order, n3 would hold it back until the post arrives.
+    tips:
+      - Which link does the post take to Carol, and which the reply?
+      - Cut n1 from n3. Bob has to read the post before he replies.
+      - Press i, then w, then space, then r, then b, then space.
+    solution: { do: i@0 w@10 r@300 b@400, untilMs: 2000 }
+  - id: available
+    say: Cut all three apart. Can everybody still write?
+    steps:
+      - { say: Alice gets an OK, when: alice.write ok after cut and not n1 reaches n2 }
+      - { say: so does Carol, when: carol.write ok after cut and not n1 reaches n2 }
+    why: No replica has to ask another. Causal consistency stays available in a partition, which linearizability cannot.
+    tips:
+      - Whom does a replica wait for?
+      - Cut first, then let both post.
+      - Press p, then w, then o.
+    solution: { do: p@0 w@10 o@100, untilMs: 1000 }

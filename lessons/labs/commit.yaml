@@ -43,3 +43,68 @@ words: { no trip: "-" }
 map:
   - "alice  agency  flight"
   - "bob    hotel         "
+panels:
+  trip:
+    kind: path
+    title: one trip, two bookings
+    boxes:
+      - { name: flight, lines: [["{flight.trip}", not booked], "{flight.lock}"] }
+      - { name: agency, lines: [[{ text: dead, when: agency is down, tint: bad }, "{agency.decided}"]] }
+      - { name: hotel, lines: [["{hotel.trip}", not booked], "{hotel.lock}"] }
+    arrows:
+      - - {
+            from: flight,
+            to: agency,
+            label: { text: votes yes, when: flight shows lock=locked },
+            stopped: agency is down,
+          }
+        - {
+            from: hotel,
+            to: agency,
+            label: { text: votes yes, when: hotel shows lock=locked },
+            stopped: agency is down,
+          }
+      - - { from: agency, to: flight, label: { text: "{agency.decided}", when: alice.write returned } }
+        - {
+            from: agency,
+            to: hotel,
+            label: { text: "{agency.decided}", when: alice.write returned },
+            stopped: not agency reaches hotel,
+          }
+goals:
+  - id: both
+    say: Book a flight and a hotel in one transaction.
+    steps:
+      - { say: Alice gets an OK, when: alice.write ok }
+      - { say: both have the booking, when: 'flight,hotel has trip="A"' }
+    why: The agency first asked both to promise, and only then told them to commit. Those are the two phases.
+    tips:
+      - How many rounds of messages does it take?
+      - Let Alice book.
+      - Press w, then space.
+    solution: { do: w@0, untilMs: 2000 }
+  - id: neither
+    say: Make the booking fail at the hotel. Is Alice left with a flight?
+    steps:
+      - { say: Alice gets a no, when: alice.write fail }
+      - {
+          say: the seat is free again,
+          when: 'alice.write fail and flight shows lock=unlocked and not flight has trip="A"',
+        }
+    why: One no is enough to abort. The airline had only promised the seat, so it could still let it go.
+    tips:
+      - What makes a participant vote no?
+      - Fill the hotel first.
+      - Press o, then w, then space.
+    solution: { knobs: { hotel: full }, do: w@0, untilMs: 2000 }
+  - id: blocked
+    say: Leave the hotel waiting with its lock, so that Bob cannot even look.
+    steps:
+      - { say: the agency is dead, when: agency is down }
+      - { say: Bob gets no answer, when: bob.read unknown }
+    why: The hotel has promised, so it may neither commit nor abort by itself. Two-phase commit blocks until the agency is back.
+    tips:
+      - When has the hotel given up its right to say no?
+      - Kill the agency between the vote and the decision.
+      - Press x, then w, then r, then space.
+    solution: { do: x@0 w@10 r@500, untilMs: 5000 }

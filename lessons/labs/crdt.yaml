@@ -44,3 +44,48 @@ knobs:
     values:
       answer: { label: answer reads }
       refuse: { label: refuse reads, set: { store.boundMs: 5000 } }
+panels:
+  replicas:
+    kind: replicas
+    title: what each replica holds
+    nodes: n1..n3
+    holds: ["{*.x}", { text: empty, tint: old }]
+    above: { n1: [Alice], n2: [Bob] }
+goals:
+  - id: merge
+    say: Let Alice and Bob change the set during a partition. Whose change survives?
+    steps:
+      - { say: both get an OK, when: alice.add ok after cut and bob.add ok after cut }
+      - { say: all three have 1 and 2, when: "servers has x=[1,2]" }
+    why: The replicas exchanged their changes, and a set is the same in whatever order they come. Nothing was lost.
+    tips:
+      - What do replicas do when they meet again?
+      - Cut, let both add, and heal.
+      - Press p, then w, then b, then h, then space.
+    solution: { do: p@0 w@10 b@20 h@500, untilMs: 6000 }
+  - id: counter
+    say: Now x is a counter. Alice adds 1 and Bob adds 2 while they are cut off. What is the total?
+    knobs: { type: counter }
+    steps:
+      - { say: both get an OK, when: alice.add ok after cut and bob.add ok after cut }
+      - { say: all three have 3, when: servers has x=3 }
+    why: Each replica keeps the changes, not the total. Last write wins would have left you with 1 or 2.
+    tips:
+      - Does a replica send its total, or its change?
+      - Cut, let both add, and heal.
+      - Press p, then w, then b, then h, then space.
+    solution: { do: p@0 w@10 b@20 h@500, untilMs: 6000 }
+  - id: stale-read
+    say: A CRDT never loses a change. Can it still return an old value?
+    steps:
+      - { say: Alice gets an OK, when: alice.add ok }
+      - {
+          say: Bob then reads nothing,
+          when: "alice.add ok and bob.read ok and not n2 has x=[1] and not linearizable holds",
+        }
+    why: A CRDT only promises that replicas agree once they have the same changes. Until then, reads can be stale.
+    tips:
+      - When does n2 hear of the change?
+      - Read before time passes.
+      - Press w, then s.
+    solution: { do: w@0 s@5, untilMs: 1000 }

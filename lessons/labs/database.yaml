@@ -29,6 +29,16 @@ keys:
     }
   r: { do: 'txn(alice [{"f":"r","key":"x"},{"f":"r","key":"y"}])', label: Alice looks at both }
   s: { do: 'txn(bob [{"f":"r","key":"x"},{"f":"r","key":"y"}])', label: Bob looks at both }
+  j:
+    do: 'txn(alice [{"f":"add","key":"x","value":-60}]) txn(bob [{"f":"add","key":"x","value":-60}])'
+    label: both take 60 from x at once
+    tells: Alice and Bob each ask for 60
+  g:
+    do: >-
+      txn(alice [{"f":"r","key":"x"},{"f":"add","key":"y","value":-150}])
+      txn(bob [{"f":"r","key":"y"},{"f":"add","key":"x","value":-150}])
+    label: both take 150 at once, one from each account
+    tells: Alice and Bob each ask for 150
   p: { do: "cut(n1,n2|n3)", label: cut n3 off }
   h: { do: heal, label: heal the network }
   k: { do: crash(n1), label: kill n1 }
@@ -58,3 +68,61 @@ story:
 map:
   - "alice n1     n3 bob"
   - "          n2       "
+panels:
+  accounts:
+    kind: table
+    title: two accounts
+    aside: "{knob isolation}"
+    columns: [x, y]
+    rows:
+      - { for: n1..n3, label: "*", cells: ["[{*.x}]", "[{*.y}]"], note: { text: down, when: "* is down", tint: bad } }
+    notes:
+      - ["Alice has taken {alice.took}.", "Alice has taken nothing."]
+      - ["Bob has taken {bob.took}.", "Bob has taken nothing."]
+      - { text: n3 is cut off., when: not n1 reaches n3, tint: bad }
+goals:
+  - id: lost-update
+    say: Account x holds 100. Get 120 out of it.
+    steps:
+      - { say: both get an OK, when: alice ok and bob ok }
+      - { say: one withdrawal is not booked, when: see lost-update }
+    why: Both read 100 and wrote 40. Read committed allows such a lost update.
+    tips:
+      - What does each of them read before they write?
+      - Their transactions have to overlap.
+      - Press j.
+    solution: { do: j@0, untilMs: 2000 }
+  - id: snapshot
+    say: Let both take 60 at once again, but stop the lost update.
+    steps:
+      - { say: both have asked, when: alice invoked and bob invoked }
+      - { say: "x ends at 40, with one refusal", when: measure ok = 1 and measure fail = 1 and n1 has x=40 }
+    why: The database saw that x had changed since the second transaction read it, and did not let that one commit.
+    tips:
+      - What does the isolation level change?
+      - Snapshot isolation lets only the first writer of a key commit.
+      - Press i, then j.
+    solution: { knobs: { isolation: snapshot }, do: j@0, untilMs: 2000 }
+  - id: write-skew
+    say: Snapshot isolation is on. Together the accounts must not go below zero. Overdraw them anyway.
+    knobs: { isolation: snapshot }
+    steps:
+      - { say: x + y is below zero, when: see invariant-broken }
+    why: Each checked both accounts, but changed a different one, so nothing conflicted. Only serializable prevents this write skew.
+    tips:
+      - When does snapshot isolation see a conflict?
+      - Let them write different accounts at the same time.
+      - Press g.
+    solution: { do: g@0, untilMs: 2000 }
+  - id: any-node
+    say: Transactions are serializable, but now each node commits by itself. Get 120 out of x again.
+    knobs: { isolation: serializable, commits: each }
+    steps:
+      - { say: Alice gets her 60, when: alice ok }
+      - { say: "Bob gets his, from the old 100", when: bob ok and n3 has x=40 and n1 has x=40 and alice ok }
+    why: Isolation holds within one node. n3 had not heard of Alice's withdrawal yet.
+    tips:
+      - What does n3 know when Bob asks?
+      - Let Bob ask before the change has reached n3.
+      - Press p, then w, then b.
+    solution: { do: p@0 w@10 b@300, untilMs: 2000 }

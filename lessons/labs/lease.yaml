@@ -23,6 +23,15 @@ keys:
   b: { do: add(bob x 1), label: Bob adds one }
   r: { do: read(alice x), label: Alice reads }
   z: { do: pause(n1 1200), label: n1 stops for 1.2 s, tells: "n1 stops for 1.2 s" }
+  j: { do: add(alice x 1) add(bob x 1)@50, label: both add one, tells: Alice and Bob each want to add one }
+  g:
+    do: pause(n1 1200)@when(delivered acknowledge like "value" to n1)
+    label: freeze n1 after its next read
+    tells: n1 will freeze for 1.2 s after its next read
+  a:
+    do: crash(n1)@when(delivered acknowledge like "value" to n1)
+    label: kill n1 after its next read
+    tells: n1 will die after its next read
   i: { do: clock(n1 stepMs=1500), label: n1's clock jumps ahead, tells: "n1's clock jumps 1.5 s ahead" }
   I: { do: clock(n1 stepMs=-1500), label: n1's clock jumps back, tells: "n1's clock jumps 1.5 s back" }
   p: { do: "cut(n1|locks)", label: cut n1 from the locks }
@@ -83,3 +92,88 @@ map:
   - "alice  n1              "
   - "           locks  store"
   - "bob    n2              "
+panels:
+  leases:
+    kind: timeline
+    title: who has the lease, and who thinks so
+    axisMs: 2000
+    windowMs: 5000
+    dense: true
+    rows:
+      - label: lease
+        bar:
+          - { text: n1, when: locks shows holder=n1, tint: cyan }
+          - { text: n2, when: locks shows holder=n2, tint: magenta }
+      - label: n1
+        bar:
+          - { text: dead, when: n1 is down and did crash, tint: old }
+          - { text: frozen, when: n1 is paused, tint: blue }
+          - { text: "token {n1.token}", when: measure fact token of n1 >= 1, tint: cyan }
+      - label: → store
+        marks:
+          - {
+              when: sent acknowledge like "value" to n1 and measure fact token of n1 >= 1,
+              text: ["reads {store.x}", reads 0],
+            }
+          - { when: sent acknowledge like "stored" to n1, text: "writes {store.x}" }
+          - { when: sent acknowledge like "refused" to n1, text: refused, sign: bad }
+      - label: n2
+        bar:
+          - { text: dead, when: n2 is down and did crash, tint: old }
+          - { text: frozen, when: n2 is paused, tint: blue }
+          - { text: "token {n2.token}", when: measure fact token of n2 >= 1, tint: magenta }
+      - label: → store
+        marks:
+          - {
+              when: sent acknowledge like "value" to n2 and measure fact token of n2 >= 1,
+              text: ["reads {store.x}", reads 0],
+            }
+          - { when: sent acknowledge like "stored" to n2, text: "writes {store.x}" }
+          - { when: sent acknowledge like "refused" to n2, text: refused, sign: bad }
+    notes: [["The store has x = {store.x}.", The store has x = 0.]]
+goals:
+  - id: take-turns
+    say: n1 and n2 add one to x, each under a lease. Let both ask at the same moment.
+    steps:
+      - { say: both get an OK, when: alice.add ok and bob.add ok }
+      - { say: x is 2, when: store has x=2 }
+    why: Only one node held the lease at a time, so the second read what the first had written.
+    tips:
+      - What does a node do while the other has the lease?
+      - Let both add one.
+      - Press j.
+    solution: { do: j@0, untilMs: 4000 }
+  - id: two-holders
+    say: Make the store lose an addition, although each node waits for its lease.
+    steps:
+      - { say: both get an OK, when: alice.add ok and bob.add ok }
+      - { say: x is only 1, when: alice.add ok and bob.add ok and store has x=1 }
+    why: n1's lease ran out while it was frozen. It woke up and wrote anyway, over what n2 had written.
+    tips:
+      - Does a frozen node notice that time passes?
+      - Freeze n1 after it has read, for longer than its lease.
+      - Press g, then j.
+    solution: { do: g@0 j@1, untilMs: 4000 }
+  - id: fencing
+    say: Freeze n1 again, but let the store refuse its late write.
+    steps:
+      - { say: Bob gets an OK, when: bob.add ok }
+      - { say: n1 is refused, when: "measure fact refused of store >= 1" }
+    why: Each lease has a higher fencing token. The store had seen n2's, so it refused the older one.
+    tips:
+      - Who sees both writes?
+      - Let the store check the tokens of reads and writes.
+      - Press e twice, then g, then j.
+    solution: { knobs: { fence: all }, do: g@0 j@1, untilMs: 4000 }
+  - id: endless
+    say: A lock that never expires cannot have two holders. Find out what it costs.
+    knobs: { term: endless }
+    steps:
+      - { say: n1 is dead, when: n1 is down }
+      - { say: Bob gets no answer, when: bob.add unknown }
+    why: n1 died with the lock, and nobody can take it back. That is why leases expire.
+    tips:
+      - Who releases the lock?
+      - Kill n1 while it has the lock. ← steps back into a run.
+      - Press a, then j, then space.
+    solution: { do: a@0 j@1, untilMs: 6000 }

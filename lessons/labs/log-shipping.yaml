@@ -72,3 +72,56 @@ knobs:
     values:
       off: { label: "off" }
       on: { label: by sequence number, set: { archive.deduplicate: true } }
+panels:
+  records:
+    kind: path
+    title: records on their way to the archive
+    boxes:
+      - { name: sender, lines: ["sent {alice.sent}"] }
+      - name: n2
+        lines:
+          - [{ text: dead, when: n2 is down, tint: bad }, "kept {n2.log}", kept 0]
+          - { text: "{n2.missing} missing", when: measure fact missing of n2 >= 1, tint: bad }
+      - { name: monitor, lines: ["n2 is {n3.n2}"] }
+    arrows:
+      - - {
+            from: sender,
+            to: n2,
+            label: [{ text: "{lost} lost", when: measure lost >= 1, tint: bad }, records],
+            stopped: not alice reaches n2,
+          }
+        - { from: n2, to: monitor, label: heartbeats }
+goals:
+  - id: silent-loss
+    say: Lose a record, so that nobody notices.
+    steps:
+      - { say: Alice gets an OK, when: alice.add ok }
+      - { say: her record is lost, when: "measure lost >= 1 and not n2 has log=1" }
+      - { say: the monitor is content, when: n3 shows n2=up }
+    why: A heartbeat only shows that n2 is running. It says nothing about the records that n2 should have got.
+    tips:
+      - What does the monitor check?
+      - Lose the next record, and then write one.
+      - Press d, then w, then space.
+    solution: { do: d@0 w@10, untilMs: 2000 }
+  - id: gap
+    say: Lose a record again, and make the archive notice.
+    steps:
+      - { say: n2 knows of a gap, when: "measure fact missing of n2 >= 1" }
+    why: The second record had the number 2, so n2 knew that 1 was missing. It cannot see the loss of the last record.
+    tips:
+      - How could n2 tell that there was another record?
+      - Number the records. A gap only shows when a later one arrives.
+      - Press s, then d, then w, then w, then space.
+    solution: { knobs: { numbers: watch }, do: d@0 w@10 w@100, untilMs: 2000 }
+  - id: retry
+    say: Lose a record, and get it into the archive anyway.
+    steps:
+      - { say: a message is lost, when: "measure lost >= 1" }
+      - { say: n2 has the record, when: "measure lost >= 1 and n2 has log=1" }
+    why: No acknowledgement came, so the sender tried again. That gives at-least-once delivery.
+    tips:
+      - How does the sender learn of a loss?
+      - It takes acknowledgements and retries.
+      - Press g, then m, then d, then w, then space.
+    solution: { knobs: { acks: "on", again: "on" }, do: d@0 w@10, untilMs: 2000 }

@@ -17,6 +17,7 @@ keys:
   b: { do: write(bob x), label: Bob writes }
   r: { do: read(alice x), label: Alice reads }
   s: { do: read(bob x), label: Bob reads }
+  j: { do: write(alice x) write(bob x), label: both write at once, tells: Alice and Bob write at the same moment }
   p: { do: "cut(n1|n2,n3,n4)", label: cut n1 off }
   h: { do: heal, label: heal the network }
   k: { do: crash(primary), label: kill the primary }
@@ -40,3 +41,47 @@ knobs:
     values:
       two: { label: two matching replies }
       one: { label: a single reply, set: { client.replies: 1 } }
+panels:
+  cluster:
+    kind: cluster
+    title: four replicas, of which one may lie
+    nodes: n1..n4
+    lines: ["{*.role}", ["x = {*.x}", { text: empty, tint: old }]]
+    above:
+      n1: [Alice, { text: waits, when: alice open }]
+      n3: [Bob, { text: waits, when: bob open }]
+goals:
+  - id: one-liar
+    say: Make n2 lie. Does Bob still read what Alice wrote?
+    steps:
+      - { say: n2 lies, when: did lie }
+      - { say: Bob reads her value, when: bob.read ok =1 after lie }
+    why: Bob waited for two matching replies. With only one liar, one of the two has to be honest.
+    tips:
+      - How many replies does a client compare?
+      - Let n2 lie, then write and read.
+      - Press c, then w, then s.
+    solution: { do: c@0 w@10 s@500, untilMs: 3000 }
+  - id: view-change
+    say: The primary puts the requests in order. Silence it, and get an OK anyway.
+    steps:
+      - { say: the primary is silent, when: did lie }
+      - { say: Alice gets an OK, when: alice.write ok after lie }
+    why: The others waited in vain, and agreed on a new primary. That is a view change.
+    tips:
+      - Who notices that nothing happens?
+      - Silence the primary, write, and wait.
+      - Press d, then w.
+    solution: { do: d@0 w@10, untilMs: 6000 }
+  - id: small-quorum
+    say: "These replicas have a bug: two votes are enough. Make two honest replicas disagree."
+    knobs: { broken: quorum-2f }
+    steps:
+      - { say: the primary lies, when: did lie }
+      - { say: honest replicas disagree, when: see disagreement }
+    why: Two quorums of two can share only the liar. Quorums of three always share an honest replica.
+    tips:
+      - Who could tell each side something else?
+      - Let the primary equivocate, and let both clients write.
+      - Press x, then j.
+    solution: { do: x@0 j@10, untilMs: 3000 }

@@ -71,3 +71,60 @@ knobs:
     values:
       off: { label: none, without: [c1, c2] }
       on: { label: a writer and a reader }
+panels:
+  cluster:
+    kind: cluster
+    title: who is the primary, and who has what?
+    nodes: n1..n3
+    timers: true
+    lines: [["x = {*.x}", { text: empty, tint: old }]]
+    above:
+      n1: [Alice, { text: waits, when: alice open }]
+      n3: [Bob, { text: waits, when: bob open }]
+goals:
+  - id: lag
+    say: Bob is at n3. Let him miss a write that the primary has confirmed.
+    steps:
+      - { say: Alice gets an OK, when: alice.write ok }
+      - { say: Bob reads an old value, when: see stale-read by bob }
+    why: The primary said OK before its backups had the write. That is asynchronous replication.
+    tips:
+      - When does n3 learn of the write?
+      - Let any replica answer reads, and read before the copy arrives.
+      - Press n, then w, then s.
+    solution: { knobs: { reads: local }, do: w@0 s@5, untilMs: 2000 }
+  - id: split-brain
+    say: A backup takes over when the primary falls silent. Get two primaries that both confirm writes.
+    knobs: { failover: automatic }
+    steps:
+      - { say: two think they are primary, when: see two-leaders }
+      - { say: both confirm a write, when: see split-brain }
+    why: The backups could not tell a partition from a crash, and nobody told n1. That is split brain.
+    tips:
+      - Is a silent primary always dead?
+      - Cut n1 off, and let both write.
+      - Press p, then b, then w.
+    solution: { do: p@0 b@1500 w@2000, untilMs: 4000 }
+  - id: lost-write
+    say: Lose a write that the primary has confirmed.
+    knobs: { failover: automatic }
+    steps:
+      - { say: Alice gets an OK, when: alice.write ok }
+      - { say: her write is gone, when: see acked-write-lost by alice }
+    why: Only n1 had the write, and the new primary's data won. If an OK waits for a backup, n1 cannot confirm it alone.
+    tips:
+      - Who has the write when Alice gets her OK?
+      - Let her write to an isolated n1. Heal after the failover.
+      - Press p, then w, then h, then space twice.
+    solution: { do: p@0 w@100 h@2000, untilMs: 6000 }
+  - id: synchronous
+    say: Make writes so safe that one unreachable backup stops them.
+    steps:
+      - { say: the primary is alive, when: n1 is up and n1 reaches n2 }
+      - { say: Alice gets no OK, when: alice.write unknown or alice.write fail }
+    why: A synchronous write needs every backup, so each one that you add is another way to fail.
+    tips:
+      - What should an OK wait for?
+      - Wait for all backups, and cut one off.
+      - Press m three times, then i, then w, then space.
+    solution: { knobs: { mode: synchronous }, do: i@0 w@100, untilMs: 4000 }

@@ -84,3 +84,50 @@ map:
   - "alice n1     n3     c2 "
   - "                   n4  "
   - "c1    n2     n5    bob "
+panels:
+  quorums: { kind: quorum, title: who answered }
+goals:
+  - id: overlap
+    say: A write waits for two of three replicas, and so does a read. Let Bob read what Alice wrote.
+    steps:
+      - { say: Alice gets an OK, when: alice.write ok }
+      - { say: Bob reads her value, when: bob.read ok =1 }
+    why: Two groups of two out of three always share a replica. So the read found the confirmed write.
+    tips:
+      - Which replica takes part in both requests?
+      - Write first, and then read.
+      - Press w, then s.
+    solution: { do: w@0 s@500, untilMs: 2000 }
+  - id: stale-read
+    say: Wait for fewer replicas, so that Bob misses a confirmed write.
+    steps:
+      - { say: Alice gets an OK, when: alice.write ok }
+      - { say: Bob reads an old value, when: see stale-read by bob }
+    why: With R + W ≤ N the two quorums need not share a replica. Bob asked one that the write had not reached.
+    tips:
+      - When can a read and a write miss each other?
+      - Choose R = W = 1, and keep Bob away from Alice.
+      - Press m, then p, then w, then s.
+    solution: { knobs: { quorum: n3r1w1 }, do: p@0 w@100 s@600, untilMs: 3000 }
+  - id: sloppy
+    say: With W = 2, only one side of a partition can write. Get an OK on both sides anyway.
+    steps:
+      - { say: Alice gets an OK, when: alice.write ok after cut and faulty }
+      - { say: so does Bob, when: bob.write ok after cut and faulty }
+    why: Other nodes stood in for the replicas that Bob could not reach. Both writes count, so they will conflict.
+    tips:
+      - Must the two nodes be the usual replicas?
+      - Hinted handoff lets any node stand in.
+      - Press o, then p, then w, then b.
+    solution: { knobs: { sloppy: sloppy }, do: p@0 w@100 b@1000, untilMs: 3000 }
+  - id: fast-clock
+    say: The write with the later timestamp wins. Make an earlier write beat a later one.
+    steps:
+      - { say: both get an OK, when: alice.write ok and bob.write ok }
+      - { say: Bob reads the earlier value, when: see stale-read by bob }
+    why: n1 stamped Alice's write two seconds into the future, so the replicas took Bob's newer write for an old one.
+    tips:
+      - Whose clock stamps Alice's write?
+      - Set n1's clock ahead before she writes.
+      - Press z, then w, then b, then s.
+    solution: { do: z@0 w@100 b@600 s@1000, untilMs: 3000 }

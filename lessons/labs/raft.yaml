@@ -19,7 +19,7 @@ workloads:
   writer: { clients: [c1], thinkMs: { exponential: { mean: 250 } }, mix: { write: 1 }, keys: [x], startMs: 600 }
   reader: { clients: [c2], thinkMs: { exponential: { mean: 150 } }, mix: { read: 1 }, keys: [x], startMs: 600 }
 cards:
-  store: ["{entries|wrap}", "term {currentTerm}"]
+  store: ["x = {x}", "term {currentTerm}"]
 keys:
   w: { do: write(alice x), label: Alice writes }
   b: { do: write(bob x), label: Bob writes }
@@ -81,3 +81,63 @@ map:
   - "n2              n3              n5"
   - "c1                              c2"
   - "alice   n1              n4     bob"
+panels:
+  logs: { kind: logs, detail: elections }
+goals:
+  - id: new-leader
+    say: Kill the leader. Can Alice still write?
+    steps:
+      - { say: the leader is dead, when: did crash }
+      - { say: Alice writes afterwards, when: alice.write ok after crash }
+    why: The followers missed their heartbeats and elected a new leader. Four of five are still a majority.
+    tips:
+      - Who takes over, and how do the others know when to?
+      - A follower calls an election when its timer runs out.
+      - Press k, then w.
+    solution: { do: k@1000 w@2000, untilMs: 5000 }
+  - id: majority
+    say: Split the cluster. Alice is at n1, and Bob at n4. Who can still write?
+    steps:
+      - { say: Bob gets an OK, when: bob.write ok after cut and faulty }
+      - { say: Alice gets no answer, when: alice.write unknown after cut }
+    why: An entry is committed once three of five nodes have it. Only one side of a partition can have three.
+    tips:
+      - Count the nodes on each side.
+      - Let both write during the partition.
+      - Press p, then b, then w, then space.
+    solution: { do: p@1000 b@2000 w@2500, untilMs: 7000 }
+  - id: two-leaders
+    say: Get two leaders at once. Does the old one do any harm?
+    steps:
+      - { say: two nodes think they lead, when: see two-leaders }
+      - { say: Alice gets an OK, when: alice.write ok after cut }
+      - { say: Bob reads her value, when: bob.read ok =1 after heal }
+    why: The old leader reached no majority, so it confirmed nothing. It stepped down when it heard of the newer term.
+    tips:
+      - Who would tell a leader that it has been replaced?
+      - Cut the leader off, write, and heal before Bob reads.
+      - Press i, then w, then h, then s.
+    solution: { do: i@1000 w@2000 h@3000 s@4000, untilMs: 7000 }
+  - id: stale-read
+    say: Raft reads through a majority. Find a faster way to read, and make it return an old value.
+    steps:
+      - { say: Bob gets an OK, when: bob.write ok }
+      - { say: Alice reads an old value, when: see stale-read by alice }
+    why: n1 answered from its own log, which had missed the write. Raft is only linearizable if reads follow its rules too.
+    tips:
+      - Which setting lets a follower answer?
+      - Keep Bob's write away from n1, where Alice reads.
+      - Press m twice, then p, then b, then r.
+    solution: { knobs: { reads: local }, do: p@1000 b@2000 r@3000, untilMs: 5000 }
+  - id: commit-alone
+    say: "This leader has a bug: it commits without a majority. Make it lose a write that it confirmed."
+    knobs: { broken: commit-minority }
+    steps:
+      - { say: Bob gets an OK, when: bob.write ok }
+      - { say: Alice misses it after healing, when: see stale-read by alice and alice.read ok after heal }
+    why: The others elected a leader that had never seen the entry, and its log won. Waiting for a majority rules that out.
+    tips:
+      - Which log wins when two leaders meet?
+      - Cut the leader off, and let Bob write to it. Then heal, and let Alice read.
+      - Press i, then b, then h, then r.
+    solution: { do: i@1000 b@1100 h@3500 r@4000, untilMs: 8000 }

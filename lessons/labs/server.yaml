@@ -79,3 +79,47 @@ map:
   - "alice       c1 "
   - "            n1 "
   - "bob            "
+panels:
+  attempts:
+    kind: attempts
+    title: Alice's latest request
+    caller: alice
+    server: n1
+    applied: handles it
+    serverState: ["x = {n1.x}", x = 0]
+goals:
+  - id: unknown
+    say: Leave Alice without an answer, although the server did what she asked.
+    steps:
+      - { say: x is 1, when: n1 has x=1 }
+      - { say: Alice gets no answer, when: alice.add unknown }
+    why: Alice saw only silence. She cannot tell a lost reply from a lost request.
+    tips:
+      - Which of the two messages comes after the work?
+      - Lose the reply.
+      - Press d, then w, then space.
+    solution: { do: d@0 w@10, untilMs: 4000 }
+  - id: twice
+    say: Let Alice add one, just once, so that x becomes 2.
+    steps:
+      - { say: one request, when: measure operations = 1 }
+      - { say: x is 2, when: n1 has x=2 }
+    why: The reply was lost, so Alice retried, and the server took the retry for a new request.
+    tips:
+      - What does a client do about silence?
+      - Turn retries on, and lose the reply.
+      - Press m, then d, then w, then space.
+    solution: { knobs: { again: at-once }, do: d@0 w@10, untilMs: 3000 }
+  - id: once
+    say: Retries are on. Lose the reply again, but keep x at 1.
+    knobs: { again: at-once }
+    steps:
+      - { say: Alice retries, when: "measure attempts of alice max >= 2" }
+      - { say: she gets an OK, when: alice.add ok }
+      - { say: x is 1, when: n1 has x=1 }
+    why: The retry had the same idempotency key, so the server only repeated its answer.
+    tips:
+      - How could the server recognise a retry?
+      - Give each request an idempotency key.
+      - Press i, then d, then w, then space.
+    solution: { knobs: { names: "on" }, do: d@0 w@10, untilMs: 3000 }

@@ -103,3 +103,53 @@ map:
   - "alice                        "
   - "        web      app      db "
   - "c1                           "
+crowds:
+  c1: [a customer, customers]
+  c2: [a customer, customers]
+  c3: [a customer, customers]
+  c4: [a customer, customers]
+  c5: [a customer, customers]
+  c6: [a customer, customers]
+story:
+  c4 answered read: "{client} {is|are} served"
+  c5 answered read: "{client} {is|are} served"
+  c6 answered read: "{client} {is|are} served"
+called: { c1: customers, web: the gateway, app: the service, db: the store }
+panels:
+  waits:
+    kind: waits
+    title: how long each request waits
+    server: db
+    notes: ["{operations} requests, {calls of db} calls to the store", "{ok} served, {unserved} failed"]
+goals:
+  - id: outage
+    say: Requests pass a gateway and a service on their way to a store. Pause the store.
+    steps:
+      - { say: 20 requests fail, when: "measure unserved >= 20", now: "{unserved}" }
+    why: Each layer waited for the next, so the store's pause reached every client.
+    tips:
+      - What does a service do while it waits?
+      - Pause the store, and let time pass.
+      - Press z.
+    solution: { do: z@1000, untilMs: 4000 }
+  - id: retries
+    say: Turn on retries, and make the store count a request twice.
+    steps:
+      - { say: a request is applied twice, when: see duplicate-applied }
+    why: A call that timed out was still in the store's queue. When the store woke up, it handled the retries as well.
+    tips:
+      - What happens to a call after its caller has given up?
+      - Retry in each layer, and pause the store.
+      - Press m, then z.
+    solution: { knobs: { retries: two }, do: z@1000, untilMs: 5000 }
+  - id: breaker
+    say: Kill the store, and make the service stop calling it.
+    steps:
+      - { say: the store is dead, when: db is down }
+      - { say: the breaker is open, when: app shows circuit=open }
+    why: After five failures the circuit breaker opened. Calls now fail at once, and hold no worker.
+    tips:
+      - What can a caller learn from five failures in a row?
+      - Turn the circuit breaker on.
+      - Press c, then k.
+    solution: { knobs: { breaker: "on" }, do: k@1000, untilMs: 4000 }

@@ -36,6 +36,8 @@ export type KeyAction =
   // Labels everything on the sandbox's stage with a letter, which the learner can type to select it.
   | 'select-by-letter'
   | 'sweep'
+  | 'next-experiment'
+  | 'previous-experiment'
   | 'edit'
   | 'show-task'
   | 'next-failing-run'
@@ -119,6 +121,8 @@ export const keymap: readonly KeyBinding[] = [
   bind('exercise', '>', 'next-exercise-or-activity', 'the next stage or workshop step'),
   bind('lesson', 'V', 'vote-banner', 'in a workshop: show a big sign'),
   bind('lesson', '#', 'status-banner', 'in a workshop: show a big sign'),
+  bind('sandbox', '>', 'next-experiment', 'another experiment'),
+  bind('sandbox', '<', 'previous-experiment', 'another experiment'),
   bind('sandbox', 'v', 'leave-out-latest-fault', 'this run without the latest fault'),
   bind('sandbox', 'l', 'toggle-causes', 'causes and effects of this moment'),
   bind('sandbox', 'f', 'select-by-letter', 'pick anything by its letter'),

@@ -33,7 +33,7 @@ const restartMenuItems = (nodes: readonly NodeId[]): readonly CommandMenuItem[] 
   menuItem('start it with an empty disk', { verb: 'restart', nodes, disk: 'lost' }),
 ]
 
-/** The common faults come first, because a page of the menu has only nine items. */
+/** The common faults come first, because only nine items get a digit. */
 const nodeMenuItems = (session: LabSession, node: NodeId): readonly CommandMenuItem[] => {
   const nodes = [node]
   const state = session.world.nodes[node]

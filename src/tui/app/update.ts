@@ -1,8 +1,10 @@
+import { allLessons } from '../../course/catalogue/course.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { exerciseOffersOf } from '../lesson/exercise-offer.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
 import { effectsToScheduleReview } from '../review/review.ts'
 import { isSameJsonIncludingKeyOrder } from '../same-json.ts'
+import { experimentsOf } from '../sandbox/experiments.ts'
 import { onSandboxClick } from '../sandbox/sandbox-keys.ts'
 import { initialSandboxState, initialSandboxStateForGallery } from '../sandbox/sandbox-state.ts'
 import { sanitize } from '../sanitize.ts'
@@ -63,6 +65,17 @@ export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult
   ]
 }
 
+const onLabOpened = (model: AppModel, { lab, run, atUs, notice }: AppMessageOf<'lab-opened'>): AppModel => {
+  const saved = model.suspendedSandboxes[lab.id]
+  // Resume the saved sandbox only if the lab's definition is unchanged. Property order counts, because knobs are
+  // displayed in that order.
+  const isSame = saved !== undefined && isSameJsonIncludingKeyOrder(saved.run.session.lab.definition, lab.definition)
+  // A lesson's goals make sense only on its pages.
+  const goals = allLessons(model.course).some(({ id }) => id === lab.id) ? [] : lab.goals
+  const state = isSame ? saved : initialSandboxState(lab, run, atUs, experimentsOf(goals))
+  return { ...pushScreen(model, { kind: 'sandbox', state }), notice: notice ?? model.notice }
+}
+
 const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult => {
   switch (message.type) {
     case 'key':
@@ -94,15 +107,8 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       return [pushScreen({ ...model, screens: [model.screens[0]] }, { kind: 'track-recap', state: message.state }), []]
     case 'lesson-loaded':
       return onLessonLoaded(model, message)
-    case 'lab-opened': {
-      const saved = model.suspendedSandboxes[message.lab.id]
-      // Resume the saved sandbox only if the lab's definition is unchanged. Property order counts, because knobs are
-      // displayed in that order.
-      const isSame =
-        saved !== undefined && isSameJsonIncludingKeyOrder(saved.run.session.lab.definition, message.lab.definition)
-      const state = isSame ? saved : initialSandboxState(message.lab, message.run, message.atUs)
-      return [{ ...pushScreen(model, { kind: 'sandbox', state }), notice: message.notice ?? model.notice }, []]
-    }
+    case 'lab-opened':
+      return [onLabOpened(model, message), []]
     case 'gallery-run-opened': {
       const state = initialSandboxStateForGallery(message.demo, message.lab, message.run)
       return [pushScreen(model, { kind: 'sandbox', state }), []]

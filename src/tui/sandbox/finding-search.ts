@@ -37,28 +37,14 @@ export type FindingSearchProgress =
   | { readonly kind: 'found'; readonly run: RunInputs }
   | { readonly kind: 'not-found'; readonly reason: string }
 
-/**
- * The sandbox's mode while the learner chooses from a paged menu which finding to look for, or while the search runs.
- */
+/** The sandbox's mode while the learner chooses a finding to look for, or while the search runs. */
 export type SandboxSearchMode =
-  | { readonly kind: 'finding-menu'; readonly page: number }
+  | { readonly kind: 'finding-menu' }
   | { readonly kind: 'searching'; readonly job: FindingSearchJob; readonly status: string }
 
 const FINDING_NAMES = Object.keys(FINDING_PHRASES) as readonly FindingName[]
 /** How many seeds the search tries on the learner's run, before it searches exhaustively. */
 const SEEDS_TO_TRY = 300
-/** One for each of the digits 1 to 9. The digit 0 turns the page. */
-const FINDINGS_PER_MENU_PAGE = 9
-const findingsOnMenuPage = (page: number): readonly FindingName[] => {
-  const from =
-    (page * FINDINGS_PER_MENU_PAGE) %
-    (Math.ceil(FINDING_NAMES.length / FINDINGS_PER_MENU_PAGE) * FINDINGS_PER_MENU_PAGE)
-  return FINDING_NAMES.slice(from, from + FINDINGS_PER_MENU_PAGE)
-}
-
-/** One screenful of the menu of findings (anomalies) to search for. `page` counts from 0 and wraps around. */
-export const labelsOnFindingMenuPage = (page: number): readonly string[] =>
-  findingsOnMenuPage(page).map(name => FINDING_PHRASES[name])
 
 /**
  * The most events that `seekToFinding` simulates ahead. The limit is needed because the screen does not respond in the
@@ -131,18 +117,14 @@ const requestsForModelChecker = ({ commands }: LabSession): readonly ScheduledCo
     command.verb === 'request' ? [{ do: command, when: { type: 'soon' } }] : [],
   )
 
-/**
- * Handles a digit key in the menu of findings, and returns the sandbox's next mode. 0 turns the page, and 1 to 9 start
- * a search for the finding with that number.
- */
-export const onFindingMenuDigit = (page: number, digit: number, session: LabSession): SandboxSearchMode => {
-  if (digit === 0) return { kind: 'finding-menu', page: page + 1 }
-  const finding = findingsOnMenuPage(page)[digit - 1]
-  if (finding === undefined) return { kind: 'finding-menu', page }
-  const requests = requestsForModelChecker(session)
-  return {
-    kind: 'searching',
-    status: '',
-    job: { ...prepareSeedSweep(session), settings: session.settings, requests, finding },
-  }
-}
+/** Starts a search for the finding at this position in the menu. */
+export const createSearchMode = (index: number, session: LabSession): SandboxSearchMode & { kind: 'searching' } => ({
+  kind: 'searching',
+  status: 'Trying other random delays.',
+  job: {
+    ...prepareSeedSweep(session),
+    settings: session.settings,
+    requests: requestsForModelChecker(session),
+    finding: FINDING_NAMES[index]!,
+  },
+})

@@ -2,31 +2,34 @@ import { isDeepStrictEqual } from 'node:util'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
-import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
+import { commandMenuItemsFor, type SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { counterfactualWithoutCommand } from '../../lab/session/counterfactual.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { describeCommandOrKeyPress } from '../../lab/story/describe-command.ts'
-import type { PressedKey } from '../keymap.ts'
+import { keyActionOf, type PressedKey } from '../keymap.ts'
+import { cursorAfterKey, type ListItem } from '../prose/list.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { layoutOf, stageStartColumn } from '../screen/layout.ts'
+import { layoutOf, paneLayoutOf, stageStartColumn } from '../screen/layout.ts'
 import { stageTopRow } from '../screen/screen.tsx'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { applyRunControlAction, issueMove, onLabKey, type RunAfterKeyPress } from '../stage/lab-keys.ts'
 import { isSteady } from '../stage/playback.ts'
 import { drawStage, hitTestStage } from '../stage/stage.ts'
 import { pauseStageRun, type StageRun, withDirection } from '../stage/stage-run.ts'
-import type { SandboxSearchMode } from './finding-search.ts'
-import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
+import { currentExperimentOf } from './experiments.ts'
+import { createSearchMode, seekToFinding } from './finding-search.ts'
+import { menuItemsOf } from './menus.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
-  currentCommandMenuPage,
   demoDirectionOf,
   NORMAL_SANDBOX_MODE,
   originalRunOf,
-  SANDBOX_DIRECTION,
   type SandboxState,
+  sandboxDirectionOf,
   selectableItems,
   selectableItemsByLetter,
+  turnExperiment,
+  withExperimentJudged,
 } from './sandbox-state.ts'
 import { createSweepMode } from './sweep.ts'
 
@@ -51,13 +54,13 @@ const validSelection = (selection: SelectableMapItem | null, run: StageRun): Sel
     : null
 
 /** A move takes over from a demo that is still playing, at the moment that is on the screen. */
-const takeOver = (run: StageRun): StageRun =>
-  run.direction === SANDBOX_DIRECTION ? run : withDirection(run, SANDBOX_DIRECTION)
+const takeOver = ({ run, experiments }: SandboxState): StageRun =>
+  run.direction.isEndless ? run : withDirection(run, sandboxDirectionOf(experiments))
 
 const MOVED_AT_STOP = 'That move came at the next stop. To act earlier, first step back with ←.'
 
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
-  const run = takeOver(state.run)
+  const run = takeOver(state)
   const pressed = onLabKey(run, letter)
   if (pressed.run === run && pressed.notice === undefined) return { state }
   const hasJumped = run.playing && !isSteady(run) && pressed.run.session.moves.length > run.session.moves.length
@@ -69,23 +72,7 @@ const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransitio
   const all = selectableItems(state.run)
   const index = all.findIndex(candidate => isDeepStrictEqual(candidate, state.selection))
   const next = all[(index + direction + all.length) % all.length]
-  return change(state, { selection: next ?? null, menuPage: 0 })
-}
-
-/** Moves the selection to another kind of item, such as from a machine to the first message. */
-const selectFirstOfAdjacentKind = (state: SandboxState, direction: 1 | -1): SandboxTransition => {
-  const all = selectableItems(state.run)
-  const kinds = [...new Set(all.map(({ type }) => type))]
-  const index = kinds.indexOf(state.selection?.type ?? 'node')
-  const next = kinds[(index + direction + kinds.length) % kinds.length]
-  return change(state, { selection: all.find(({ type }) => type === next) ?? null, menuPage: 0 })
-}
-
-const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
-  if (digit === 0) return change(state, { menuPage: state.menuPage + 1 })
-  const choice = currentCommandMenuPage(state).choices[digit - 1]
-  if (choice === undefined) return { state }
-  return applyRunAfterKeyPress({ ...state, selection: null }, issueMove(takeOver(state.run), choice.command.do))
+  return change(state, { selection: next ?? null, cursor: null })
 }
 
 /**
@@ -125,29 +112,44 @@ const onLeftOutCommandKey = (state: SandboxState, { action }: PressedKey): Sandb
   return action === 'down' ? leaveOutCommand(state, Math.min(original.session.commands.length - 1, index + 1)) : null
 }
 
-const onSelectionKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition | null => {
-  if (state.selection === null) return null
-  if (/^[0-9]$/.test(id)) return runChoice(state, Number(id))
-  if (action === 'up' || action === 'down') return moveSelection(state, action === 'down' ? 1 : -1)
-  return action === 'left' || action === 'right' ? selectFirstOfAdjacentKind(state, action === 'right' ? 1 : -1) : null
-}
-
-const onFindingSearchKey = (
-  state: SandboxState,
-  search: SandboxSearchMode,
-  { id, action }: PressedKey,
-): SandboxTransition => {
-  if (action === 'search-for-finding' || action === 'leave') return change(state, { mode: NORMAL_SANDBOX_MODE })
-  if (search.kind === 'searching' || !/^[0-9]$/.test(id)) return { state }
-  const mode = onFindingMenuDigit(search.page, Number(id), state.run.session)
-  const run = mode.kind === 'searching' ? seekToFinding(state.run, mode.job.finding) : null
+const search = (state: SandboxState, index: number): SandboxTransition => {
+  const mode = createSearchMode(index, state.run.session)
+  const run = seekToFinding(state.run, mode.job.finding)
   if (run === null) return change(state, { mode })
   const notice = `It happens in this run, at ${formatUsAsSeconds(run.session.nowUs)} s.`
   return change(state, { mode: NORMAL_SANDBOX_MODE, run }, notice)
 }
 
-const hasMenu = ({ mode, selection }: SandboxState): boolean =>
-  mode.kind === 'finding-menu' || (mode.kind === 'normal' && selection !== null)
+/** The menu stays open after a switch, which may have more values to step through. */
+const chooseAction = (state: SandboxState, index: number, id: string | undefined): SandboxTransition => {
+  const closed = { ...state, mode: NORMAL_SANDBOX_MODE }
+  if (id === undefined) return moveSelection({ ...closed, run: pauseStageRun(state.run) }, 1)
+  if (state.run.session.lab.knobs.some(({ key }) => key === id))
+    return pressSandboxLabKey({ ...state, cursor: index }, id)
+  return onRunKey(closed, { id, action: keyActionOf(id, ['lab', 'sandbox']) })
+}
+
+const choose = (state: SandboxState, index: number, { key }: ListItem): SandboxTransition => {
+  if (state.mode.kind === 'finding-menu') return search(state, index)
+  if (state.selection === null) return chooseAction(state, index, key)
+  const { command } = commandMenuItemsFor(state.run.session, state.selection)[index]!
+  return applyRunAfterKeyPress({ ...state, selection: null }, issueMove(takeOver(state), command.do))
+}
+
+const onMenuKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition | null => {
+  const items = menuItemsOf(state)
+  if (items === null) return null
+  const cursor = cursorAfterKey(id, state.cursor, items.length)
+  if (cursor !== null) return change(state, { cursor })
+  const index = action === 'next' ? (state.cursor ?? -1) : items.findIndex(({ key }) => key === id)
+  const item = items[index]
+  if (item !== undefined) return choose(state, index, item)
+  if (action === 'next') return { state, notice: 'Choose with ↑ ↓ first, or press a number.' }
+  const isSideways = state.selection !== null && (action === 'left' || action === 'right')
+  return isSideways ? moveSelection(state, action === 'right' ? 1 : -1) : null
+}
+
+const hasMenu = (state: SandboxState): boolean => menuItemsOf(state) !== null
 
 /**
  * Handles a key press in the sandbox. Also moves the focus to the pane that the learner needs next: the prose pane to
@@ -161,7 +163,8 @@ export const onSandboxKey = (
   const showsOnlyStage = focus === 'stage' && !layoutOf(size).isSideBySide && !theme.screenReader
   // Ignore a digit while a small screen hides the menu. Otherwise the learner would choose an entry without seeing it.
   const isDigitForHiddenMenu = showsOnlyStage && hasMenu(state) && /^[0-9]$/.test(key.id)
-  const transition = isDigitForHiddenMenu ? { state } : onModeKey(state, key)
+  const pressed = isDigitForHiddenMenu ? { state } : (onMenuKey(state, key) ?? onModeKey(state, key))
+  const transition = { ...pressed, state: withExperimentJudged(pressed.state) }
   if (transition.state.mode.kind === 'selecting-by-letter') return { ...transition, focus: 'stage' }
   // The timeline would cover the menu, so return to the sandbox's usual panels.
   const stageMode = transition.state.stageMode === 'timeline' ? 'default' : transition.state.stageMode
@@ -179,35 +182,52 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
     case 'sweep':
       if (key.action === 'sweep' || key.action === 'leave') return change(state, { mode: NORMAL_SANDBOX_MODE })
       return onModeKey({ ...state, mode: NORMAL_SANDBOX_MODE }, key)
+    case 'actions':
+      if (key.action === 'leave') return change(state, { mode: NORMAL_SANDBOX_MODE })
+      return onModeKey({ ...state, mode: NORMAL_SANDBOX_MODE }, key)
     case 'finding-menu':
     case 'searching':
-      return onFindingSearchKey(state, state.mode, key)
+      if (key.action !== 'search-for-finding' && key.action !== 'leave') return { state }
+      return change(state, { mode: NORMAL_SANDBOX_MODE })
     case 'selecting-by-letter':
       return change(state, {
         mode: NORMAL_SANDBOX_MODE,
         selection: selectableItemsByLetter(state.run).get(key.id) ?? state.selection,
-        menuPage: 0,
+        cursor: null,
       })
     case 'normal':
-      return onLeftOutCommandKey(state, key) ?? onSelectionKey(state, key) ?? onRunKey(state, key)
+      return onLeftOutCommandKey(state, key) ?? onRunKey(state, key)
   }
 }
 
 /** A demo that keeps its script plays to its moment again. Any other run starts afresh, for the learner's moves. */
 const restart = (state: SandboxState): SandboxTransition => {
   const { run, demo } = state
-  const direction = demo && run.script.length > 0 ? demoDirectionOf(demo, run.session.lab) : SANDBOX_DIRECTION
+  const direction = demo && run.script.length > 0 ? demoDirectionOf(demo, run.session.lab) : takeOver(state).direction
   const restarted = applyRunControlAction(withDirection(run, direction), 'restart')
   return applyRunAfterKeyPress({ ...state, counterfactual: null }, restarted)
 }
 
+const showNextTip = (state: SandboxState): SandboxTransition => {
+  const { experiments } = state
+  const count = currentExperimentOf(experiments)?.tips.length ?? 0
+  if (count === 0) return { state, notice: 'There is no tip here.' }
+  const tipsShown = (experiments.tipsShown + 1) % (count + 1)
+  return { ...change(state, { experiments: { ...experiments, tipsShown } }), focus: 'prose' }
+}
+
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
   const paused: SandboxState = { ...state, run: pauseStageRun(state.run) }
-  if (action === 'next') return moveSelection(paused, 1)
+  if (action === 'next') return change(paused, { mode: { kind: 'actions' }, cursor: 0 })
+  if (action === 'tip') return showNextTip(state)
+  if (action === 'next-experiment' || action === 'previous-experiment')
+    return state.experiments.goals.length === 0
+      ? { state, notice: 'This lab has no experiments.' }
+      : change(turnExperiment(state, action === 'next-experiment' ? 1 : -1), {})
   if (action === 'select-by-letter') return change(paused, { mode: { kind: 'selecting-by-letter' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.run.session) })
   if (action === 'search-for-finding')
-    return change(paused, { selection: null, mode: { kind: 'finding-menu', page: 0 } })
+    return change(paused, { selection: null, mode: { kind: 'finding-menu' }, cursor: null })
   if (action === 'leave' && state.selection === null && state.stageMode === 'default')
     return { state: paused, leaves: 'back' }
   if (action === 'leave')
@@ -215,7 +235,8 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   const run = state.replacedRuns.at(-1)
   if (action === 'undo' && run !== undefined && !state.run.session.canUndo) {
     const replacedRuns = state.replacedRuns.slice(0, -1)
-    return change(state, { selection: null, run, replacedRuns }, 'This is your run from before the search.')
+    const restored = withDirection(run, sandboxDirectionOf(state.experiments))
+    return change(state, { selection: null, run: restored, replacedRuns }, 'This is your earlier run.')
   }
   if (action === 'toggle-causes') return change(state, { isStoryCausallyFiltered: !state.isStoryCausallyFiltered })
   if (action === 'leave-out-latest-fault') return leaveOutCommand(state, defaultCommandToLeaveOut(state.run.session))
@@ -251,7 +272,7 @@ export const onSandboxClick = (
   context: ScreenContext,
 ): SandboxState => {
   const { size, theme } = context
-  const layout = layoutOf(size)
+  const layout = paneLayoutOf(size)
   const showsTimeline = state.stageMode === 'timeline'
   const showsSweepCharts = state.mode.kind === 'sweep'
   if (!layout.isSideBySide || theme.screenReader || showsTimeline || showsSweepCharts) return state
@@ -261,5 +282,5 @@ export const onSandboxClick = (
   // Skip links, because only nodes and messages have an id to compare with `clickedId`.
   const selection =
     selectableItems(state.run).find(candidate => candidate.type !== 'link' && idOf(candidate) === clickedId) ?? null
-  return { ...state, selection, menuPage: 0, run: pauseStageRun(state.run) }
+  return { ...state, selection, cursor: null, mode: NORMAL_SANDBOX_MODE, run: pauseStageRun(state.run) }
 }

@@ -1,11 +1,12 @@
 import { type ReactNode, useMemo } from 'react'
 import { lightCone } from '../../lab/session/light-cone.ts'
 import type { LabSession } from '../../lab/session/session.ts'
+import { progressGlyphsOf } from '../home/progress-marks.ts'
 import { Lines } from '../prose/lines.tsx'
+import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import type { Size } from '../screen/layout.ts'
-import { layoutOf } from '../screen/layout.ts'
+import { layoutOf, paneLayoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
 import { canPause } from '../stage/lab-keys.ts'
@@ -13,10 +14,11 @@ import { drawStage, storyViewOf, useDrawableRun } from '../stage/stage.ts'
 import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { StoryView } from '../stage/story-rows.ts'
 import { tabHints } from '../stage/tab-cycle.ts'
-import { drawSandboxControls, sandboxFooterKeyHints } from './controls.ts'
+import { currentExperimentOf, type Experiments } from './experiments.ts'
+import { menuItemsOf } from './menus.ts'
 import { sandboxProseLines } from './sandbox-prose.ts'
 import { sandboxStageOptions, tabKeyDestinationInSandbox } from './sandbox-stage.ts'
-import { currentCommandMenuPage, type SandboxState } from './sandbox-state.ts'
+import type { SandboxState } from './sandbox-state.ts'
 import { drawSweep } from './sweep.ts'
 
 /** Keeps the story's current line and its possible causes and effects, by the happened-before relation. */
@@ -28,60 +30,50 @@ const filterByCausality = (story: StoryView, session: LabSession): StoryView => 
   return { ...story, title: 'causes and effects only (l: all)', lines, current: lines.indexOf(line) }
 }
 
-const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
-  const { run, selection, mode, counterfactual } = state
-  const { session } = run
-  if (mode.kind === 'finding-menu') return [{ key: '0-9', label: 'choose' }]
-  if (mode.kind === 'searching') return [{ key: '*', label: 'stop looking' }]
-  if (mode.kind === 'sweep') return [{ key: '%', label: 'back to this run' }]
-  if (mode.kind === 'selecting-by-letter') return [{ key: 'a-z', label: 'pick by letter' }]
-  if (counterfactual !== null)
+const CLOSE: KeyHint = { key: 'esc', label: 'close' }
+
+const modeKeyHints = (state: SandboxState): readonly KeyHint[] | null => {
+  const { selection, mode, counterfactual } = state
+  if (mode.kind === 'searching') return [{ key: 'esc', label: 'stop looking' }]
+  if (mode.kind === 'sweep') return [{ key: 'esc', label: 'back to this run' }]
+  if (mode.kind === 'selecting-by-letter') return [{ key: 'a-z', label: 'pick by letter' }, CLOSE]
+  if (menuItemsOf(state) !== null)
     return [
-      { key: 'v', label: 'the whole run again' },
+      { key: '↑ ↓', label: 'choose' },
+      { key: 'enter', label: 'do it' },
+      ...(selection === null ? [] : [{ key: '← →', label: 'pick another' }]),
+      CLOSE,
+    ]
+  return (
+    counterfactual && [
       { key: '↑ ↓', label: 'leave out another' },
+      { key: 'esc', label: 'the whole run again' },
     ]
-  if (selection !== null)
-    return [
-      { key: `1-${currentCommandMenuPage(state).choices.length}`, label: 'do it' },
-      { key: '↑ ↓', label: 'choose another' },
-      { key: '← →', label: 'messages, links, machines' },
-    ]
-  return sandboxFooterKeyHints(session, size)
+  )
 }
 
-/** The hints for the sandbox's tools, such as the seed sweep and sharing. The footer drops those that do not fit. */
-const toolKeyHints = ({ run, isStoryCausallyFiltered }: SandboxState): readonly KeyHint[] => [
-  ...(isStoryCausallyFiltered ? [{ key: 'l', label: 'all lines' }] : []),
-  ...(run.session.commands.length > 0 ? [{ key: 'v', label: 'without fault' }] : []),
-  { key: 'f', label: 'letters' },
-  { key: '%', label: 'many runs' },
-  { key: '*', label: 'find a run' },
-  { key: 'y', label: 'share' },
-  ...(isStoryCausallyFiltered ? [] : [{ key: 'l', label: 'causes' }]),
-]
+/** The one key that helps most just now. */
+const experimentKeyHint = ({ experiments, run }: SandboxState): KeyHint => {
+  const goal = currentExperimentOf(experiments)
+  if (goal !== undefined && experiments.doneIds.includes(goal.id)) return { key: '>', label: 'next experiment' }
+  return goal?.tips.length && !run.session.canUndo ? { key: 't', label: 'tip' } : { key: 'u', label: 'undo' }
+}
 
-/** The hints in the footer's bottom row. */
-const commonKeyHintsOf = (state: SandboxState, context: ScreenContext): readonly KeyHint[] => {
-  const { run, selection, mode, counterfactual, stageMode } = state
-  const keysControlRun = selection === null && (mode.kind === 'normal' || mode.kind === 'sweep')
-  const isOriginalRun = counterfactual === null
+const runKeyHints = (state: SandboxState, context: ScreenContext): readonly KeyHint[] => {
+  const { run, stageMode } = state
   return [
-    ...(keysControlRun
-      ? [
-          { key: 'enter', label: 'choose' },
-          { key: 'space', label: run.playing && canPause(run) ? 'pause' : 'play' },
-          { key: '← →', label: 'step' },
-          { key: 'u', label: 'undo' },
-        ]
-      : []),
-    {
-      key: 'esc',
-      label: keysControlRun && mode.kind === 'normal' && isOriginalRun && stageMode === 'default' ? 'leave' : 'close',
-    },
-    ...(keysControlRun && isOriginalRun ? toolKeyHints(state) : []),
+    { key: 'enter', label: 'all actions', short: 'actions' },
+    { key: 'space', label: run.playing && canPause(run) ? 'pause' : 'let time pass', short: 'play' },
+    { ...experimentKeyHint(state), priority: 1 },
     ...tabHints(tabKeyDestinationInSandbox(state, context), stageMode, layoutOf(context.size).isSideBySide),
-    { key: '?', label: 'more' },
   ]
+}
+
+const ExperimentDots = ({ goals, doneIds }: Experiments): ReactNode => {
+  const theme = useTheme()
+  const glyphs = progressGlyphsOf(theme)
+  const dots = goals.map(({ id }) => (doneIds.includes(id) ? glyphs.finished : glyphs.new)).join('')
+  return theme.screenReader ? null : <StyledText style="dim">{dots}</StyledText>
 }
 
 /** The sandbox: a cluster in which the learner can inject any fault. */
@@ -89,10 +81,14 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
   const { run, selection, mode, isStoryCausallyFiltered, stageMode } = state
   const { session } = run
   const { size, theme } = context
-  const layout = useMemo(() => layoutOf(size), [size])
+  const layout = useMemo(() => paneLayoutOf(size), [size])
   const visible = useDrawableRun(run)
-  const commonKeyHints = commonKeyHintsOf(state, context)
-  const common = { context, title: `Sandbox  ${session.lab.title}`, keys: modeKeyHints(state, size), commonKeyHints }
+  const common = {
+    context,
+    title: `Sandbox: ${session.lab.title}`,
+    indicator: <ExperimentDots {...state.experiments} />,
+    commonKeyHints: [...(modeKeyHints(state) ?? runKeyHints(state, context)), { key: '?', label: 'more' }],
+  }
   const isFullWidth =
     mode.kind !== 'sweep' &&
     stageMode === 'timeline' &&
@@ -115,13 +111,6 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
       ...sandboxStageOptions(visible, { stageMode, selection, mode, isStoryCausallyFiltered }, layout),
     })
   }, [visible, session, layout, size, theme, selection, mode, isStoryCausallyFiltered, stageMode, isFullWidth])
-  const { lab, commandLog, settings } = session
-  const controls = useMemo(
-    () => drawSandboxControls({ lab, commandLog, settings }, size, theme),
-    [lab, commandLog, settings, size, theme],
-  )
   if (isFullWidth) return <Screen {...common} fullWidthLines={rows} />
-  return (
-    <Screen {...common} prose={<Lines lines={sandboxProseLines(state, layout, theme) ?? controls} />} stage={rows} />
-  )
+  return <Screen {...common} prose={<Lines lines={sandboxProseLines(state, layout, theme)} />} stage={rows} />
 }

@@ -15,14 +15,10 @@ import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
  */
 const MIN_STORY_ROWS = 9
 
-/**
- * What the sandbox asks the stage for: the first of the lab's panels that changes with the run, and the story. A tall
- * screen gets the map too. A lab without such a panel gets the map and the story.
- */
-const showListOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
+/** The first of the lab's panels that changes with the run, or else the map, above the story. */
+const showListOf = (lab: Lab): readonly ShowEntry[] => {
   const panel = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
-  if (panel === undefined) return DEFAULT_SHOW_LIST
-  return isTall ? ['map', `panel=${panel}`, 'story'] : [`panel=${panel}`, 'story']
+  return panel === undefined ? DEFAULT_SHOW_LIST : [`panel=${panel}`, 'story']
 }
 
 /**
@@ -35,9 +31,10 @@ export const sandboxStageOptions = (
   layout: Layout,
 ): StageOptions => {
   const { stageMode, selection } = state
+  const showList = showListForStageMode(stageMode, showListOf(run.session.lab))
   const usualOptions = {
-    showList: showListForStageMode(stageMode, showListOf(run.session.lab, layout)),
-    fillsSpareRows: true,
+    showList,
+    fillsSpareRows: showList.includes('map'),
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
   const isSelectingByLetter = state.mode.kind === 'selecting-by-letter'
@@ -63,5 +60,5 @@ export const tabKeyDestinationInSandbox = (
   const layout = layoutOf(context.size)
   const hasMenuOnSmallScreen = selection !== null && !layout.isSideBySide
   const isBusy = mode.kind !== 'normal' || hasMenuOnSmallScreen
-  return isBusy ? null : tabKeyDestination(stageMode, showListOf(lab, layout), lab, context)
+  return isBusy ? null : tabKeyDestination(stageMode, showListOf(lab), lab, context)
 }

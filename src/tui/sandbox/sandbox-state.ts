@@ -1,19 +1,23 @@
 import type { GalleryDemo } from '../../course/catalogue/course.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
-import { type CommandMenuItem, commandMenuItemsFor, type SelectableMapItem } from '../../lab/session/command-menu.ts'
+import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
+import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { keyActionOf } from '../keymap.ts'
+import type { ListCursor } from '../prose/list.ts'
 import { type Direction, PLAIN_DIRECTION } from '../stage/direction.ts'
-import { isAtFinalMoment, playStageRun, tickStageRun } from '../stage/playback.ts'
+import { isAtFinalMoment, isSteady, playStageRun, tickStageRun } from '../stage/playback.ts'
 import {
   createStageRun,
   type DrawableRun,
+  pauseStageRun,
   type StageRun,
   stageRunWithSession,
   withDirection,
 } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
+import { currentExperimentOf, type Experiments, experimentsOf, openingUsOf } from './experiments.ts'
 import type { SandboxSearchMode } from './finding-search.ts'
 import type { SandboxSweepMode } from './sweep.ts'
 
@@ -33,6 +37,7 @@ export interface SandboxDemo {
  */
 export type SandboxMode =
   | { readonly kind: 'normal' }
+  | { readonly kind: 'actions' }
   | { readonly kind: 'selecting-by-letter' }
   | SandboxSweepMode
   | SandboxSearchMode
@@ -46,11 +51,8 @@ export interface SandboxState {
   readonly run: StageRun
   /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
   readonly selection: SelectableMapItem | null
-  /**
-   * The current page of the menu that lists the commands for the selected node, message or link. The value counts up
-   * from 0 without limit, and is taken modulo the number of pages.
-   */
-  readonly menuPage: number
+  readonly cursor: ListCursor
+  readonly experiments: Experiments
   /** Decides what a key press does. For example, digits choose a finding while the menu of findings is open. */
   readonly mode: SandboxMode
   /**
@@ -62,34 +64,71 @@ export interface SandboxState {
   readonly isStoryCausallyFiltered: boolean
   /** What the stage shows. The `tab` key changes it. */
   readonly stageMode: StageMode
-  /**
-   * The learner's earlier runs, oldest first, kept for undo. A run is saved here when a search for a finding succeeds,
-   * because the sandbox then switches to the run that was found.
-   */
+  /** The runs that a search or another experiment has replaced, oldest first, for undo. */
   readonly replacedRuns: readonly StageRun[]
   /** Set if the sandbox opened with a ready-made run from the atlas or `netsplit gallery`. */
   readonly demo?: SandboxDemo
 }
 
-export const SANDBOX_DIRECTION: Direction = { ...PLAIN_DIRECTION, moves: 'at-once', isEndless: true }
+/** The run stops where the experiment succeeds. It never counts as lost, because the learner may have other plans. */
+export const sandboxDirectionOf = (experiments: Experiments): Direction => {
+  const goal = currentExperimentOf(experiments)
+  return { ...PLAIN_DIRECTION, moves: 'at-once', isEndless: true, stops: goal ? [goal.when] : [] }
+}
 
 const advanceToTime = (run: StageRun, atUs: number | null): StageRun =>
   atUs === null ? run : stageRunWithSession(run, run.session.advanceTo(atUs))
 
-/** A sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
-export const initialSandboxState = (lab: Lab, inputs: RunInputs, atUs: number | null = null): SandboxState => ({
-  labId: lab.id,
-  // A restart replays `run.script`. Leave it empty, so that a learner who opens somebody else's run code can
-  // restart the lab without that person's commands.
-  run: { ...advanceToTime(createStageRun(lab, inputs), atUs), script: [], direction: SANDBOX_DIRECTION },
-  selection: null,
-  menuPage: 0,
-  mode: NORMAL_SANDBOX_MODE,
-  counterfactual: null,
-  isStoryCausallyFiltered: false,
-  stageMode: 'default',
-  replacedRuns: [],
-})
+/** A sandbox at the start of its experiment or, for a run that has commands or an `atUs`, of that run. */
+export const initialSandboxState = (
+  lab: Lab,
+  inputs: RunInputs,
+  atUs: number | null = null,
+  experiments = experimentsOf([]),
+): SandboxState => {
+  const goal = atUs === null && !inputs.commands?.length ? currentExperimentOf(experiments) : undefined
+  const settings = { ...goal?.requiredSettings, ...inputs.settings }
+  const run = advanceToTime(createStageRun(lab, { ...inputs, settings }, false, openingUsOf(lab, goal)), atUs)
+  return {
+    labId: lab.id,
+    // A restart replays `run.script`. Leave it empty, so that a learner who opens somebody else's run code can
+    // restart the lab without that person's commands.
+    run: { ...run, script: [], direction: sandboxDirectionOf(experiments) },
+    selection: null,
+    cursor: null,
+    experiments,
+    mode: NORMAL_SANDBOX_MODE,
+    counterfactual: null,
+    isStoryCausallyFiltered: false,
+    stageMode: 'default',
+    replacedRuns: [],
+  }
+}
+
+/** Opens the next or previous experiment on a fresh cluster, and keeps the learner's run for undo. */
+export const turnExperiment = (state: SandboxState, step: 1 | -1): SandboxState => {
+  const { experiments, replacedRuns } = state
+  const { lab, seed } = state.run.session
+  const index = (experiments.index + step + experiments.goals.length) % experiments.goals.length
+  const run = pauseStageRun(originalRunOf(state))
+  return {
+    ...initialSandboxState(lab, { seed }, null, { ...experiments, index, tipsShown: 0 }),
+    replacedRuns: run.session.commands.length > 0 ? [...replacedRuns, run] : replacedRuns,
+  }
+}
+
+/** Ticks the experiment once its goal is reached. Background clients would carry the moment away, so they pause. */
+export const withExperimentJudged = (state: SandboxState): SandboxState => {
+  const { experiments, run, counterfactual } = state
+  const goal = currentExperimentOf(experiments)
+  if (!goal || counterfactual || experiments.doneIds.includes(goal.id) || !isGoalReached(goal, run.session))
+    return state
+  return {
+    ...state,
+    run: isSteady(run) ? pauseStageRun(run) : run,
+    experiments: { ...experiments, doneIds: [...experiments.doneIds, goal.id] },
+  }
+}
 
 export const demoDirectionOf = ({ stopAtGoal }: SandboxDemo, { goals }: Lab): Direction => ({
   ...PLAIN_DIRECTION,
@@ -116,8 +155,11 @@ export const initialSandboxStateForGallery = (demo: GalleryDemo, lab: Lab, input
 
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
   const run = tickStageRun(state.run, elapsedMs)
-  const isDemoOver = !run.playing && run.direction !== SANDBOX_DIRECTION && isAtFinalMoment(run)
-  return { ...state, run: isDemoOver ? withDirection(run, SANDBOX_DIRECTION) : run }
+  const isDemoOver = !run.playing && !run.direction.isEndless && isAtFinalMoment(run)
+  return withExperimentJudged({
+    ...state,
+    run: isDemoOver ? withDirection(run, sandboxDirectionOf(state.experiments)) : run,
+  })
 }
 
 /**
@@ -128,7 +170,7 @@ export const originalRunOf = ({ run, counterfactual }: SandboxState): StageRun =
 
 /** Resets the sandbox to the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */
 export const replaceRunWithSearchResult = (state: SandboxState, inputs: RunInputs): SandboxState => ({
-  ...initialSandboxState(state.run.session.lab, inputs),
+  ...initialSandboxState(state.run.session.lab, inputs, 0, state.experiments),
   replacedRuns: [...state.replacedRuns, originalRunOf(state)],
 })
 
@@ -158,18 +200,3 @@ export const selectableItemsByLetter = (run: DrawableRun): ReadonlyMap<string, S
       SELECTION_LETTERS[index] === undefined ? [] : [[SELECTION_LETTERS[index], selection]],
     ),
   )
-
-/** One for each of the digits 1 to 9. */
-export const COMMANDS_PER_MENU_PAGE = 9
-
-/** The current page of the menu of commands for the selected node, message or link, and the number of pages. */
-export const currentCommandMenuPage = ({
-  run,
-  selection,
-  menuPage,
-}: SandboxState): { choices: readonly CommandMenuItem[]; pageCount: number } => {
-  const all = selection === null ? [] : commandMenuItemsFor(run.session, selection)
-  const pageCount = Math.ceil(all.length / COMMANDS_PER_MENU_PAGE)
-  const from = pageCount === 0 ? 0 : (menuPage % pageCount) * COMMANDS_PER_MENU_PAGE
-  return { choices: all.slice(from, from + COMMANDS_PER_MENU_PAGE), pageCount }
-}

@@ -44,6 +44,18 @@ export const createSweepMode = ({
   results: null,
 })
 
+/** What the charts are, and how far the sweep has got. A screen reader hears only that it has ended. */
+export const describeSweep = ({ sweep, results }: SandboxSweepMode, { screenReader }: Theme): readonly Line[] => {
+  const done = results?.count ?? 0
+  const total = formatWithCommas(sweep.count)
+  const progress = screenReader ? 'Running.' : `Running: ${formatWithCommas(done)} of ${total}.`
+  return [
+    line(`This run, ${total} times`, 'strong'),
+    line('Each run repeats your moves, with other random delays and losses. The bars say how often things go wrong.'),
+    done < sweep.count ? line(progress) : line(`All ${total} runs are done.`, 'ok'),
+  ]
+}
+
 const percent = (share: number): number => Math.round(share * 100)
 
 const barOf = (label: string, { runs, p, lo, hi }: ProportionOfRuns): readonly ChartBar[] =>

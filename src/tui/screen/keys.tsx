@@ -67,7 +67,7 @@ const gapOf = (hints: readonly KeyHint[], columns: number): number =>
 const withOnlyCurrentValue = ({ values: _, ...hint }: KeyHint): KeyHint => hint
 
 /** Shortens knob hints from `replicas 1 [3] 5` to `replicas [3]`, the widest first, until `hasRoom` is true. */
-export const collapseKnobHints = (
+const collapseKnobHints = (
   hints: readonly KeyHint[],
   hasRoom: (hints: readonly KeyHint[]) => boolean,
 ): readonly KeyHint[] => {

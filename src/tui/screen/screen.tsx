@@ -89,11 +89,11 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
 }
 
 /**
- * The screen row of the stage's first row, counting from 0, on a screen whose key hints fit in one row. A long notice
+ * The screen row of the stage's first row, counting from 0, on a screen with a single row of key hints. A long notice
  * moves the stage up, and `Screen` hides the top rows of a stage that is then too tall.
  */
 export const stageTopRow = (context: ScreenContext, stageHeight: number): number => {
-  const { paneTopRow, rows } = layOutFooter({ context, keys: [] })
+  const { paneTopRow, rows } = layOutFooter({ context })
   return paneTopRow - Math.max(0, stageHeight - rows)
 }
 

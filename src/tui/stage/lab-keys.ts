@@ -57,6 +57,9 @@ export const canPause = (run: StageRun): boolean => run.direction.moves === null
 
 const onSpace = (run: StageRun): StageRun => {
   if (run.playing) return canPause(run) ? pauseStageRun(run) : jumpToStop(run)
+  // An experiment opens on a cluster at rest, where nothing new may happen.
+  if (run.direction.isEndless && run.forecast === null && run.session.commands.length === 0 && run.setupEndUs > 0)
+    return letTimePass(run)
   const isDecided =
     run.direction.moves === null ||
     run.forecast?.end !== 'horizon' ||

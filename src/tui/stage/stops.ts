@@ -111,7 +111,9 @@ const pageStopsOf = ({ direction, firstMet, start, end }: Forecast): readonly (M
 }
 
 /** Whether the run is going to reach its goal, or has all the moves of the solution and only has to show its end. */
-const needsNoFurtherMove = ({ end, direction, start }: Forecast): boolean => {
+const needsNoFurtherMove = ({ end, direction, start, firstMet }: Forecast): boolean => {
+  // A sandbox's only stop is where its experiment succeeds.
+  if (direction.isEndless) return direction.stops.some(stop => firstMet.get(stop))
   const keysIn = (commands: readonly ScheduledCommand[]): readonly string[] =>
     timedKeyPressesIn(commands).map(({ key }) => key)
   const made = keysIn(start.commands)

@@ -1,17 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { loadLabByName } from '../../../src/course/labs/labs.ts'
-import { layoutOf, type Size } from '../../../src/tui/screen/layout.ts'
+import type { Size } from '../../../src/tui/screen/layout.ts'
 import { createTheme, type Theme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
 const lab = loadLabByName(bundledCourse, 'cap/cp-or-ap')
 
-const openLab = (size: Size, theme?: Theme): Trial => {
-  const trial = new Trial(bundledCourse, size, theme).send({ type: 'lab-opened', lab, run: { seed: lab.seed } })
-  // Only a tall screen has room for the map beside the lab's panel.
-  return layoutOf(size).isTall ? trial : trial.press('tab')
-}
+const openLab = (size: Size, theme?: Theme): Trial =>
+  new Trial(bundledCourse, size, theme).send({ type: 'lab-opened', lab, run: { seed: lab.seed } }).press('tab')
 
 /** The cell of the last character of the first text on the screen that matches. */
 const cellOf = (trial: Trial, pattern: RegExp): { readonly column: number; readonly row: number } => {

@@ -9,16 +9,26 @@ const USUAL = { columns: 80, rows: 24 }
 const open = (name: string, size = USUAL) => new Trial(course, size).choose('sandbox').choose(name)
 const textOf = (trial: Trial) => trial.rows.join('\n')
 
-test.each([SMALL, USUAL])('every key of every lab is on the screen at $columns x $rows', size => {
+test.each([SMALL, USUAL])('the list of actions has every key and switch of every lab at $columns x $rows', size => {
   for (const { name } of course.sandboxLabs) {
-    const text = textOf(open(name, size))
-    for (const { letter, label } of loadLabByName(course, name).keys)
-      expect(text).toContain(`${letter} ${label.slice(0, 12)}`)
+    const trial = open(name, size).press('enter')
+    const { keys, knobs } = loadLabByName(course, name)
+    for (const letter of [...keys.map(key => key.letter), ...knobs.map(knob => knob.key)])
+      expect(textOf(trial.press('down'))).toContain(`❯ ${letter} `)
   }
 })
 
+test('an action is done by enter or by its letter, and the list stays open for a switch', () => {
+  for (const keys of ['enter down enter', 'enter w'])
+    expect(open('raft').press(keys).sandbox).toMatchObject({
+      mode: { kind: 'normal' },
+      run: { session: { commands: [{ do: { key: 'w' } }] } },
+    })
+  expect(textOf(open('raft').press('enter m').play().press('enter'))).toContain('❯ m reads [from any server]')
+})
+
 test('on a small screen a menu comes to the front, and a hidden one takes no digit', () => {
-  const trial = open('raft', SMALL).press('w enter')
+  const trial = open('raft', SMALL).press('w enter enter')
   expect(textOf(trial)).toContain('1 crash it')
   const { session } = trial.sandbox.run
   expect(textOf(trial.press('tab 1'))).toContain('1 crash it')
@@ -27,20 +37,25 @@ test('on a small screen a menu comes to the front, and a hidden one takes no dig
 })
 
 test('the timeline makes way for a menu', () => {
-  expect(textOf(open('raft').press('tab enter'))).toContain('1 crash it')
+  expect(textOf(open('raft').press('tab tab enter enter'))).toContain('1 crash it')
 })
 
-test('the cards of Raft show the entries of their logs', () => {
-  const trial = open('raft').press('w b w space').play().press('tab')
-  const { session } = trial.sandbox.run
-  const entries = session.view(session.servers[0]!).facts.find(({ label }) => label === 'entries')!.value
-  expect(entries).not.toBe('empty')
-  for (const entry of entries.split(' ')) expect(textOf(trial)).toContain(entry)
+test('the cards of Raft show the value and the term', () => {
+  expect(textOf(open('raft').press('w').play().press('tab'))).toMatch(/x = 1[\s\S]*term 1/)
+})
+
+test('a sweep says how far it is, and that it has ended', () => {
+  const trial = open('server').press('w %')
+  const { lab, inputs } = trial.sandbox.mode.sweep
+  expect(trial.words).toContain('Running: 0 of 1,000.')
+  const runs = runSeedBatch(lab, inputs, 0, 10)
+  expect(trial.send({ type: 'sweep-progress', runs }).words).toContain('Running: 10 of 1,000.')
+  expect(trial.send({ type: 'sweep-progress', runs: { ...runs, count: 1000 } }).words).toContain('runs are done')
 })
 
 test('a sweep warns of a command that was not carried out', () => {
-  // With other seeds there is no leader to kill yet.
-  const trial = open('raft').press('space').play().press('k %')
+  // With other seeds there is no second leader to kill yet.
+  const trial = open('raft').press('k').play().press('k %')
   const { mode } = trial.sandbox
   if (mode.kind !== 'sweep') throw new Error('no sweep')
   const runs = runSeedBatch(mode.sweep.lab, mode.sweep.inputs, 0, 10)

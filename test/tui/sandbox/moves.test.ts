@@ -53,7 +53,7 @@ test('a fault from the menu plays on to what follows from it', () => {
 })
 
 test('the menu closes when the run plays on', () => {
-  expect(open('raft').press('enter space').sandbox).toMatchObject({ selection: null, run: { playing: true } })
+  expect(open('raft').press('enter enter space').sandbox).toMatchObject({ selection: null, run: { playing: true } })
 })
 
 test('with background clients time passes evenly, a move acts at once, and space pauses', () => {

@@ -2,9 +2,10 @@ import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
+import { commandMenuItemsFor } from '../../../src/lab/session/command-menu.ts'
 import { runSeedBatch } from '../../../src/lab/sweep/lab-runs.ts'
 import { backgroundWorkToRun } from '../../../src/tui/app/model.ts'
-import { currentCommandMenuPage, selectableItemsByLetter } from '../../../src/tui/sandbox/sandbox-state.ts'
+import { selectableItemsByLetter } from '../../../src/tui/sandbox/sandbox-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -17,11 +18,10 @@ const atRaft = (): Trial => {
 }
 
 test('lists what can be done to what was chosen, and a digit does it', () => {
-  const trial = atRaft().press('enter')
+  const trial = atRaft().press('enter enter')
   expect(trial.rows.join('\n')).toMatch(/n1[\s\S]*1 crash it/)
   trial.press('1')
   expect(trial.sandbox.run.session.status(trial.sandbox.run.session.servers[0] ?? never())).toBe('down')
-  expect(trial.rows.join('\n')).toMatch(/0 s crash n1/)
 })
 
 const never = (): never => {
@@ -35,7 +35,7 @@ test('a letter chooses at once', () => {
 
 test('everything that can be chosen shows its letter', () => {
   const trial = atRaft().press('f')
-  const stage = trial.rows.map(row => stripVTControlCharacters(row).slice(33)).slice(2, 15)
+  const stage = trial.rows.map(row => stripVTControlCharacters(row).slice(33)).slice(2, 16)
   const letters = [...selectableItemsByLetter(trial.sandbox.run).keys()]
   expect(letters).toHaveLength(17)
   // q quits at any time.
@@ -45,13 +45,10 @@ test('everything that can be chosen shows its letter', () => {
   )
 })
 
-test('0 shows the rest of what can be done', () => {
-  const trial = atRaft().press('enter')
-  const { choices } = currentCommandMenuPage(trial.sandbox)
-  const more = currentCommandMenuPage(trial.press('0').sandbox).choices
-  expect(choices).toHaveLength(9)
-  expect(more.filter(choice => choices.some(({ label }) => label === choice.label))).toEqual([])
-  trial.press('1')
+test('enter does nothing to a machine until the arrows have chosen what, which may lie past the digits', () => {
+  const trial = atRaft().press('enter enter enter')
+  expect(trial.sandbox.run.session.commands).toEqual([])
+  trial.press('pagedown down enter')
   expect(trial.sandbox.run.session.status(trial.sandbox.run.session.servers[0] ?? never())).toBe('paused')
 })
 
@@ -62,11 +59,8 @@ const withTwoLeaders = (): Trial => {
   until('leads')
   const { session } = trial.sandbox.run
   const leader = session.servers.findIndex(node => session.view(node).authority !== undefined)
-  const cutOff = currentCommandMenuPage({
-    ...trial.sandbox,
-    selection: { type: 'node', node: session.servers[leader] ?? never() },
-  })
-  const digit = cutOff.choices.findIndex(({ label }) => label.startsWith('cut it off')) + 1
+  const choices = commandMenuItemsFor(session, { type: 'node', node: session.servers[leader] ?? never() })
+  const digit = choices.findIndex(({ label }) => label.startsWith('cut it off')) + 1
   trial.press(`f ${'abcde'[leader]} ${digit} space`)
   return until('both think')
 }
@@ -85,7 +79,7 @@ const hasTold = ({ sandbox }: Trial, words: string): boolean =>
   sandbox.run.story.some(({ text }) => text.includes(words))
 
 test('the run survives when one leaves', () => {
-  const trial = atRaft().press('enter 1')
+  const trial = atRaft().press('enter enter 1')
   const { commands } = trial.sandbox.run.session
   expect(trial.press('escape escape').screen.kind).toBe('home')
   trial.choose('sandbox').choose('raft')
@@ -93,7 +87,7 @@ test('the run survives when one leaves', () => {
 })
 
 test('y copies the run whole and shows it from edge to edge', () => {
-  const trial = atRaft().press('enter 1 y')
+  const trial = atRaft().press('enter enter 1 y')
   expect(trial.copied).toBe(trial.sandbox.run.session.runCode())
   expect(trial.rows.join('')).toContain(trial.copied)
 })
@@ -107,18 +101,18 @@ test('a run that was copied opens at the same moment', () => {
 })
 
 test('v takes the latest fault out, and puts it back', () => {
-  const trial = atRaft().press('enter 1 v')
+  const trial = atRaft().press('enter enter 1 v')
   expect(trial.sandbox.run.session.commands).toHaveLength(0)
   expect(trial.press('v').sandbox.run.session.commands).toHaveLength(1)
 })
 
-test('shows the logs of Raft above the story, and the map as well where there is room', () => {
+test('shows the logs of Raft above the story at any size, and the map on tab', () => {
   const headings = (trial: Trial) => trial.rows.flatMap(row => /╭ n5|logs ─|what happened ─/.exec(row) ?? [])
   const trial = atRaft().press('w right')
   expect(headings(trial)).toEqual(['logs ─', 'what happened ─'])
   expect(headings(trial.press('tab'))).toEqual(['╭ n5', 'what happened ─'])
   trial.press('escape').send({ type: 'resize', size: { columns: 120, rows: 40 } })
-  expect(headings(trial)).toEqual(['╭ n5', 'logs ─', 'what happened ─'])
+  expect(headings(trial)).toEqual(['logs ─', 'what happened ─'])
 })
 
 test('a click on the map chooses what it hits', () => {
@@ -133,48 +127,32 @@ test('a click on the map chooses what it hits', () => {
 })
 
 test('! forgets what a copied run brought along', () => {
-  const { copied } = atRaft().press('enter 1 y')
+  const { copied } = atRaft().press('enter enter 1 y')
   const again = new Trial(course).openRun(copied ?? '')
   expect(again.sandbox.run.session.commands).toHaveLength(1)
   expect(again.press('!').sandbox.run.session.commands).toEqual([])
 })
 
-test('shows what every switch is set to', () => {
-  const trial = atRaft()
-  const [knob] = trial.sandbox.run.session.lab.knobs
-  const [first, second] = knob?.values ?? []
-  const words = (): string =>
-    trial.rows
-      .map(row => row.slice(0, 32))
-      .join(' ')
-      .replace(/\s+/g, ' ')
-  expect(words()).toContain(`${knob?.label} [${first?.label}] ${second?.label}`)
-  trial.press(knob?.key ?? '')
-  expect(words()).toContain(`${knob?.label} ${first?.label} [${second?.label}]`)
+test('shows a switch that has been turned', () => {
+  expect(atRaft().press('m').words).toContain('m policy [everyone accepts]')
 })
 
 test('the heading says that only causes and effects are shown, and how to see all', () => {
   expect(withTwoLeaders().press('l').rows.join('\n')).toContain('causes and effects only (l: all)')
 })
 
-test('→ goes on to the messages, and then to the links', () => {
+test('→ goes through the machines, the messages and the links', () => {
   const trial = atRaft().press('space')
   trial.play(() =>
     trial.sandbox.run.session.messagesInFlight.some(({ message }) => message.info.purpose === 'election'),
   )
-  expect(trial.press('enter right').sandbox.selection?.type).toBe('message')
-  expect(trial.press('right').sandbox.selection?.type).toBe('link')
-})
-
-test('where there is room everything that can be done is listed at once', () => {
-  const trial = new Trial(course, { columns: 120, rows: 40 }).press('escape').choose('sandbox').choose('raft')
-  expect(trial.press('enter').rows.join('\n')).toMatch(/9 make it go silent[\s\S]*0 1 freeze it/)
-  trial.press('0 1')
-  expect(trial.sandbox.run.session.status(trial.sandbox.run.session.servers[0] ?? never())).toBe('paused')
+  trial.press('enter enter')
+  const kinds = Array.from({ length: 15 }, () => trial.press('right').sandbox.selection?.type)
+  expect([...new Set(kinds)]).toEqual(['node', 'message', 'link'])
 })
 
 test('whoever leaves is told that the run is kept', () => {
-  expect(atRaft().press('enter 1 escape').rows.join('\n')).toContain('This run is kept')
+  expect(atRaft().press('enter enter 1 escape').rows.join('\n')).toContain('This run is kept')
 })
 
 test('a partition stands in the timeline from the cut to the repair', () => {
@@ -224,7 +202,7 @@ test('% shows how many of a thousand runs like this one have each finding, and a
 
 test('* looks for the nearest run with a finding, which takes the place of the one on the stage', () => {
   const trial = atRaft().press('p w *')
-  expect(trial.rows.join('\n')).toContain('1 somebody reads an old value')
+  expect(trial.words).toContain('1 somebody reads an old value')
   const task = backgroundWorkToRun(trial.press('1').model)?.job
   expect(task).toMatchObject({ finding: 'stale-read', requests: [], seedSweep: { inputs: { commands: [{}, {}] } } })
   trial.send({ type: 'finding-search-progress', soFar: { kind: 'searching', status: '1,234 states so far' } })
@@ -253,9 +231,8 @@ test('* also sees what comes later in the run on the screen', () => {
   expect(trial.rows.join('\n')).toContain('▸ 0.30 ◆ One change overwrites another unseen')
 })
 
-test('* stands at the bottom of a wide screen, also when something was done', () => {
-  const trial = new Trial(course, { columns: 120, rows: 40 }).press('escape').choose('sandbox').choose('raft')
-  expect(trial.press('w').rows.at(-1)).toContain('* find a run')
+test('the list of actions offers the search', () => {
+  expect(atRaft().press('enter end up up enter').sandbox.mode.kind).toBe('finding-menu')
 })
 
 test('u brings back the run that a found one has replaced, after what was done to the found one', () => {

@@ -1,0 +1,60 @@
+import { type Line, line } from '../line.ts'
+import type { Size } from '../screen/layout.ts'
+import type { Theme } from '../theme.ts'
+import { wrapAfterPrefix } from '../wrap-text.ts'
+
+export interface ListItem {
+  /** The key that chooses it directly. */
+  readonly key?: string | undefined
+  readonly label: string
+}
+
+/** A list's cursor is null until a key has moved it, so that enter cannot choose anything by accident. */
+export type ListCursor = number | null
+
+const PAGE_ITEMS = 8
+
+/** Null if the key does not move a cursor. */
+export const cursorAfterKey = (key: string, cursor: ListCursor, count: number): number | null => {
+  const last = count - 1
+  if (last < 0) return null
+  switch (key) {
+    case 'down':
+      return cursor === null ? 0 : (cursor + 1) % count
+    case 'up':
+      return cursor ? cursor - 1 : last
+    case 'pagedown':
+      return Math.min(last, (cursor ?? 0) + PAGE_ITEMS)
+    case 'pageup':
+      return Math.max(0, (cursor ?? 0) - PAGE_ITEMS)
+    case 'home':
+      return 0
+    case 'end':
+      return last
+    default:
+      return null
+  }
+}
+
+export const numbered = (labels: readonly string[]): readonly ListItem[] =>
+  labels.map((label, index) => ({ label, key: index < 9 ? `${index + 1}` : undefined }))
+
+/** As much of the list as fits, scrolled to the cursor. A screen reader gets all of it. */
+export const listLines = (
+  items: readonly ListItem[],
+  cursor: ListCursor,
+  { columns, rows }: Size,
+  { glyph, screenReader }: Theme,
+): readonly Line[] => {
+  const blocks = items.map(({ key = ' ', label }, index) => {
+    const isChosen = index === cursor
+    const prefix = [...line(isChosen ? `${glyph.pointer} ` : '  ', 'accent'), ...line(`${key} `, 'key')]
+    return wrapAfterPrefix(prefix, line(label, isChosen ? 'strong' : 'plain'), columns)
+  })
+  const lines = blocks.flat()
+  if (screenReader || lines.length <= rows) return lines
+  const room = rows - 1
+  const top = Math.max(0, blocks.slice(0, (cursor ?? 0) + 1).flat().length - room)
+  const more = [top > 0 && '↑ more', top + room < lines.length && '↓ more'].filter(Boolean).join('   ')
+  return [...lines.slice(top, top + room), line(`    ${more}`, 'dim')]
+}

@@ -1,0 +1,87 @@
+import { describe, expect, test } from 'vitest'
+import { loadLabByName } from '../../../src/course/labs/labs.ts'
+import { offeredLettersOf } from '../../../src/tui/sandbox/experiments.ts'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const open = name => new Trial(course).choose('sandbox').choose(name)
+const doneIn = trial => trial.sandbox.experiments.doneIds
+
+const REPEATS = { '': 1, ' twice': 2, ' three times': 3 }
+
+/** The keys that a tip such as "Press m twice, then k, then space." spells out. */
+const keysIn = tip =>
+  [...tip.matchAll(/(?:Press|then) (space|[A-Za-z])\b( twice| three times|)/g)].flatMap(([, key, repeats]) =>
+    new Array(REPEATS[repeats]).fill(key),
+  )
+
+/** Lets each move play to its stop. Background clients never stop, so they get two seconds. */
+const playKeys = (trial, keys) => {
+  for (const key of keys) {
+    let ticks = 0
+    trial.press(key).play(() => trial.sandbox.run.schedule === null && ++ticks > 30)
+  }
+  return trial.play()
+}
+
+describe.each(course.sandboxLabs.map(({ name }) => name))('the sandbox %s', name => {
+  const lab = loadLabByName(course, name)
+
+  test('has a picture of its own, and three to six experiments', () => {
+    expect(lab.panels.size).toBeGreaterThan(0)
+    expect(lab.goals.length).toBeGreaterThanOrEqual(3)
+    expect(lab.goals.length).toBeLessThanOrEqual(6)
+  })
+
+  test.each(lab.goals.map((goal, index) => [goal.id, index, goal]))(
+    'ticks %s for the keys of its last tip, which are among the five on the screen',
+    (id, index, goal) => {
+      const trial = open(name)
+      for (let turns = 0; turns < index; turns++) trial.press('>')
+      const offered = offeredLettersOf(lab, goal)
+      expect(offered).toHaveLength(5)
+      expect(trial.words).toContain(goal.description)
+      for (const letter of offered) expect(trial.rows.join('\n')).toMatch(new RegExp(`^ ${letter} `, 'm'))
+      expect(doneIn(trial)).toEqual([])
+      const keys = keysIn(goal.tips.at(-1))
+      expect([...offered, 'space']).toEqual(expect.arrayContaining(keys))
+      expect(doneIn(playKeys(trial, keys)), trial.rows.join('\n')).toEqual([id])
+      expect(trial.words).toContain(goal.successExplanation)
+    },
+  )
+})
+
+test('Raft opens with a leader, also after a restart', () => {
+  const trial = open('raft')
+  expect(trial.rows.join('\n')).toMatch(/n\d leader/)
+  expect(trial.press('k').play().press('!').rows.join('\n')).toMatch(/n\d leader/)
+})
+
+test('another experiment opens on a fresh cluster with its own switches, and u brings the run back', () => {
+  const trial = open('raft').press('k').play()
+  const { commands } = trial.sandbox.run.session
+  expect(trial.press('<').sandbox.run.session).toMatchObject({ commands: [], settings: { broken: 'commit-minority' } })
+  expect(trial.words).toContain('broken rule [leader commits alone]')
+  expect(trial.press('u').sandbox.run.session.commands).toEqual(commands)
+})
+
+test('a tick stays when the run starts again', () => {
+  expect(doneIn(playKeys(open('raft'), ['k', 'w']).press('!'))).toEqual(['new-leader'])
+})
+
+test('background clients pause at the moment of success', () => {
+  const trial = playKeys(open('balancer'), ['k'])
+  expect(trial.sandbox.run.playing).toBe(false)
+  expect(trial.sandbox.run.session.nowUs).toBeLessThan(2_000_000)
+})
+
+test('t steps through the tips, and then hides them', () => {
+  const trial = open('raft')
+  expect(trial.press('t t t').words).toContain('Tip: Press k, then w.')
+  expect(trial.press('t').words).not.toContain('Tip')
+})
+
+test("a lesson's lab opens without its goals", () => {
+  const lab = loadLabByName(course, 'onward/raft')
+  expect(new Trial(course).send({ type: 'lab-opened', lab, run: {} }).words).not.toContain('Try this')
+})
