@@ -99,7 +99,8 @@ const SCREENS: { readonly [name: string]: (trial: Trial) => Trial } = {
   'help in a lesson': trial => page(trial, 1).press('?'),
   labs: trial => trial.choose('sandbox'),
   'the sandbox': trial => trial.choose('sandbox').choose('raft').press('w p right'),
-  'a machine in the sandbox': trial => trial.choose('sandbox').choose('raft').press('enter'),
+  'a machine in the sandbox': trial => trial.choose('sandbox').choose('raft').press('enter enter'),
+  'the actions of the sandbox': trial => trial.choose('sandbox').choose('raft').press('enter'),
   'letters in the sandbox': trial => trial.choose('sandbox').choose('raft').press('f'),
   'help in the sandbox': trial => trial.choose('sandbox').choose('raft').press('?'),
   'many runs': trial => swept(trial, 0),
@@ -110,7 +111,15 @@ const SCREENS: { readonly [name: string]: (trial: Trial) => Trial } = {
 }
 
 /** Long lists scroll. */
-const LISTS = ['words', 'search', 'help', 'help in a lesson', 'help in the sandbox']
+const LISTS = [
+  'words',
+  'search',
+  'help',
+  'help in a lesson',
+  'help in the sandbox',
+  'a machine in the sandbox',
+  'the actions of the sandbox',
+]
 
 const show = (name: string, size?: Size, theme?: Theme): Trial =>
   SCREENS[name]?.(new Trial(course, size, theme)) ?? never()

@@ -16,8 +16,10 @@ test('a digit chooses a setting, space puts it on the stage, and after a fresh s
   const trial = pageAbout('mongodb')
   expect(shown(trial)).toMatch(/Alice writes \$300 +no answer/)
   expect(shown(trial.press('2'))).toMatch(/Lost after an OK +\$300/)
-  expect(shown(trial.press('space ! p'))).toMatch(/Sandbox {2}MongoDB, w:1.*e the whole experiment.*You cut n1 off/s)
-  expect(trial.press('escape').screen.kind).toBe('atlas-system')
+  expect(shown(trial.press('space ! p enter'))).toMatch(
+    /Sandbox: MongoDB, w:1.*e the whole experiment.*You cut n1 off/s,
+  )
+  expect(trial.press('escape escape').screen.kind).toBe('atlas-system')
 })
 
 test.each(['space', 'space ! e'])('"%s" plays the experiment to its end, however long the timeouts are', keys => {

@@ -100,13 +100,14 @@ test('home previews the views of the page that was left', () => {
   expect(shown(open('panel=load').press('escape'))).toBe('panel')
 })
 
-test('the sandbox shows the first live panel, and a click still selects a machine', () => {
+test('the sandbox shows the first live panel, and a click on the map selects a machine', () => {
   const trial = new Trial(bundledCourse).send({
     type: 'lab-opened',
     lab: resolveLabWithBuiltIns(lessonWith('map').lab),
     run: {},
   })
-  expect(shown(trial)).toContain('map panel')
+  expect(shown(trial)).toBe('panel story')
+  expect(shown(trial.press('tab'))).toBe('map story')
   const row = trial.rows.findIndex(text => text.includes('n1'))
   trial.send({ type: 'click', row, column: trial.rows[row]!.indexOf('n1') })
   expect(trial.sandbox.selection).toEqual({ type: 'node', node: 'n1' })
