@@ -122,11 +122,10 @@ stops:
   - lesson: onward/transactions
     pages:
       - both-or-neither
-      - the-worst-moment
       - how-long-will-it-wait
       - one-step-at-a-time
       - a-trip-that-never-was
-      - a-saga-has-no-isolation
+      - locks-or-no-locks
 questions:
   - { from: cap/cp-or-ap, id: must-refuse }
   - { from: pacelc/latency-or-consistency, id: likes }

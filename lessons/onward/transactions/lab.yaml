@@ -31,74 +31,65 @@ words:
     reads: sees,
     "true": done,
     "false": full,
+    "ready?": prepare,
+    "and now?": "outcome?",
+    acknowledge: done,
+    request: "whose?",
   }
 panels:
-  messages:
-    kind: table
-    title: two-phase commit
-    columns: [airline, agency, hotel]
-    cellWidth: 10
-    rows:
-      - label: before
-        cells: [seat free, [{ text: Alice books, when: alice.write invoked }, ""], room free]
-      - label: phase 1
-        when: measure messages of agency >= 2
-        cells: [{ text: ← prepare, tint: blue }, { text: "[asks]", tint: blue }, { text: prepare →, tint: blue }]
-      - label: ""
-        when: measure messages of airline >= 1
-        cells: [{ text: "yes →\nseat locked", tint: magenta }, "", { text: "← yes\nroom locked", tint: magenta }]
-      - label: phase 2
-        when: agency shows decided=commit or alice ok
-        cells: [{ text: ← commit, tint: cyan }, { text: "[decides]", tint: cyan }, { text: commit →, tint: cyan }]
-      - label: ""
-        when: airline has trip=Alice
-        cells:
-          [{ text: "[booked]", tint: cyan }, "", [{ text: "[booked]", when: hotel has trip=Alice, tint: cyan }, ""]]
-  phases:
-    kind: timeline
-    title: two-phase commit
-    axisMs: 400
-    rows:
-      - label: agency
-        bar:
-          - { text: down, when: agency is down, tint: bad }
-          - { text: prepare?, when: measure fact votes of agency >= 0, tint: blue }
-          - { text: commit, when: agency shows decided=commit, tint: cyan }
-          - { text: abort, when: agency shows decided=abort, tint: old }
-      - label: seat
-        bar:
-          - { text: "yes, locked", when: airline shows lock=locked, tint: magenta }
-          - { text: Alice's, when: airline has trip=Alice, tint: cyan }
-          - { text: free, tint: old }
-      - label: room
-        bar:
-          - { text: "yes, locked", when: hotel shows lock=locked, tint: magenta }
-          - { text: Alice's, when: hotel has trip=Alice, tint: cyan }
-          - { text: free, tint: old }
-      - label: Bob
-        bar: { text: waits for the seat, when: bob.read open, tint: bad }
-  doubt:
-    kind: table
-    title: who knows the decision?
-    columns: [voted, decision, now]
-    rows:
-      - label: agency
-        cells:
-          - ""
-          - [{ text: "[commit]", when: agency shows decided=commit or alice ok, tint: cyan }, ""]
-          - [{ text: down, when: agency is down, tint: bad }, running]
-      - for: hotel,airline
-        label: "*"
-        cells:
-          - [{ text: "yes", when: "* shows lock=locked or * has trip=Alice" }, { text: on disk, when: "* is down" }, ""]
-          - [{ text: "[commit]", when: "* has trip=Alice", tint: cyan }, { text: not heard, tint: lit }]
-          - - { text: down, when: "* is down", tint: bad }
-            - { text: "[locked]", when: "* shows lock=locked", tint: magenta }
-            - { text: "[Alice's]", when: "* has trip=Alice", tint: cyan }
+  booking:
+    kind: path
+    title: Alice's trip
+    aside:
+      - { text: she has an OK, when: alice.write ok }
+      - { text: she gets a no, when: alice.write fail and not alice.write open }
+    messageRows: 6
+    boxes:
+      - name: Bob
+        node: bob
+        lines:
+          - - { text: waits, when: bob.read open, tint: bad }
+            - { text: saw it, when: bob.read ok }
+            - { text: wants, tint: old }
+          - - { text: "{waiting of bob} s", when: bob.read open, tint: bad }
+            - { text: taken, when: bob.read ok =Alice, tint: bad }
+            - { text: free, when: bob.read ok, tint: ok }
+            - { text: the seat, tint: old }
+      - name: airline
+        node: airline
+        lines:
+          - - { text: down, when: airline is down, tint: bad }
+            - { text: Alice's, when: measure applied of airline >= 2 and not airline has trip=Alice, tint: struck }
+            - seat
+          - - { text: "", when: airline is down }
+            - { text: locked, when: airline shows lock=locked, tint: magenta }
+            - { text: Alice's, when: airline has trip=Alice, tint: cyan }
             - free
-    notes:
-      - { text: "in doubt: the airline may not decide alone", when: agency is down and bob.read open, tint: lit }
-      - { text: Bob waits for the lock, when: bob.read open, tint: bad }
+      - name: agency
+        node: agency
+        lines:
+          - - { text: down, when: agency is down, tint: bad }
+            - { text: is back, when: knob room=taken and did restart }
+            - { text: counts, when: measure fact votes of agency >= 0 }
+            - { text: decided, when: agency shows decided=commit or agency shows decided=abort }
+            - { text: "its log:", when: not knob method=two-phase and not agency shows saga=idle }
+          - - { text: log kept, when: agency is down and not knob method=two-phase, tint: old }
+            - { text: "", when: agency is down }
+            - { text: votes, when: measure fact votes of agency >= 0 }
+            - { text: commit, when: agency shows decided=commit, tint: cyan }
+            - { text: abort, when: agency shows decided=abort, tint: lit }
+            - { text: get seat, when: knob method=saga and agency shows saga="step 1", tint: blue }
+            - { text: get room, when: agency shows saga="step 1" or agency shows saga="step 2", tint: blue }
+            - { text: undo seat, when: agency shows saga="cancel 1", tint: lit }
+            - { text: no trip, when: agency shows saga=cancelled }
+      - name: hotel
+        node: hotel
+        lines:
+          - room
+          - - { text: locked, when: hotel shows lock=locked, tint: magenta }
+            - { text: Alice's, when: hotel has trip=Alice, tint: cyan }
+            - { text: taken, when: knob room=taken or hotel has trip=Carol }
+            - free
   patience:
     kind: timeline
     title: two bookings
@@ -117,82 +108,6 @@ panels:
           - { when: alice.write#2 ok, text: { text: commit, tint: ok }, sign: ok }
       - { label: seat, bar: { text: locked, when: airline shows lock=locked, tint: magenta } }
       - { label: Bob, bar: { text: waits, when: bob.read open, tint: bad } }
-  steps:
-    kind: timeline
-    title: a saga, step by step
-    axisMs: 700
-    rows:
-      - label: agency
-        bar:
-          - { text: down, when: agency is down, tint: bad }
-          - { text: get seat, when: agency shows saga="step 1", tint: blue }
-          - { text: get room, when: agency shows saga="step 2", tint: blue }
-          - { text: undo seat, when: agency shows saga="cancel 1", tint: lit }
-      - label: room
-        marks: [{ note: step refused, text: none left, sign: bad }]
-      - label: seat
-        bar:
-          - { text: booked for Alice, when: airline has trip=Alice, tint: cyan }
-          - { text: free, when: agency shows saga="cancel 1" or agency shows saga=cancelled, tint: old }
-  saga:
-    kind: timeline
-    title: what Bob sees of the saga
-    axisMs: 700
-    rows:
-      - label: agency
-        bar:
-          - { text: down, when: agency is down, tint: bad }
-          - { text: get seat, when: agency shows saga="step 1", tint: blue }
-          - { text: get room, when: agency shows saga="step 2", tint: blue }
-          - { text: undo seat, when: agency shows saga="cancel 1", tint: lit }
-      - label: room
-        marks: [{ note: step refused, text: none left, sign: bad }]
-      - label: seat
-        bar:
-          - { text: booked for Alice, when: airline has trip=Alice, tint: cyan }
-          - { text: free, when: agency shows saga="cancel 1" or agency shows saga=cancelled, tint: old }
-      - label: Bob
-        marks:
-          - when: delivered reply to bob
-            text: [{ text: "taken, so he leaves", when: airline has trip=Alice, tint: bad }, sees it free]
-    notes:
-      - { text: "The seat is empty, and Bob has gone.", when: bob.read ok =Alice and alice.write fail, tint: bad }
-  silence:
-    kind: table
-    title: what the airline can tell
-    columns: [it hears, decision, it should]
-    rows:
-      - label: "hotel voted\nyes (now)"
-        cells:
-          - [{ text: "[nothing]", when: airline shows lock=locked, tint: magenta }, ""]
-          - [{ text: commit, when: agency shows decided=commit or alice ok, tint: cyan }, ""]
-          - [{ text: book, when: agency shows decided=commit or alice ok, tint: cyan }, ""]
-      - label: "had the hotel\nvoted no"
-        cells: [{ text: "[nothing]", tint: magenta }, abort, release]
-    frames:
-      - columns: [1]
-        label: { text: "the same silence: it cannot choose", when: agency is down and airline shows lock=locked }
-    notes:
-      - { text: "The seat stays locked, and Bob waits.", when: bob.read open, tint: bad }
-  log:
-    kind: table
-    title: the agency's log, on disk
-    aside: [{ text: agency down, when: agency is down, tint: bad }, agency running]
-    columns: [key, answer]
-    cellWidth: 13
-    rows:
-      - label: get seat
-        cells: ["1", [{ text: "[booked]", when: measure messages of agency >= 2, tint: cyan }, none yet]]
-      - label: get room
-        when: measure messages of agency >= 2
-        cells:
-          [
-            [{ text: "2, sent twice", when: measure messages of agency >= 3, tint: lit }, "2"],
-            [{ text: "[full]", when: measure messages of agency >= 4, tint: bad }, { text: none yet, tint: lit }],
-          ]
-      - label: undo seat
-        when: measure messages of agency >= 4
-        cells: ["3", [{ text: "[cancelled]", when: alice.write fail, tint: cyan }, { text: none yet, tint: lit }]]
 called: { agency: the agency, airline: the airline, hotel: the hotel }
 story:
   asks write: "{client} asks to book"
@@ -202,7 +117,7 @@ story:
   airline decided: "The airline {value}s and unlocks"
   hotel decided: "The hotel {value}s and unlocks"
   asks read: "{client} looks at the seat"
-  answered read: "{client} sees who has the seat: {value}"
+  answered read: "{client} gets his answer"
   duplicate recognised: "{node} knows that key, and repeats its answer"
   step done: "{server} confirms the booking"
   lost request: "{from} cannot reach {to}"
@@ -231,6 +146,15 @@ keys:
       write(alice trip Alice)@when(alice.write fail)+400
     label: book twice
     tells: The hotel misses the first request
+  d:
+    do: >-
+      write(carol trip Carol)@when(not knob method=two-phase) write(alice trip Alice)@500
+      crash(agency)@when(knob dies=early)+490
+      crash(agency)@when(knob dies=midway and alice.write invoked)+150
+      crash(agency)@when(knob dies=late and alice.write invoked)+250
+      read(bob trip)@760 restart(agency)@when(did crash)+3000
+    label: book, and kill the agency
+    tells: The last room is taken
 knobs:
   timeout:
     key: m
@@ -242,27 +166,47 @@ knobs:
       longer: { label: 1.5 s, set: { agency.voteMs: 1500 } }
       long: { label: 2.5 s, set: { agency.voteMs: 2500 } }
   method:
+    key: s
     values:
-      two-phase: { label: two-phase commit, without: [carol] }
+      two-phase: { label: 2PC, without: [carol] }
       saga:
         roles:
           agency: { protocol: saga, config: { steps: [airline, hotel] } }
           partner: { protocol: server, config: { deduplicate: true } }
+      room-first:
+        label: reversed saga
+        roles:
+          agency: { protocol: saga, config: { steps: [hotel, airline] } }
+          partner: { protocol: server, config: { deduplicate: true } }
+  # The key d kills the agency according to this switch.
+  dies:
+    key: a
+    label: agency dies
+    restarts: true
+    values: { early: {}, midway: {}, late: {} }
+  # In a saga Carol takes the room. In two-phase commit she cannot, because only the agency may write.
+  room:
+    values:
+      free: {}
+      taken: { set: { hotel.refuses: true } }
 
 predictions:
   - id: in-doubt
     ask: In two-phase commit the airline has voted yes and locked its seat. Then it hears nothing more from the agency. What does it do?
     run: { do: w@350 p@552 k@700 r@800, untilMs: 4000 }
     options:
-      - say: It frees the seat after a timeout
+      - id: it-frees-the-seat-after-a-timeout
+        say: It times out and aborts
         why: Then Alice would have an OK and a room, but no seat.
         truth: bob.read ok and not airline has trip=Alice
         misconceptions: [timeouts-end-a-promise]
-      - say: It gives Alice the seat
+      - id: it-gives-alice-the-seat
+        say: It times out and commits
         why: For all it knows, the hotel has voted no.
         truth: airline has trip=Alice
         misconceptions: [timeouts-end-a-promise]
-      - say: It keeps the seat locked
+      - id: it-keeps-the-seat-locked
+        say: It goes on waiting
         why: It cannot know what the agency has decided.
         truth: airline shows lock=locked and bob.read open and hotel has trip=Alice and alice ok
   - id: recovery
@@ -272,7 +216,8 @@ predictions:
       - say: Only the room
         why: The airline has lost its memory, but not its disk.
         truth: hotel has trip=Alice and not airline has trip=Alice
-      - say: Seat and room
+      - id: seat-and-room
+        say: The seat and the room
         why: The airline finds its vote on disk and learns the decision.
         truth: airline,hotel has trip=Alice and alice ok
       - say: No booking at all
@@ -318,8 +263,11 @@ goals:
     tradeoff: true
     why: The slow vote takes a round trip, 1.2 s. A longer timeout forgives more slowness, but holds the locks longer when a vote never comes.
     steps:
-      - { say: Bob waits under 2 s, when: bob.read ok and measure latency of bob max <= 2000 }
-      - { say: the second try commits, when: alice.write#2 ok }
+      - say: Bob waits under 2 s
+        when: bob.read ok and measure latency of bob max <= 2000
+        now: "{latency of bob max} ms"
+        column: Bob waits
+      - { say: the second try commits, when: alice.write#2 ok, column: second try }
     lost:
       - { when: alice.write#2 fail, because: "The agency gave up before the slow hotel's yes came back." }
       - {
@@ -329,7 +277,7 @@ goals:
     tips:
       - How long is it from the agency's question to the slow hotel's answer?
       - The vote needs 2 × 0.6 s, and Bob waits for as long as the timeout.
-      - Press m until the timeout is 1.5 s. Then b and space.
+      - Set the timeout to 1.5 s.
     solution: { knobs: { timeout: longer }, do: b@500 }
     wrong:
       - { knobs: { timeout: one }, do: b@500, because: "The agency gave up before the slow hotel's yes came back." }
@@ -338,9 +286,55 @@ goals:
           do: b@500,
           because: "The seat stayed locked for the whole timeout, and Bob waited with it.",
         }
+  - id: served
+    say: Shield Bob from the crash
+    needs: [method]
+    tradeoff: true
+    why: The step that fails now comes first, so there is nothing to undo. But if the flight were full, others would see the room taken.
+    knobs: { room: taken }
+    steps:
+      - { say: at its worst moment, when: knob dies=midway and did crash }
+      - say: a short wait
+        when: bob.read ok and measure latency of bob max <= 100
+        now: "{latency of bob max} ms"
+        column: Bob waits
+      - say: he is not misled
+        when: bob.read ok =null
+        now: [{ text: taken, when: bob.read ok =Alice }, { text: free, when: bob.read ok }]
+        column: he sees
+    tips:
+      - When has the airline acted, but not yet heard how the trip ends?
+      - If the agency asks the hotel first, the airline never has to act.
+      - Let the agency die midway, and choose the reversed saga.
+    solution: { knobs: { method: room-first, dies: midway }, do: d@0 }
+    wrong:
+      - knobs: { dies: midway }
+        do: d@0
+        because: The lock keeps Bob from a wrong answer, but he has to wait until the agency is back.
+      - knobs: { method: saga, dies: midway }
+        do: d@0
+        because: Bob gets his answer at once, but it is about a trip that will never happen.
+      - knobs: { method: saga, dies: late }
+        do: d@0
+        because: The seat stays booked until the agency is back to cancel it.
+      - knobs: { dies: late }
+        do: d@0
+        because: The decision was already on its way. What if the agency dies sooner?
+      - knobs: { dies: early }
+        do: d@0
+        because: The agency died before it asked anybody, so nothing was locked.
+      - knobs: { method: saga, dies: early }
+        do: d@0
+        because: The agency died before it asked anybody, so nothing was booked.
+      - knobs: { method: room-first, dies: early }
+        do: d@0
+        because: The agency died before it asked anybody, so nothing was booked.
+      - knobs: { method: room-first, dies: late }
+        do: d@0
+        because: The saga was already over. Does it also work if the agency dies sooner?
   - id: seen
     say: Turn Bob away for nothing
-    why: The seat was booked for a trip that was still undecided, and no lock kept Bob from seeing that.
+    why: The seat is free again, but no compensation brings Bob back. A saga has no isolation, so others see it half done.
     knobs: { method: saga }
     steps:
       - { say: Bob sees the seat taken, when: bob.read ok =Alice }
@@ -348,7 +342,7 @@ goals:
     tips:
       - Watch the seat while the saga runs.
       - Bob has to look before the agency cancels.
-      - Press w and space. When Alice has the seat, press r and space.
+      - Press w. When Alice has the seat, press r, and then space.
     solution: { knobs: { method: saga }, do: c@100 w@600 r@850 }
     wrong:
       - {
@@ -370,3 +364,10 @@ claims:
     say: An agency that comes back finishes its saga and frees the seat.
     run: { knobs: { method: saga }, do: c@100 w@250 k@600 K@2000 r@3000 }
     expect: alice.write fail and bob.read ok and not bob.read ok =Alice and hotel has trip=Carol
+  - id: order
+    say: Two-phase commit and both sagas end with a free seat, whenever the agency dies.
+    run:
+      knobs: { room: taken }
+      do: d@0 read(bob trip)@5500
+      over: { method: [two-phase, saga, room-first], dies: [early, midway, late] }
+    expect: bob.read#2 ok =null

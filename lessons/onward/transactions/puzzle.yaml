@@ -24,61 +24,45 @@ cards:
 words: { no trip: unsold, nothing: unsold, "true": done, "false": full }
 panels:
   race:
-    kind: table
-    title: who holds what
-    columns: [airline's seat, hotel's room]
-    cellWidth: 13
-    rows:
-      - label: Alice
-        cells:
-          - - { text: "[holds it]", when: airline has trip=Alice, tint: cyan }
-            - {
-                text: "booked, then\ncancelled",
-                when: far shows saga="cancel 1" or (far shows saga=cancelled and measure messages of far >= 4),
-                tint: cyan,
-              }
-            - { text: refused, when: far shows saga=cancelled, tint: bad }
-            - { text: queued, when: far shows saga="step 1" and airline is paused, tint: lit }
-            - { text: 1st step, tint: old }
-          - - { text: "[holds it]", when: hotel has trip=Alice, tint: cyan }
-            - {
-                text: "refused while\nBob had it",
-                when: far shows saga="cancel 1" or (far shows saga=cancelled and measure messages of far >= 4),
-                tint: bad,
-              }
-            - { text: queued, when: far shows saga="step 2" and hotel is paused, tint: lit }
-            - { text: asks for it, when: far shows saga="step 2" }
-            - { text: 2nd step, tint: old }
-      - label: Bob
-        cells:
-          - - { text: "[holds it]", when: airline has trip=Bob, tint: magenta }
-            - {
-                text: "refused while\nAlice had it",
-                when: near shows saga="cancel 1" or (near shows saga=cancelled and measure messages of near >= 4),
-                tint: bad,
-              }
-            - { text: queued, when: near shows saga="step 2" and airline is paused, tint: lit }
-            - { text: asks for it, when: near shows saga="step 2" }
-            - { text: 2nd step, tint: old }
-          - - { text: "[holds it]", when: hotel has trip=Bob, tint: magenta }
-            - {
-                text: "booked, then\ncancelled",
-                when: near shows saga="cancel 1" or (near shows saga=cancelled and measure messages of near >= 4),
-                tint: magenta,
-              }
-            - { text: refused, when: near shows saga=cancelled, tint: bad }
-            - { text: queued, when: near shows saga="step 1" and hotel is paused, tint: lit }
-            - { text: 1st step, tint: old }
-    notes:
-      - - { text: each holds what the other needs, when: airline has trip=Alice and hotel has trip=Bob, tint: lit }
-        - {
-            text: nobody gets the trip,
-            when: alice.write fail and bob.write fail and not alice ok and not bob ok,
-            tint: lit,
-          }
-        - { text: both servers are frozen, when: "airline,hotel is paused" }
-        - { text: the airline is frozen, when: airline is paused }
-        - { text: the hotel is frozen, when: hotel is paused }
+    kind: path
+    title: two sagas
+    aside: { text: each holds what the other needs, when: airline has trip=Alice and hotel has trip=Bob }
+    messageRows: 9
+    boxes:
+      - name: Alice's
+        node: far
+        lines:
+          - agency
+          - - { text: booked, when: alice ok, tint: ok }
+            - { text: get seat, when: far shows saga="step 1", tint: blue }
+            - { text: get room, when: far shows saga="step 2", tint: blue }
+            - { text: undo seat, when: far shows saga="cancel 1", tint: lit }
+            - { text: no trip, when: far shows saga=cancelled, tint: lit }
+            - seat 1st
+      - name: airline
+        node: airline
+        lines:
+          - [{ text: frozen, when: airline is paused, tint: lit }, seat]
+          - - { text: Alice's, when: airline has trip=Alice, tint: cyan }
+            - { text: Bob's, when: airline has trip=Bob, tint: magenta }
+            - free
+      - name: hotel
+        node: hotel
+        lines:
+          - [{ text: frozen, when: hotel is paused, tint: lit }, room]
+          - - { text: Alice's, when: hotel has trip=Alice, tint: cyan }
+            - { text: Bob's, when: hotel has trip=Bob, tint: magenta }
+            - free
+      - name: Bob's
+        node: near
+        lines:
+          - agency
+          - - { text: booked, when: bob ok, tint: ok }
+            - { text: get room, when: near shows saga="step 1", tint: blue }
+            - { text: get seat, when: near shows saga="step 2", tint: blue }
+            - { text: undo room, when: near shows saga="cancel 1", tint: lit }
+            - { text: no trip, when: near shows saga=cancelled, tint: lit }
+            - room 1st
 called: { far: Alice's agency, near: Bob's agency, airline: the airline, hotel: the hotel }
 story:
   asks write: "{client} {asks|ask} to book"

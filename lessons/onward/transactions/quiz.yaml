@@ -7,14 +7,14 @@ items:
       - say: After a long enough timeout
         why: Once the hotel has voted yes, the others may have committed, however long the silence lasts.
         misconception: timeouts-end-a-promise
-      - say: As long as it has not voted yes
+      - say: At any time before it has voted yes
         right: true
         why: The agency cannot commit without the hotel's yes, so nobody else can have committed.
-      - say: Once the agency is known to be dead
+      - say: Once it knows the agency is dead
         why: The agency may have told the airline to commit before it died.
         misconception: timeouts-end-a-promise
   - id: spent
-    page: a-saga-has-no-isolation
+    page: a-trip-that-never-was
     kind: single
     stem: A saga gives Bob $50, then fails to charge Alice. Can Bob spend the money before it is taken back?
     options:
@@ -52,15 +52,16 @@ items:
         why: The hotel has said no, so this is the right moment to refund the payment.
   - id: silent-hotel
     page: finish-what-you-began
+    optional: true
     kind: single
     stem: A saga has booked the seat. The hotel does not answer. What should the agency do?
     options:
-      - say: Retry with the same key
+      - say: Ask again with the same key
         right: true
         why: The hotel books at most once, and the agency learns whether to go on or to cancel.
       - say: Cancel the seat and stop
         why: The hotel may have booked. Then Alice pays for a room and has no flight.
         misconception: no-answer-means-not-done
-      - say: Retry with a new key
+      - say: Ask again with a new key
         why: If only the answer was lost, Alice may get two rooms.
         misconception: retry-is-harmless

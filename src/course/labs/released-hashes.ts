@@ -191,7 +191,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'onward/raft', released: 'hdtq15t97uxi', equals: 'hdtq15t972lw' },
   { lab: 'onward/raft/puzzle', released: 'zqcq15t97bgm', equals: 'zqcq15t97kfm' },
   { lab: 'onward/raft/puzzle', released: 'zqcq15t97kfm' },
-  { lab: 'onward/transactions', released: '0as2ubrbggal' },
+  { lab: 'onward/transactions', released: '0as2ubrbggal', equals: '0as2ubrbgejf' },
   { lab: 'onward/transactions/puzzle', released: 'hypi9d30n9i4' },
   { lab: 'pacelc/four-quadrants', released: '2s2vivtlbl4k' },
   { lab: 'pacelc/four-quadrants', released: '2s2vivtlbswi', equals: '2s2vivtlbl4k' },

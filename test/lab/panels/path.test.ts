@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
+import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { LabSession } from '../../../src/lab/session/session.ts'
 import { lineWidth, plainText } from '../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
@@ -77,9 +78,48 @@ describe('the path panel', () => {
   it.each([
     [{ arrows: [[{ from: 'Alice', to: 'band', label: '' }]] }, /no box "band".*bank/],
     [{ arrows: [[{ from: 'bank', to: 'bank', label: '' }]] }, /points to itself/],
+    [{ boxes: [...PANEL.boxes, { name: 'shop', node: 'band', lines: [] }] }, /"band".*bank/],
     [{ boxes: [...PANEL.boxes, PANEL.boxes[0]] }, /two boxes are called "Alice"/],
   ])('explains a mistake in the lab file (%#)', (change, message) => {
     expect(() => panelOf(start({}, { ...PANEL, ...change }))).toThrow(message)
+  })
+
+  describe('with messageRows', () => {
+    const lab = resolveLabWithBuiltIns(bundledCourse.lesson('onward/transactions').lab)
+    const messagesAfter = (settings, script) => {
+      const session = LabSession.create(lab, { settings, commands: parseScript(script) })
+      const picture = session.advanceTo(5e6).picture('booking', { setupEndUs: 0, colourOf: () => undefined })
+      return panelFromPicture(picture)
+        .draw(44, 11, ascii)
+        .slice(5)
+        .map(row => plainText(row).trim())
+    }
+
+    it('puts messages side by side, answers below them, and a retry in the place of a lost message', () => {
+      expect(messagesAfter({}, 'w@350 p@552 k@700 r@800')).toEqual([
+        '|          |< prepare + prepare >|',
+        '|          +-- yes -->|<-- yes --+',
+        '|          |x commit -+ commit ->|',
+        '+ whose? ->|          |x- done --+',
+        '|          +outcome?-x|          |',
+        '|          |          |          |',
+      ])
+    })
+
+    it('keeps the latest rows, and shows that a repeated step has the same key', () => {
+      expect(messagesAfter({ method: 'saga' }, 'c@10 w@50 k@400 K@500')).toEqual([
+        '|          |          + book #2 >|',
+        '|          |          |x- full --+',
+        '|          |          + book #2 >|',
+        '|          |          |<- full --+',
+        '|          |<cancel #3+          |',
+        '|          +- done -->|          |',
+      ])
+    })
+
+    it('says that a read found nothing', () => {
+      expect(messagesAfter({}, 'r@100')[1]).toContain('< nobody -+')
+    })
   })
 
   it('stays within any space, whatever its texts', () => {

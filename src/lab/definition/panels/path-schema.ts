@@ -3,6 +3,7 @@ import { liveLabelSchema } from './live-label-schema.ts'
 
 const box = z.strictObject({
   name: z.string().min(1).describe('Its name, on the upper edge and in `from` and `to`.'),
+  node: z.string().min(1).describe('With `messageRows`: the node whose messages it sends and gets.').optional(),
   lines: z.array(liveLabelSchema).describe('Live labels inside it, one per line.'),
 })
 
@@ -20,6 +21,12 @@ export const pathPanelSchema = z.strictObject({
   aside: liveLabelSchema.describe('A live label at the right end of the heading.').optional(),
   lineNames: z.array(z.string()).describe('What each line of the boxes shows, written to their left.').optional(),
   boxes: z.array(box).min(2).max(5).describe('The parties, from left to right.'),
-  arrows: z.array(z.array(arrow).min(1)).describe('The arrows, row by row.'),
+  arrows: z.array(z.array(arrow).min(1)).describe('The arrows, row by row.').optional(),
+  messageRows: z
+    .int()
+    .min(1)
+    .max(20)
+    .describe("Adds this many rows for the latest messages between the boxes' nodes.")
+    .optional(),
   notes: z.array(liveLabelSchema).describe('Captions below the picture: one live label per line.').optional(),
 })

@@ -2,6 +2,7 @@ import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
+import { requireNode } from '../../definition/resolve-nodes.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -9,13 +10,14 @@ import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { PathArrow, PathShape } from '../shapes/path.ts'
+import { type MessageRows, observeMessages, pathRowsOf } from './path-messages.ts'
 
 type Definition = PanelDefinitionOf<'path'>
 
 const BLANK: TintedLabel = { text: '' }
 
 const compileArrow = (
-  arrow: Definition['arrows'][number][number],
+  arrow: NonNullable<Definition['arrows']>[number][number],
   names: readonly string[],
   lab: Lab,
   path: DefinitionPath,
@@ -37,9 +39,12 @@ const compileArrow = (
   }
 }
 
-export const createPathDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
-  const { title, lineNames = [] } = definition
+export const createPathDataSource: PanelDataSourceFactory<Definition, MessageRows> = (definition, lab, path) => {
+  const { title, lineNames = [], messageRows = 0 } = definition
   const names = definition.boxes.map(({ name }) => name)
+  const nodes = definition.boxes.map(({ node }, position) =>
+    node === undefined ? undefined : requireNode(node, lab.nodes, [...path, 'boxes', position, 'node']),
+  )
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
   const boxes = definition.boxes.map(({ name, lines }, position) => {
@@ -47,12 +52,15 @@ export const createPathDataSource: PanelDataSourceFactory<Definition> = (definit
     if (names.indexOf(name) < position) throw new LabError(boxPath, `two boxes are called "${name}"; rename one`)
     return { name, lines: lines.map((line, index) => compileLiveLabel(line, lab, [...boxPath, 'lines', index])) }
   })
-  const rows = definition.arrows.map((arrows, row) => ({
+  const rows = (definition.arrows ?? []).map((arrows, row) => ({
     isTall: arrows.some(({ above }) => above !== undefined),
     arrows: arrows.map((arrow, index) => compileArrow(arrow, names, lab, [...path, 'arrows', row, index])),
   }))
   return {
-    picture: (run, pageContext) => {
+    ...(messageRows > 0 && {
+      observe: (messages = [], event, run) => observeMessages(messages, event, run, lab, nodes).slice(-messageRows),
+    }),
+    picture: (run, pageContext, messages = []) => {
       const shape: PathShape = {
         kind: 'path',
         lineNames,
@@ -60,10 +68,13 @@ export const createPathDataSource: PanelDataSourceFactory<Definition> = (definit
           name: { text: name, tint: pageContext.colourOf(name) ?? 'strong' },
           lines: lines.map(line => line(run, pageContext) ?? BLANK),
         })),
-        rows: rows.map(({ isTall, arrows }) => ({
-          isTall,
-          arrows: arrows.flatMap(arrow => arrow(run, pageContext) ?? []),
-        })),
+        rows: [
+          ...rows.map(({ isTall, arrows }) => ({
+            isTall,
+            arrows: arrows.flatMap(arrow => arrow(run, pageContext) ?? []),
+          })),
+          ...pathRowsOf(messages, messageRows),
+        ],
       }
       const lines = notes.map(note => [note(run, pageContext) ?? BLANK])
       return {
