@@ -36,6 +36,6 @@ it("reports a mistake in any entry of a step's `now`", () => {
 })
 
 it('writes a measure that ends in |ms as a duration', () => {
-  expect(progressAfter('{latency of alice|ms}', 'link(alice|n1 latencyMs=100)@5 read(alice x)@10')).toBe('200 ms')
+  expect(progressAfter('{latency of alice|ms}', 'link(alice|n1 latencyMs=40)@5 read(alice x)@10')).toBe('80 ms')
   expect(() => labWith('{latency of alice|hours}')).toThrow()
 })
