@@ -16,10 +16,12 @@ import { labItemsOf } from './menus.ts'
 const keyLines = (items: readonly ListItem[], columns: number): LineBlock =>
   items.flatMap(({ key, label }) => wrapAfterPrefix(line(`${key} `, 'key'), line(label), columns))
 
-/** The offered keys, and any other switch that is not at its default. */
+/** The offered keys, the switches that the experiment sets, and any other that is not at its default. */
 const shownItemsOf = (session: LabSession, goal: Goal | undefined): readonly ListItem[] => {
   const { lab, settings } = session
-  const turned = lab.knobs.filter(({ name, initial }) => settings[name] !== initial).map(({ key }) => key)
+  const turned = lab.knobs
+    .filter(({ name, initial }) => settings[name] !== initial || goal?.requiredSettings[name])
+    .map(({ key }) => key)
   const letters = [...offeredLettersOf(lab, goal), ...turned]
   return labItemsOf(session).filter(({ key = '' }) => letters.includes(key))
 }

@@ -208,6 +208,9 @@ const restart = (state: SandboxState): SandboxTransition => {
   return applyRunAfterKeyPress({ ...state, counterfactual: null }, restarted)
 }
 
+const noticeIfAllDone = ({ experiments: { goals, doneIds } }: SandboxState): string | null =>
+  doneIds.length === goals.length ? 'You have done every experiment. Press enter for more ways to break it.' : null
+
 const showNextTip = (state: SandboxState): SandboxTransition => {
   const { experiments } = state
   const count = currentExperimentOf(experiments)?.tips.length ?? 0
@@ -223,11 +226,12 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   if (action === 'next-experiment' || action === 'previous-experiment')
     return state.experiments.goals.length === 0
       ? { state, notice: 'This lab has no experiments.' }
-      : change(turnExperiment(state, action === 'next-experiment' ? 1 : -1), {})
+      : change(turnExperiment(state, action === 'next-experiment' ? 1 : -1), {}, noticeIfAllDone(state))
   if (action === 'select-by-letter') return change(paused, { mode: { kind: 'selecting-by-letter' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.run.session) })
   if (action === 'search-for-finding')
     return change(paused, { selection: null, mode: { kind: 'finding-menu' }, cursor: null })
+  if (action === 'leave' && state.isStoryCausallyFiltered) return change(state, { isStoryCausallyFiltered: false })
   if (action === 'leave' && state.selection === null && state.stageMode === 'default')
     return { state: paused, leaves: 'back' }
   if (action === 'leave')

@@ -53,10 +53,10 @@ const modeKeyHints = (state: SandboxState): readonly KeyHint[] | null => {
 }
 
 /** The one key that helps most just now. */
-const experimentKeyHint = ({ experiments, run }: SandboxState): KeyHint => {
+const experimentKeyHint = ({ experiments }: SandboxState): KeyHint => {
   const goal = currentExperimentOf(experiments)
   if (goal !== undefined && experiments.doneIds.includes(goal.id)) return { key: '>', label: 'next experiment' }
-  return goal?.tips.length && !run.session.canUndo ? { key: 't', label: 'tip' } : { key: 'u', label: 'undo' }
+  return goal?.tips.length ? { key: 't', label: 'tip' } : { key: 'u', label: 'undo' }
 }
 
 const runKeyHints = (state: SandboxState, context: ScreenContext): readonly KeyHint[] => {

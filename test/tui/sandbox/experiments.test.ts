@@ -85,3 +85,19 @@ test("a lesson's lab opens without its goals", () => {
   const lab = loadLabByName(course, 'onward/raft')
   expect(new Trial(course).send({ type: 'lab-opened', lab, run: {} }).words).not.toContain('Try this')
 })
+
+test('a switch that the experiment sets stays on the screen when it is turned back', () => {
+  expect(open('database').press('< m').words).toContain('m who commits [n1]')
+})
+
+test('esc closes the view of causes before it leaves the sandbox', () => {
+  expect(open('raft').press('w').play().press('l escape').sandbox.isStoryCausallyFiltered).toBe(false)
+})
+
+test('after the last experiment, a notice says that all are done', () => {
+  const trial = open('server')
+  const notices = trial.sandbox.experiments.goals.map(
+    ({ tips }) => playKeys(trial, keysIn(tips[2])).press('>').model.notice,
+  )
+  expect(notices).toEqual([null, null, expect.stringContaining('done every experiment')])
+})
