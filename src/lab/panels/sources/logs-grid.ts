@@ -132,7 +132,11 @@ const lostCommitCaption = ({ logs, commits, entryText }: RaftLogsPanelData): Log
         ((log.role === 'leader' && log.term > commitTerm) || log.commitIndex >= index) && lacksEntry(log, index, entry),
     )
     if (lost)
-      return { index: lost.index, text: `"${entryText(lost.entry)}" was committed, but is overwritten`, tint: 'bad' }
+      return {
+        index: lost.index,
+        text: `"${entryText(lost.entry)}" was committed, but ${log.node} lacks it`,
+        tint: 'bad',
+      }
   }
   return undefined
 }
