@@ -1062,7 +1062,7 @@ entries:
   - id: optimistic-concurrency
     term: optimistic concurrency
     aliases: [optimistic locking, optimistic concurrency control, OCC]
-    says: Working without a lock, checking for a conflict at the write, and retrying if there was one. It beats locking only while conflicts are rare.
+    says: Working without a lock, checking for a conflict at the write, and retrying if there was one. It usually beats locking while conflicts are rare.
     example: A wiki lets two people edit a page at once. The second to save is told that the page has changed, and has to try again.
     see: [compare-and-set]
     source: Redis documentation, Transactions

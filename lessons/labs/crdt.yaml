@@ -76,7 +76,7 @@ goals:
       - Press p, then w, then b, then h, then space.
     solution: { do: p@0 w@10 b@20 h@500, untilMs: 6000 }
   - id: stale-read
-    say: A CRDT never loses a change. Can it still return an old value?
+    say: This set keeps every addition when it merges. Can it still return an old value?
     steps:
       - { say: Alice gets an OK, when: alice.add ok }
       - {

@@ -18,10 +18,10 @@ keys:
   b: { do: 'txn(bob [{"f":"add","key":"x","value":-60}])', label: Bob takes 60 from x }
   a:
     do: 'txn(alice [{"f":"r","key":"x"},{"f":"add","key":"y","value":-150}])'
-    label: Alice takes 150 from y if x covers it
+    label: Alice takes 150 from y if x + y covers it
   d:
     do: 'txn(bob [{"f":"r","key":"y"},{"f":"add","key":"x","value":-150}])'
-    label: Bob takes 150 from x if y covers it
+    label: Bob takes 150 from x if x + y covers it
   e:
     {
       do: 'txn(alice [{"f":"add","key":"x","value":-20},{"f":"add","key":"y","value":20}])',
@@ -85,18 +85,18 @@ goals:
     say: Account x holds 100. Get 120 out of it.
     steps:
       - { say: both get an OK, when: alice ok and bob ok }
-      - { say: one withdrawal is not booked, when: see lost-update }
+      - { say: one withdrawal is lost, when: see lost-update }
     why: Both read 100 and wrote 40. Read committed allows such a lost update.
     tips:
       - What does each of them read before they write?
-      - Their transactions have to overlap.
+      - Their transactions have to overlap. If x is already too low, ! starts again.
       - Press j.
     solution: { do: j@0, untilMs: 2000 }
   - id: snapshot
     say: Let both take 60 at once again, but stop the lost update.
     steps:
       - { say: both have asked, when: alice invoked and bob invoked }
-      - { say: "x ends at 40, with one refusal", when: measure ok = 1 and measure fail = 1 and n1 has x=40 }
+      - { say: "one is refused, and n1 has 40", when: measure ok = 1 and measure fail = 1 and n1 has x=40 }
     why: The database saw that x had changed since the second transaction read it, and did not let that one commit.
     tips:
       - What does the isolation level change?
@@ -107,6 +107,7 @@ goals:
     say: Snapshot isolation is on. Together the accounts must not go below zero. Overdraw them anyway.
     knobs: { isolation: snapshot }
     steps:
+      - { say: both get an OK, when: alice ok and bob ok }
       - { say: x + y is below zero, when: see invariant-broken }
     why: Each checked both accounts, but changed a different one, so nothing conflicted. Only serializable prevents this write skew.
     tips:
@@ -115,7 +116,7 @@ goals:
       - Press g.
     solution: { do: g@0, untilMs: 2000 }
   - id: any-node
-    say: Transactions are serializable, but now each node commits by itself. Get 120 out of x again.
+    say: Transactions are serializable, but Alice's node n1 and Bob's n3 each commit by themselves. Get 120 out of x again.
     knobs: { isolation: serializable, commits: each }
     steps:
       - { say: Alice gets her 60, when: alice ok }

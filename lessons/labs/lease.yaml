@@ -148,7 +148,7 @@ goals:
     steps:
       - { say: both get an OK, when: alice.add ok and bob.add ok }
       - { say: x is only 1, when: alice.add ok and bob.add ok and store has x=1 }
-    why: n1's lease ran out while it was frozen. It woke up and wrote anyway, over what n2 had written.
+    why: n1's lease ran out while it was frozen. It woke up and wrote anyway. Both nodes had read 0, so both wrote 1.
     tips:
       - Does a frozen node notice that time passes?
       - Freeze n1 after it has read, for longer than its lease.

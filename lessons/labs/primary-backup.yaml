@@ -122,7 +122,7 @@ goals:
     steps:
       - { say: the primary is alive, when: n1 is up and n1 reaches n2 }
       - { say: Alice gets no OK, when: alice.write unknown or alice.write fail }
-    why: A synchronous write needs every backup, so each one that you add is another way to fail.
+    why: If an OK waits for all backups, each one that you add is another way to fail.
     tips:
       - What should an OK wait for?
       - Wait for all backups, and cut one off.

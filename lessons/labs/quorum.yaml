@@ -45,10 +45,10 @@ knobs:
       n5r1w1: { label: 5 1 1, set: { store.n: 5, store.r: 1, store.w: 1 } }
   sloppy:
     key: o
-    label: hinted handoff
+    label: sloppy quorum
     values:
       strict: { label: "off" }
-      sloppy: { label: on (sloppy quorum), set: { store.sloppy: true } }
+      sloppy: { label: "on", set: { store.sloppy: true } }
   conflict:
     key: c
     label: conflict
@@ -117,7 +117,7 @@ goals:
     why: Other nodes stood in for the replicas that Bob could not reach. Both writes count, so they will conflict.
     tips:
       - Must the two nodes be the usual replicas?
-      - Hinted handoff lets any node stand in.
+      - A sloppy quorum lets any node stand in.
       - Press o, then p, then w, then b.
     solution: { knobs: { sloppy: sloppy }, do: p@0 w@100 b@1000, untilMs: 3000 }
   - id: fast-clock

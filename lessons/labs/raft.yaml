@@ -138,6 +138,6 @@ goals:
     why: The others elected a leader that had never seen the entry, and its log won. Waiting for a majority rules that out.
     tips:
       - Which log wins when two leaders meet?
-      - Cut the leader off, and let Bob write to it. Then heal, and let Alice read.
+      - Bob's node, n4, has to be the leader. Cut it off, and let him write. Then heal, and let Alice read.
       - Press i, then b, then h, then r.
     solution: { do: i@1000 b@1100 h@3500 r@4000, untilMs: 8000 }

@@ -12,7 +12,7 @@ items:
         why: 'Convergence is the whole promise, provided that the replicas can communicate. "Usually" only describes a good day.'
       - say: A replica that lags too far refuses to serve reads
         why: Refusing takes a bound on staleness. Without one, a replica answers with what it has.
-      - say: Replicas get each confirmed write in the end
+      - say: A confirmed write survives the loss of a disk
         why: A confirmed write can be lost with the only machine that had it. Durability is a separate promise.
         misconception: agreeing-means-up-to-date
   - id: monitoring
