@@ -8,7 +8,7 @@ import { LabSession } from '../../src/lab/session/session.ts'
 import {
   type FindingSearchJob,
   type FindingSearchProgress,
-  onFindingMenuDigit,
+  createSearchMode,
 } from '../../src/tui/sandbox/finding-search.ts'
 import { type FindingSearchTimeouts, findRunWithFinding } from '../../src/tutor/find-run-with-finding.ts'
 import type { WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
@@ -47,7 +47,7 @@ test('a run that another seed makes show the finding is found without a search',
 test('where nobody has asked for anything, the keys of the lab do, as far as the finding needs them', async () => {
   const lab = loadLabByName(bundledCourse, 'quorum')
   const session = LabSession.create(lab, { settings: { quorum: 'n5r1w1' } })
-  const { job } = onFindingMenuDigit(0, 1, session)
+  const { job } = createSearchMode(0, session)
   const end = await endOf(job, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
   expect(end?.run?.commands).toHaveLength(2)
   expect(runLab(lab, { ...end?.run, untilUs: lab.untilUs }).findings.map(({ name }) => name)).toContain('stale-read')
