@@ -16,9 +16,9 @@ deadlineMs: 2000
 settlingMs: 300
 openAtMs: 400 # n1 leads
 map:
-  - "alice n1     n3        "
-  - "                   n4  "
-  - "      n2     n5    bob "
+  - "alice n1     n3          "
+  - "      n2           n4 bob"
+  - "                   n5    "
 titles: [Alice's desk, Bob's desk]
 cards:
   store: ["{room}", "{role}"]
