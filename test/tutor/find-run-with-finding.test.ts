@@ -6,9 +6,9 @@ import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { LabSession } from '../../src/lab/session/session.ts'
 import {
+  createSearchMode,
   type FindingSearchJob,
   type FindingSearchProgress,
-  createSearchMode,
 } from '../../src/tui/sandbox/finding-search.ts'
 import { type FindingSearchTimeouts, findRunWithFinding } from '../../src/tutor/find-run-with-finding.ts'
 import type { WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
