@@ -9,7 +9,10 @@ export const canonicalJson = (value: Json | undefined): string => {
   if (value === undefined) return 'null'
   if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return `${value}`
   if (typeof value !== 'object') return JSON.stringify(value)
-  if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`
+  if (Array.isArray(value))
+    return value.some(item => typeof item === 'object')
+      ? `[${value.map(canonicalJson).join(',')}]`
+      : JSON.stringify(value)
   const record = value as JsonObject
   let fields = ''
   for (const key of Object.keys(record).sort()) {

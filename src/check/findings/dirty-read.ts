@@ -27,7 +27,7 @@ const findWriteSeenBy = (read: Operation, history: History): Operation | undefin
   const value = canonicalJson(read.output)
   const writes = history
     .slice(-MAX_OPERATIONS_SEARCHED)
-    .filter(op => op.key === read.key && attemptedValueOf(op) === value)
+    .filter(op => !isRead(op) && op.key === read.key && attemptedValueOf(op) === value)
   return writes.length === 1 ? writes[0] : undefined
 }
 

@@ -138,6 +138,8 @@ const resolveEntry = (
 ): readonly NodeId[] => {
   const staticNodes = resolveStaticEntry(entry, context, excludedFromOthers)
   if (staticNodes !== null) return staticNodes
+  // A node that a switch has left out.
+  if (!ROLE_ENTRIES.includes(entry)) return []
   const inRole = nodesInRole(entry, context)
   if (inRole.length > 0) return inRole.slice(0, 1)
   return entry.endsWith('s') ? nodesInRole(entry.slice(0, -1), context) : []

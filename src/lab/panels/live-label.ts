@@ -89,7 +89,7 @@ const compileAlternative = (
   )
   return (run, { colourOf }) => {
     if (condition !== null && !conditionHolds(condition, run)) return undefined
-    const texts = parts.flatMap(part => part(run) ?? [])
+    const texts = parts.map(part => part(run)).filter(text => text !== undefined)
     if (texts.length < parts.length) return undefined
     const fullText = texts.join('')
     if (tint === 'struck') return struckLabel(fullText)

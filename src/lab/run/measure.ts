@@ -77,9 +77,9 @@ export const stalenessOfReadsMs = (
 ): readonly number[] => {
   const writes = new Map<string, Operation[]>()
   for (const op of history) if (mayHaveReplacedValue(op)) writes.set(op.key, [...(writes.get(op.key) ?? []), op])
-  return history.flatMap(op =>
-    isRead(op) && op.outcome === 'ok' && includes(op) ? [stalenessUs(op, writes.get(op.key) ?? []) / 1000] : [],
-  )
+  return history
+    .filter(op => isRead(op) && op.outcome === 'ok' && includes(op))
+    .map(op => stalenessUs(op, writes.get(op.key) ?? []) / 1000)
 }
 
 /** Whether a measure includes this node. */
