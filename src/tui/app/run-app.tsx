@@ -174,10 +174,13 @@ export const runApp = (
     terminal.setMouseReporting(currentScreen(model).kind === 'sandbox' && model.sharedRunCode === null)
     enqueue(effects)
   }
-  const draw = (isNewPage: boolean): void =>
-    void typeAheadGuard
-      .drawWhenReady(() => renderer.render(<App model={model} send={dispatch} />), isNewPage)
-      .catch(crash)
+  const draw = (isNewPage: boolean): void => void typeAheadGuard.drawWhenReady(render, isNewPage).catch(crash)
+  const render = (): void => {
+    renderer.render(<App model={model} send={dispatch} />)
+    // The frame is drawn in a `setImmediate` too, so a slice that is already waiting would come before it.
+    clearImmediate(nextSlice)
+    nextSlice = setImmediate(computeSlice)
+  }
   const syncBackgroundWork = async (): Promise<void> => {
     const wanted = backgroundWorkToRun(model)
     if (wanted?.job === runningWork.job) return
@@ -214,6 +217,7 @@ export const runApp = (
       nextSlice = setImmediate(computeSlice)
   }
   const tick = (): void => {
+    if (isScreenComputing(model)) return
     const nowMs = performance.now()
     // Cap the elapsed time, so that the run does not leap ahead after a stall, such as when a laptop has been asleep.
     const elapsedMs = Math.min(nowMs - lastTickMs, 250)

@@ -20,6 +20,8 @@ export interface Forecast {
   readonly start: LabSession
   /** The run as far as it has been simulated. */
   readonly ahead: LabSession
+  /** The run at most a slice before its last beat. Most runs stop at that beat, and this is the shortest way there. */
+  readonly beforeLastBeat: LabSession
   readonly horizonUs: number
   /** Whether the run goes on after its goal is lost, for the sake of its final numbers. */
   readonly playsPastLoss: boolean
@@ -34,7 +36,9 @@ export interface Forecast {
   readonly end: 'reached' | 'lost' | 'decisive' | 'horizon' | null
 }
 
-const EVENTS_PER_SLICE = 64
+const EVENTS_PER_SLICE = 32
+/** A sandbox's forecast ends with the slice that passes its stop, so this decides how much it shows after an answer. */
+const EVENTS_PER_SANDBOX_SLICE = 64
 const MAX_EVENTS = 200_000
 /** Time alone can meet a condition, so conditions are also tested this many times on the way to the horizon. */
 const PROBES = 16
@@ -99,6 +103,7 @@ export const startForecast = (
     showsBackgroundTraffic,
     start,
     ahead: start,
+    beforeLastBeat: start,
     horizonUs: untilUs ?? Math.max(nowUs, moves.at(-1)?.atUs ?? 0) + lengthUs - (isOpenEnded ? 0 : nowUs),
     playsPastLoss: direction.showsWholeRun,
     beats: [],
@@ -138,8 +143,8 @@ export const extendForecast = (forecast: Forecast): Forecast => {
   const openGoals = openGoalsOf(direction, start)
   const isLost = lossTestOf(direction, start)
   const canBeLost = !forecast.playsPastLoss && !isLost(start)
-  let { truth, end } = forecast
-  let entries = forecast.ahead.storyEntries
+  let { ahead, truth, end } = forecast
+  let entries = ahead.storyEntries
 
   const watch = (run: RunView): void => {
     for (const condition of watched)
@@ -170,10 +175,10 @@ export const extendForecast = (forecast: Forecast): Forecast => {
   const lengthUs = horizonUs - start.nowUs
   const probeUs = Math.max(1, Math.ceil(lengthUs / PROBES))
   const lastUs = start.untilUs ?? start.nowUs + MAX_HORIZONS * lengthUs
-  const lastCount = forecast.ahead.eventCount + EVENTS_PER_SLICE
-  let { ahead } = forecast
+  const lastCount = ahead.eventCount + (direction.isEndless ? EVENTS_PER_SANDBOX_SLICE : EVENTS_PER_SLICE)
+  let probe = 0
   while (end === null && ahead.eventCount < lastCount) {
-    const probe = Math.floor((ahead.nowUs - start.nowUs) / probeUs) + 1
+    probe = Math.max(probe + 1, Math.ceil((ahead.nowUs - start.nowUs) / probeUs))
     const targetUs = Math.min(lastUs, start.nowUs + probe * probeUs)
     ahead = ahead.advanceTo(targetUs, { isAt: (event, run) => onEvent(event, run) || run.eventCount >= lastCount })
     if (end !== null || (ahead.eventCount >= lastCount && ahead.nowUs <= targetUs && !ahead.ended)) break
@@ -190,7 +195,8 @@ export const extendForecast = (forecast: Forecast): Forecast => {
     )
   if (end === 'reached' && forecast.playsPastLoss && hasPassedDeadEnd())
     return { ...startForecast(start, direction, showsBackgroundTraffic), playsPastLoss: false }
-  const next = { ...forecast, ahead, beats, firstMet, truth }
+  const beforeLastBeat = beats.length > forecast.beats.length ? forecast.ahead : forecast.beforeLastBeat
+  const next = { ...forecast, ahead, beforeLastBeat, beats, firstMet, truth }
   const isFarEnough =
     ahead.eventCount - start.eventCount >= MAX_EVENTS || (direction.isEndless && hasPassedSandboxStop(next))
   return { ...next, end: end ?? (isFarEnough ? 'horizon' : null) }

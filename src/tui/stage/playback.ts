@@ -2,7 +2,7 @@ import { areShallowEqual } from '../memoize-last.ts'
 import { extendForecast, type Forecast, momentOf, startForecast, workloadEndUsOf } from './forecast.ts'
 import { frameAt, isBefore, lastKeyframeOf, type Moment, type Schedule, scheduleOf } from './schedule.ts'
 import { pauseStageRun, type StageRun, stageRunWithSession } from './stage-run.ts'
-import { beatsOf, finalMomentOf, nextStopAfter, seekMoment } from './stops.ts'
+import { beatsOf, finalMomentOf, nextStopAfter, sessionAt } from './stops.ts'
 
 /** The run's forecast, unless a move, a switch or a step back has outdated it. */
 export const currentForecastOf = (run: StageRun): Forecast | null => {
@@ -43,7 +43,7 @@ const scheduleTo = ({ session }: StageRun, forecast: Forecast, stop: Moment): Sc
 }
 
 const arriveAt = (run: StageRun, forecast: Forecast, stop: Moment): StageRun =>
-  pauseStageRun(stageRunWithSession(run, seekMoment(forecast.ahead, stop)))
+  pauseStageRun(stageRunWithSession(run, sessionAt(forecast, stop)))
 
 /** Simulates one more slice and, once the future is known, sets off for the next stop or shows the result. */
 const compute = (before: StageRun): StageRun => {

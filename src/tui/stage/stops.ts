@@ -9,11 +9,14 @@ import { openGoalsOf } from './direction.ts'
 import { type Forecast, momentOf, newsIn, workloadEndUsOf } from './forecast.ts'
 import { type Beat, isBefore, type Moment } from './schedule.ts'
 
-/** The session at a moment, whether that lies before or after its position. */
-export const seekMoment = (session: LabSession, { us, count }: Moment): LabSession => {
-  const atEvent = session.eventCount === count ? session : session.seek({ eventCount: count })
-  return atEvent.nowUs === us ? atEvent : atEvent.seek({ us })
-}
+export const sessionAt = memoizeLast(
+  ({ ahead, beforeLastBeat }: Forecast, { us, count }: Moment): LabSession => {
+    const from = beforeLastBeat.eventCount < count ? beforeLastBeat : ahead
+    const atEvent = ahead.eventCount === count ? ahead : from.seek({ eventCount: count })
+    return atEvent.nowUs === us ? atEvent : atEvent.seek({ us })
+  },
+  ([forecastA, a], [forecastB, b]) => forecastA === forecastB && a.us === b.us && a.count === b.count,
+)
 
 /** The forecast's beats, in which a finding counts as a sentence. */
 export const beatsOf = memoizeLast(({ beats, ahead }: Forecast): readonly Beat[] => {
@@ -38,7 +41,7 @@ const restOf = (forecast: Forecast): Moment | null => {
   const endsInRepeats = lastTold !== beats.findLast(({ sentence }) => sentence !== null)
   const rest = (endsInRepeats ? lastTold : beats.at(-1)) ?? null
   // A finding can be made by time alone, after the last event.
-  const isFoundLater = seekMoment(ahead, rest ?? momentOf(start)).findings.length < ahead.findings.length
+  const isFoundLater = sessionAt(forecast, rest ?? momentOf(start)).findings.length < ahead.findings.length
   return isFoundLater && !endsInRepeats ? momentOf(ahead) : rest
 }
 
@@ -60,7 +63,7 @@ export const finalMomentOf = memoizeLast((forecast: Forecast): Moment | null => 
   const ticksAt = (session: LabSession): string =>
     `${direction.goals.flatMap(goal => goalPartStates(goal, session)).map(({ holds }) => holds)}`
   const isJudged = direction.moves === null && direction.goals.length > 0
-  return isJudged && ticksAt(seekMoment(ahead, last)) !== ticksAt(ahead) ? momentOf(ahead) : last
+  return isJudged && ticksAt(sessionAt(forecast, last)) !== ticksAt(ahead) ? momentOf(ahead) : last
 })
 
 /** Background clients never come to rest, so time also stops after these shares of the lab's length. */
