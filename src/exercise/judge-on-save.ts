@@ -84,12 +84,15 @@ export const judgeOnSave = async (
   // The requests and faults of the latest run that broke a rule. The judge tries them first after the next save.
   // After a pass, that run is the one on show.
   let lastFailedScenario: ExerciseScenario | undefined = resumes?.verdict.replays[0]?.scenario
+  let foundScenarios = resumes?.foundScenarios ?? []
   let version = resumes?.version ?? 0
   const report = (attempt: ExerciseAttempt): void => {
     const [first] = attempt.verdict.replays
     if (first?.rule && first.codeError === null) lastFailedScenario = first.scenario
+    if (first?.rule && attempt.search?.status === 'found')
+      foundScenarios = [first.scenario, ...foundScenarios.filter(other => !isDeepStrictEqual(other, first.scenario))]
     version = attempt.version
-    onAttempt(attempt)
+    onAttempt({ ...attempt, foundScenarios })
   }
   signal.addEventListener('abort', () => judging.abort())
   for await (const content of versionsOf(file, signal)) {
@@ -114,7 +117,7 @@ export const judgeOnSave = async (
       onChange({ ...PENDING_VERDICT, status: 'unusable', codeError: content })
       continue
     }
-    void runJudgeJob({ ...job, seed: setup.seed, lastFailedScenario }, { ...options, onChange })
+    void runJudgeJob({ ...job, seed: setup.seed, lastFailedScenario, foundScenarios }, { ...options, onChange })
     onChange(PENDING_VERDICT)
   }
 }

@@ -73,6 +73,25 @@ it('what a search finds is shown as a failure, can be repeated, outlasts a save 
   expect(trial.model.progress.exercises.get(exercise.id).passed).toBe(true)
 })
 
+it('what a search has found is kept when another version fails in another run', async () => {
+  let lucky = 1
+  while ((await judge(lucky)).status !== 'passed') lucky++
+  const { trial, file, until, toggle } = opened(flawed, lucky)
+  const verdictOn = async text => {
+    writeFileSync(file, text)
+    const judged = { text, verdict: { status: expect.stringMatching(/passed|failed/) } }
+    await vi.waitFor(() => expect(trial.screen.state.attempt).toMatchObject(judged), { timeout: 600_000 })
+    return trial.screen.state.attempt.verdict.status
+  }
+  await until('Passed in 6 runs')
+  toggle()
+  await until(/Found with --seed \d+[\s\S]*▸.*is charged twice/)
+  expect(await verdictOn("export default machine => machine.on('buy', () => ({ paid: true }))")).toBe('failed')
+  expect(await verdictOn(solution.text)).toBe('passed')
+  toggle()
+  expect(await verdictOn(flawed)).toBe('failed')
+})
+
 it('* says what it is for until the file passes', () => {
   const judgingSetup = { exercise, file: 'mine.ts', seed: 1, runs: exercise.runs }
   const trial = new Trial(bundledCourse).send({ type: 'exercise-opened', judgingSetup }).press('*')

@@ -10,6 +10,8 @@ export interface JudgeOptions {
   readonly runs: number
   /** The scenario that an earlier version of the solution failed most recently. The judge tries it first. */
   readonly lastFailedScenario?: ExerciseScenario | undefined
+  /** Failing scenarios that a search with other seeds has found. The judge tries them next. */
+  readonly foundScenarios?: readonly ExerciseScenario[]
   /** How many failing runs the verdict may include as replays (default 1). */
   readonly maxReplays?: number
 }
@@ -149,7 +151,7 @@ export async function* judgeSolution(
   options: JudgeOptions,
   workers?: JudgeWorkers,
 ): AsyncGenerator<Partial<ExerciseVerdict>> {
-  const { seed, runs, lastFailedScenario, maxReplays = 1 } = options
+  const { seed, runs, lastFailedScenario, foundScenarios = [], maxReplays = 1 } = options
   const failures: Failure[] = []
   const breachCounts: Record<string, number> = {}
   const brokenRules = (): string[] =>
@@ -187,8 +189,10 @@ export async function* judgeSolution(
     }
   }
 
-  const retryOutcome = lastFailedScenario && (await runner.run(lastFailedScenario))
-  if (lastFailedScenario && retryOutcome?.breaches.size) countRun(lastFailedScenario, retryOutcome)
+  for (const scenario of [lastFailedScenario ?? [], foundScenarios].flat()) {
+    const result = await runner.run(scenario)
+    if (result.breaches.size > 0 && runCount === 0) countRun(scenario, result)
+  }
   if (failures.length === 0) {
     yield* runWhile(() => failures.length === 0 && runner.totalCostInEvents < (flood?.searchLimit ?? Infinity))
     if (failures.length === 0 && flood) addFailure(flood.failure)
