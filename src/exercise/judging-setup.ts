@@ -1,5 +1,6 @@
 import type { Exercise } from '../course/exercises/exercise.ts'
 import type { ExerciseVerdict } from './judge/verdict.ts'
+import type { ExerciseScenario } from './run/scenario.ts'
 
 /** The default name of the learner's workspace: the folder with the exercise files that they edit. */
 export const DEFAULT_WORKSPACE_NAME = 'netsplit-exercises'
@@ -39,4 +40,6 @@ export interface ExerciseAttempt {
     /** How many of the verdict's runs are from that seed. */
     readonly runsOfSeed: number
   }
+  /** The failures that searches have found in any version. The usual seed misses them, so each save retries them. */
+  readonly foundScenarios?: readonly ExerciseScenario[]
 }

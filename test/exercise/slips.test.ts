@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { netsplit } from '../cli/session.ts'
@@ -35,6 +35,11 @@ it.each([
   ["machine.call('bank', 'charge', charge)", 1, 'nothing handles the rejection'],
   ["const { rows } = machine.call('bank', 'charge', charge); rows.length", 1, 'Is an "await" missing on line 3?'],
   ["return { paid: machine.call('bank', 'charge', charge).paid }", 1, 'Is an "await" missing on line 3?'],
+  [
+    "machine.call('bank', 'charge', { customer, amount: machine.call('bank', 'charge', charge).amount })",
+    1,
+    'it is missing. Is an "await" missing on line 3?',
+  ],
   [
     "machine.on('not', () => {}); machine.send('shop', 'note')",
     1,
@@ -87,6 +92,33 @@ it('does not suspect a call that was awaited', async () => {
   const { out } = await check(shopWith("const { rows } = await machine.call('bank', 'charge', charge); rows.length"))
   expect(out).toContain('TypeError')
   expect(out).not.toContain('"await"')
+})
+
+it('does not suspect the malformed call itself', async () => {
+  const { out } = await check(shopWith("await machine.call('bank', 'charge', { customer })"))
+  expect(out).toContain('but it is missing')
+  expect(out).not.toContain('"await"')
+})
+
+const checkEdited = (id, before, after) => {
+  const file = join(temporary(), 'mine.ts')
+  writeFileSync(file, readFileSync(`lessons/exercises/${id}/solution.ts`, 'utf8').replaceAll(before, after))
+  return netsplit(['exercise', id, '--check', file, '--runs', '40'])
+}
+
+it.each([
+  ['stale-price', 'ifEqual', 'ifEquals'],
+  ['pay-once', 'key', 'idempotencyKey'],
+  ['own-writes', 'cookie', 'cookies'],
+])('the story of %s says that a misspelt %s is ignored', async (id, field, misspelt) => {
+  const { out } = await checkEdited(id, `${field}:`, `${misspelt}:`)
+  expect(out).toContain(`ignores the unknown field "${misspelt}"`)
+})
+
+it('cites the line of a loop whose calls the story hides', async () => {
+  const loop = "while (value === null) await machine.call('cache', 'get', {})"
+  const { out } = await checkEdited('stale-price', /\/\/ Take the lease.*/g, loop)
+  expect(out).toMatch(/more times \(line 10\)[\s\S]*does not complete the look within 10 s/)
 })
 
 it('what the code prints or throws cannot act on the terminal', async () => {

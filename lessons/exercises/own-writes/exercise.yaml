@@ -56,6 +56,7 @@ story:
   answer get: '{from} answers "{text}", version {version}'
   answer load: '{to} sees "{text}"'
   send update: ""
+  note ignored: '{by} ignores the unknown field "{name}"'
   note stored: '{by} stores "{text}" as version {version}'
 
 keys:

@@ -44,6 +44,8 @@ export function user(machine: Machine<Messages>, world: World) {
         const answer = await machine.call(to, type, { text, cookie }, { timeoutMs: 10_000 })
         if (type === 'load') world.expect(answer, { text: 'string' })
         if (answer?.cookie !== undefined) cookie = answer.cookie
+        else if (typeof answer === 'object')
+          for (const name in answer) if (name !== 'text') world.note('ignored', { name })
         machine.show(text ?? answer.text)
       } catch {
         machine.show('no answer')

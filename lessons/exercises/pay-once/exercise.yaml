@@ -40,6 +40,7 @@ story:
   call charge: "{from} calls charge ${amount}[ with key {key}]"
   note charged: "bank takes ${amount} from {customer}"
   note repeated: bank knows the key and takes nothing
+  note ignored: 'bank ignores the unknown field "{name}"'
   answer charge: ""
 
 keys:

@@ -8,7 +8,8 @@ export function bank(machine: Machine<Messages>, world: World) {
 
   machine.on('charge', body => {
     world.expect(body, { customer: 'string', amount: 'number', key: 'string|undefined' })
-    const { customer, amount, key } = body
+    const { customer, amount, key, ...unknown } = body
+    if (key === undefined) for (const name of Object.keys(unknown)) world.note('ignored', { name })
     if (key !== undefined && keys.has(key)) {
       world.note('repeated')
       return {}

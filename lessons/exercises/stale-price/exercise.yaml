@@ -5,7 +5,7 @@ after: scaling/caching
 minutes: 15
 
 task: |
-  web1 and web2 run this file, and share one cache. Users call `look {}` (answer `{ price }`) and `change { price }` (answer `{}`) on either server.
+  web1 and web2 run this file, and share one cache. Users call `look {}` (answer `{ price }`) and `change { price }` (answer `{}`) on either server, and wait 10 s for an answer. A change can bring back an earlier price.
 
   `db` has the true price. It takes `read {}` and answers `{ price }`, and it takes `write { price }`.
 
@@ -14,9 +14,9 @@ task: |
   - `set { value }` stores the value. With `ifEqual`, it does so only if the entry equals that; `ifEqual: null` means empty.
   - `delete {}` empties the entry.
 
-  Once a change is confirmed, every look that begins later must get that price or a newer one. When things are quiet, the second look in a row is the last that may read from db.
+  Once a change is confirmed, every look that begins later must get that price or a newer one. If somebody looks once a second and nothing else happens, db must not be read from the third look on.
 
-  What can go wrong: messages to and from db and cache can be up to 0.4 s late. Nothing is lost, and nothing crashes.
+  What can go wrong: each message between the servers, db and cache can be up to 0.4 s late. Nothing is lost, and nothing crashes.
 
 machines:
   alice: { runs: user, client: true, oneAtATime: true }
@@ -35,6 +35,7 @@ map:
 latencyMs: [5, 15]
 stormMs: 8000
 settleMs: 1000
+limitMs: 130000
 
 rules:
   fresh: Nobody sees a price that has been replaced
@@ -62,6 +63,7 @@ story:
   note stored: "db stores ${price}"
   note filled: "cache stores {value}"
   note kept: "cache does not store {value}, because the entry has changed"
+  note ignored: '{by} ignores the unknown field "{name}"'
   note emptied: "cache deletes the entry"
 
 keys:
@@ -76,5 +78,7 @@ reasons: |
   The string is a lease. You take it before you read, so any change that your read missed deletes the entry afterwards. That delete either revokes the lease or removes the price that you stored, and it does so before the change is confirmed.
 
   The lease has to be unique. Otherwise a slow reader would take somebody's new lease for its own revoked one.
+
+  Deleting again after a long enough wait also passes here, but only because no message is more than 0.4 s late. A real network has no such bound: a packet can be sent again and again, and a server can pause between its read and its `set`. A lease works however late the `set` is.
 
   A real entry also needs a TTL, because a server can crash between its write and its delete, or while it holds the lease.

@@ -1,72 +1,179 @@
 import { FIRST_PRICE } from './machines'
-import type { Day, Random, Request, Rules, Run } from './netsplit-judge'
+import { mix } from './netsplit-days'
+import type { Call, Day, Fault, Random, Request, Rules, Run } from './netsplit-judge'
 
 const SERVERS = ['web1', 'web2']
 const USERS = ['alice', 'bob', 'carol']
+const MAX_DELAY_MS = 400
 
-export function day(random: Random): Day {
+const serversInAnyOrder = (random: Random) => random.pick([SERVERS, [...SERVERS].reverse()])
+
+const look = (by: string, to: string, atMs: number): Request => ({ by, type: 'look', body: { to }, atMs })
+
+const change = (by: string, to: string, atMs: number, step: number): Request => ({
+  by,
+  type: 'change',
+  body: { to, price: FIRST_PRICE + 1 + step },
+  atMs,
+})
+
+const finalRequests = [0, 1, 2, 3].map(index => ({
+  by: 'alice',
+  type: 'look',
+  atMs: index * 1000,
+  body: { to: SERVERS[index % 2], mustHit: index >= 2 },
+}))
+
+// Delays add up, so no two faults of a day may match the same message.
+const late = (messages: object): Fault => ({ kind: 'delay', byMs: MAX_DELAY_MS, ...messages })
+
+function anyRequests(random: Random): Request[] {
   const spanMs = random.pick([200, 600, 2000])
-  const requests = Array.from({ length: random.int(3, 12) }, (_, index): Request => {
-    const request = { by: random.pick(USERS), atMs: random.int(0, spanMs) }
-    const to = random.pick(SERVERS)
-    return random.chance(0.35)
-      ? { ...request, type: 'change', body: { to, price: FIRST_PRICE + 1 + index } }
-      : { ...request, type: 'look', body: { to } }
+  return Array.from({ length: random.int(3, 12) }, (_, index) => {
+    const [by, atMs, to] = [random.pick(USERS), random.int(0, spanMs), random.pick(SERVERS)]
+    return random.chance(0.35) ? change(by, to, atMs, index) : look(by, to, atMs)
   })
+}
+
+function ordinary(random: Random): Day {
+  const requests = anyRequests(random)
+  const between = [...SERVERS, 'db', ...random.pick([[], ['cache']])]
+  const byMs = random.pick([[0, MAX_DELAY_MS], MAX_DELAY_MS])
+  return { requests, faults: [late({ between, chance: random.pick([0.3, 0.6]), byMs })] }
+}
+
+/** Whole changes fit between the steps of one look. Their prices alternate, so a price cannot serve as a version. */
+function slowLook(random: Random): Day {
+  const [slow, fast] = serversInAnyOrder(random)
+  const count = random.pick([1, 2, 3, 3])
+  const roundTripMs = 2 * MAX_DELAY_MS
+  const changes = Array.from({ length: count }, (_, index) =>
+    change('bob', fast, (3 - count + index) * roundTripMs + random.int(0, MAX_DELAY_MS), index % 2),
+  )
   return {
-    requests,
-    faults: [
-      {
-        kind: 'delay',
-        between: [...SERVERS, 'db', ...random.pick([[], ['cache']])],
-        chance: random.pick([0.3, 0.6]),
-        byMs: [0, 400],
-      },
-    ],
-    finalRequests: [0, 1, 2, 3].map(index => ({
-      by: 'alice',
-      type: 'look',
-      body: { to: SERVERS[index % 2], mustHit: index >= 2 },
-      atMs: index * 1000,
-    })),
+    requests: [look('alice', slow, MAX_DELAY_MS), ...changes, look('carol', fast, 4 * roundTripMs)],
+    faults: [late({ between: [slow, 'db', 'cache'] })],
   }
 }
 
-const answered = (run: Run, type: string) => run.served.filter(call => call.type === type && call.outcome === 'ok')
+const lateFill = (server: string): Fault[] => [
+  late({ type: 'read', answers: true }),
+  late({ type: 'set', from: [server] }),
+]
 
+/** Each server makes a change and a look. If their strings can be equal, the late fill mistakes one for the other. */
+function twoFills(random: Random): Day {
+  const [slow, fast] = serversInAnyOrder(random)
+  return {
+    requests: [
+      change('bob', slow, 0, 0),
+      look('alice', slow, 1000),
+      change('bob', fast, random.int(1400, 1800), 1),
+      look('carol', fast, random.int(1800, 2200)),
+    ],
+    faults: lateFill(slow),
+  }
+}
+
+/** A change that waits for a look on its own server has to wait as long as a fill can take. */
+function busyServer(random: Random): Day {
+  const to = random.pick(SERVERS)
+  return {
+    requests: [look('alice', to, 0), change('bob', to, random.int(20, 200), 0)],
+    faults: [late({ type: 'read' }), late({ type: 'set' })],
+  }
+}
+
+/** If each change starts a timer, one goes off just before a look, and another between a change and the late fill. */
+function timersGoOff(random: Random): Day {
+  const [slow, fast] = serversInAnyOrder(random)
+  const timerMs = random.pick([1000, 1000, 1500, 2000, 3000, 5000])
+  return {
+    requests: [
+      change('bob', fast, 0, 0),
+      change('carol', fast, 600, 1),
+      look('alice', slow, timerMs + 100),
+      change('bob', fast, timerMs + 300, 2),
+      look('carol', fast, timerMs + 1100),
+    ],
+    faults: lateFill(slow),
+  }
+}
+
+/** One message of a change is late. Alice looks in the meantime, and Bob as soon as it is confirmed. */
+function lookAfterChange(random: Random): Day {
+  const [to, other] = serversInAnyOrder(random)
+  const atMs = 1000
+  return {
+    requests: [
+      look('alice', other, 0),
+      look('alice', other, atMs / 2),
+      change('bob', to, atMs, 0),
+      look('bob', other, atMs + 1),
+      look('alice', other, atMs + random.int(0, MAX_DELAY_MS)),
+    ],
+    faults: [late({ from: [to], to: [random.pick(['cache', 'cache', 'db', other])], atMs })],
+  }
+}
+
+export const goodDay = (random: Random): Day => ({ requests: anyRequests(random), finalRequests })
+
+export const day = (random: Random): Day => ({
+  ...mix(random, ordinary, [
+    [0.15, slowLook],
+    [0.1, twoFills],
+    [0.1, busyServer],
+    [0.15, timersGoOff],
+    [0.12, lookAfterChange],
+  ]),
+  finalRequests,
+})
+
+const answered = (run: Run, type: string) =>
+  run.served.filter(call => USERS.includes(call.from) && call.type === type && call.outcome === 'ok')
+
+const unanswered = (run: Run) =>
+  run.calls.find(({ from, endMs, outcome }) => USERS.includes(from) && endMs !== null && outcome !== 'ok')
+
+/** The prices that db has had, in order. An index into them is a version. */
 const pricesUntil = (run: Run, untilMs: number): number[] => [
   FIRST_PRICE,
   ...run.notes.filter(({ type, atMs }) => type === 'stored' && atMs <= untilMs).map(({ data }) => data.price),
 ]
 
+/** The oldest version that can be this change's, or -1. If db has the price already, a change need not write it. */
+const versionOf = (run: Run, { body, atMs }: Call, untilMs: number): number =>
+  pricesUntil(run, untilMs).indexOf(body.price, pricesUntil(run, atMs).length - 1)
+
 export const rules: Rules = {
   fresh(run) {
     const prices = pricesUntil(run, run.endMs)
+    const changes = answered(run, 'change')
     for (const { to, atMs, endMs, answer } of answered(run, 'look')) {
-      const age = prices.lastIndexOf(answer?.price)
-      if (age < 0) return { atMs: endMs, text: `${to} answers $${answer?.price}, which db never had` }
-      const change = answered(run, 'change').find(one => one.endMs! < atMs && prices.indexOf(one.body.price) > age)
-      if (change)
-        return { atMs: endMs, text: `${to} answers $${answer.price} after $${change.body.price} was confirmed` }
+      const version = prices.lastIndexOf(answer?.price)
+      if (version < 0) return { atMs: endMs, text: `${to} answers $${answer?.price}, which db never had` }
+      const newer = changes.find(one => one.endMs! < atMs && versionOf(run, one, run.endMs) > version)
+      if (newer) return { atMs: endMs, text: `${to} answers $${answer.price} after $${newer.body.price} was confirmed` }
     }
   },
 
   saved(run) {
-    for (const { body, endMs } of answered(run, 'change'))
-      if (!pricesUntil(run, endMs!).includes(body.price))
-        return { atMs: endMs, text: `$${body.price} is confirmed, but db does not have it` }
+    const lost = answered(run, 'change').find(one => versionOf(run, one, one.endMs!) < 0)
+    if (lost) return { atMs: lost.endMs, text: `$${lost.body.price} is confirmed, but db does not have it` }
   },
 
   cached(run) {
+    // A user who got no answer makes no more looks, and the server may still be at work on the old one.
+    if (unanswered(run)) return
     const fromMs = run.requests.find(({ body }) => body.mustHit)?.atMs ?? Infinity
-    const read = run.calls.find(({ type, atMs }) => type === 'read' && atMs >= fromMs)
+    const read = run.calls.find(({ to, type, atMs }) => to === 'db' && type === 'read' && atMs >= fromMs)
     if (read) return { atMs: read.atMs, text: `${read.from} reads from db again, although nothing has changed` }
   },
 
   answered(run) {
-    const failed = run.calls.find(
-      ({ from, endMs, outcome }) => USERS.includes(from) && endMs !== null && outcome !== 'ok',
-    )
-    if (failed) return { atMs: failed.endMs, text: `${failed.to} does not complete the ${failed.type}` }
+    const failed = unanswered(run)
+    if (!failed) return
+    const limit = failed.outcome === 'timeout' ? ' within 10 s' : ''
+    return { atMs: failed.endMs, text: `${failed.to} does not complete the ${failed.type}${limit}` }
   },
 }

@@ -3,13 +3,19 @@ import type { Machine, World } from './netsplit'
 
 export const FIRST_PRICE = 10
 
+function ignore(fields: object, world: World) {
+  for (const name of Object.keys(fields)) world.note('ignored', { name })
+}
+
 export function db(machine: Machine<Messages>, world: World) {
   let price = FIRST_PRICE
   machine.show(`$${price}`)
   machine.on('read', () => ({ price }))
   machine.on('write', body => {
     world.expect(body, { price: 'number' })
-    price = body.price
+    const { price: written, ...unknown } = body
+    ignore(unknown, world)
+    price = written
     machine.show(`$${price}`)
     world.note('stored', { price })
     return {}
@@ -20,9 +26,10 @@ export function cache(machine: Machine<Messages>, world: World) {
   let entry: number | string | null = null
   machine.show('empty')
   machine.on('get', () => ({ value: entry }))
-  machine.on('set', ({ value, ifEqual = entry }) => {
-    if (typeof value !== 'number' && typeof value !== 'string')
-      world.complain('The cache stores a number or a string; send "set" with one of those as its value.')
+  machine.on('set', body => {
+    world.expect(body, { value: 'number|string' })
+    const { value, ifEqual = entry, ...unknown } = body
+    ignore(unknown, world)
     if (ifEqual === entry) {
       entry = value
       machine.show(`${value}`)
@@ -30,7 +37,8 @@ export function cache(machine: Machine<Messages>, world: World) {
     } else world.note('kept', { value })
     return {}
   })
-  machine.on('delete', () => {
+  machine.on('delete', body => {
+    ignore({ ...body }, world)
     entry = null
     machine.show('empty')
     world.note('emptied')
@@ -39,13 +47,16 @@ export function cache(machine: Machine<Messages>, world: World) {
 }
 
 export function user(machine: Machine<Messages>, world: World) {
+  let hasLeft = false
   for (const type of ['look', 'change'])
     world.on(type, async ({ to, price }) => {
+      if (hasLeft) return
       try {
         const answer = await machine.call(to, type, { price }, { timeoutMs: 10_000 })
         if (type === 'look') world.expect(answer, { price: 'number' })
         machine.show(`$${price ?? answer.price}`)
       } catch {
+        hasLeft = true
         machine.show('no answer')
       }
     })

@@ -386,6 +386,12 @@ export class ExerciseRecorder {
     return this.#exercise.machines[id ?? '']?.runs === LEARNER_CODE_KEYWORD
   }
 
+  /** A hidden request has no step that could cite its line, so the steps that it causes do. */
+  #lineOfHiddenRequest(packet: ExercisePacket | null): number | null {
+    const request = packet?.call ?? packet
+    return request && !this.#runsSolution(request.to) && this.#narrator.isHidden(request) ? request.line : null
+  }
+
   #logLoss(packet: ExercisePacket, where: string, faultGroup: FaultGroupTag | undefined): void {
     this.#log(`${this.#narrator.describePacket(packet)} is lost${where}`, {
       kind: 'fault',
@@ -412,8 +418,8 @@ export class ExerciseRecorder {
       importance: 'main',
       repeatKey: plainText,
       exactRepeatKey: plainText,
-      line: null,
       ...rest,
+      line: rest.line ?? this.#lineOfHiddenRequest(packet),
       atUs: this.#world.nowUs,
       text,
       packet,

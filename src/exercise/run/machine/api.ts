@@ -106,13 +106,13 @@ const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isAr
 
 /**
  * Returns the hint 'Is an "await" missing on line N?', or '' if the hint does not apply. A machine that makes a call
- * and sends a malformed reply in the same instant cannot have waited for the call's result.
+ * and then sends a malformed packet in the same instant cannot have waited for the call's result. Calls are often made
+ * side by side on purpose, so a request gets the hint only if its field is missing.
  */
-const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: ExerciseNetwork): string => {
-  const isReply = malformed !== null && malformed.call !== null
-  if (!isReply) return ''
-  const line = calls.find(({ from, atMs }) => from === malformed.from && atMs === malformed.atMs)?.request.line
-  return line ? ` Is an "await" missing on line ${line}?` : ''
+const missingAwaitRemedy = (malformed: ExercisePacket | null, found: unknown, { calls }: ExerciseNetwork): string => {
+  if (malformed === null || (malformed.call === null && found !== undefined)) return ''
+  const request = calls.find(({ from, atMs }) => from === malformed.from && atMs === malformed.atMs)?.request
+  return request?.line && request !== malformed ? ` Is an "await" missing on line ${request.line}?` : ''
 }
 
 /**
@@ -168,7 +168,7 @@ export const createExerciseWorldApi = (
         const what = `${messaging.lastReceivedPacket?.call ? 'answer to' : 'message'} "${messaging.lastReceivedPacket?.type}"`
         const wanted = types.replace('|undefined', '').replaceAll('|', ' or ')
         blameSolution(
-          `In the ${what}, "${name}" must be of type ${wanted}, but it is ${JSON.stringify(found) ?? 'missing'}.${missingAwaitRemedy(messaging.lastReceivedPacket, network)}`,
+          `In the ${what}, "${name}" must be of type ${wanted}, but it is ${JSON.stringify(found) ?? 'missing'}.${missingAwaitRemedy(messaging.lastReceivedPacket, found, network)}`,
         )
       }
     },

@@ -1,0 +1,21 @@
+// breaks: fresh
+// Clears its marker later, and with it a newer one, so an old fill finds the entry empty again.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function web(machine: Machine<Messages>) {
+  machine.on('look', async () => {
+    const { value } = await machine.call('cache', 'get', {})
+    if (typeof value === 'number') return { price: value }
+    const { price } = await machine.call('db', 'read', {})
+    await machine.call('cache', 'set', { value: price, ifEqual: value })
+    return { price }
+  })
+
+  machine.on('change', async ({ price }) => {
+    await machine.call('db', 'write', { price })
+    await machine.call('cache', 'set', { value: crypto.randomUUID() })
+    setTimeout(() => machine.send('cache', 'delete', {}), 1000)
+    return {}
+  })
+}

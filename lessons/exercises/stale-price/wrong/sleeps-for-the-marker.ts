@@ -1,0 +1,21 @@
+// breaks: fresh
+// Sleeps instead of waiting for the cache to answer.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function web(machine: Machine<Messages>) {
+  machine.on('look', async () => {
+    const { value } = await machine.call('cache', 'get', {})
+    if (typeof value === 'number') return { price: value }
+    const { price } = await machine.call('db', 'read', {})
+    await machine.call('cache', 'set', { value: price, ifEqual: value })
+    return { price }
+  })
+
+  machine.on('change', async ({ price }) => {
+    await machine.call('db', 'write', { price })
+    machine.send('cache', 'set', { value: crypto.randomUUID() })
+    await machine.sleep(300)
+    return {}
+  })
+}
