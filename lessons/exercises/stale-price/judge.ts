@@ -47,11 +47,13 @@ function slowLook(random: Random): Day {
   const [slow, fast] = serversInAnyOrder(random)
   const count = random.pick([1, 2, 3, 3])
   const roundTripMs = 2 * MAX_DELAY_MS
+  // How many calls a look makes before its fill depends on the design.
+  const calls = random.pick([2, 2, 3, 3, 4])
   const changes = Array.from({ length: count }, (_, index) =>
-    change('bob', fast, (3 - count + index) * roundTripMs + random.int(0, MAX_DELAY_MS), index % 2),
+    change('bob', fast, (calls + 1 - count + index) * roundTripMs + random.int(0, MAX_DELAY_MS), index % 2),
   )
   return {
-    requests: [look('alice', slow, MAX_DELAY_MS), ...changes, look('carol', fast, 4 * roundTripMs)],
+    requests: [look('alice', slow, MAX_DELAY_MS), ...changes, look('carol', fast, (calls + 2) * roundTripMs)],
     faults: [late({ between: [slow, 'db', 'cache'] })],
   }
 }
@@ -120,9 +122,9 @@ export const goodDay = (random: Random): Day => ({ requests: anyRequests(random)
 
 export const day = (random: Random): Day => ({
   ...mix(random, ordinary, [
-    [0.15, slowLook],
+    [0.25, slowLook],
     [0.1, twoFills],
-    [0.1, busyServer],
+    [0.07, busyServer],
     [0.15, timersGoOff],
     [0.12, lookAfterChange],
   ]),
