@@ -50,7 +50,12 @@ function slowLook(random: Random): Day {
   // How many calls a look makes before its fill depends on the design.
   const calls = random.pick([2, 2, 3, 3, 4])
   const changes = Array.from({ length: count }, (_, index) =>
-    change('bob', fast, (calls + 1 - count + index) * roundTripMs + random.int(0, MAX_DELAY_MS), index % 2),
+    change(
+      'bob',
+      fast,
+      (calls + 1 - count + index) * roundTripMs + random.int(0, random.pick([100, MAX_DELAY_MS])),
+      index % 2,
+    ),
   )
   return {
     requests: [look('alice', slow, MAX_DELAY_MS), ...changes, look('carol', fast, (calls + 2) * roundTripMs)],
