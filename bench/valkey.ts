@@ -39,7 +39,8 @@ const plainShop = (valkey: Valkey, db: Database): Shop => ({
 
 const shopOfLesson = (valkey: Valkey, db: Database): Shop => {
   const code = /^```ts\n(.*?)^```/ms.exec(readFileSync('lessons/scaling/caching/lesson.md', 'utf8'))?.[1] ?? ''
-  return new Function('valkey', 'db', `${code.replaceAll(': string', '')}\nreturn { getPrice, setPrice }`)(valkey, db)
+  const body = `${code.replace(/: (string|Promise<string>)/g, '')}\nreturn { getPrice, setPrice }`
+  return new Function('valkey', 'db', 'sleep', body)(valkey, db, sleep)
 }
 
 const readsOnValkey = async (command: Command, leases: string): Promise<readonly string[]> => {

@@ -245,8 +245,7 @@ scaling/caching:
   A copy of the price: [caching, cache hit, cache miss]
   Delete the entry: [cache invalidation]
   A stale set: [stale set]
-  One expiry, one crowd: [cache stampede]
-  How long a TTL?: [request coalescing]
+  One expiry, one crowd: [cache stampede, request coalescing]
 scaling/queues:
   An email for each order: [message queue]
   At least once (More): [visibility timeout]

@@ -71,7 +71,7 @@ crowds:
   c4: [a customer, customers]
   c5: [a customer, customers]
   c6: [a customer, customers]
-words: { request: read }
+words: { request: read, write: set }
 panels:
   path:
     kind: path
@@ -84,7 +84,7 @@ panels:
         node: cache
         entry: x
         lines: []
-        marks: { hit: hit, miss: miss, filled: stores, fill refused: no lease, invalidated: deletes }
+        marks: { hit: hit, miss: miss, filled: stores it, fill refused: refuses to store, invalidated: deletes }
       - name: database
         node: db
         lines: ["{db.x}", [{ text: cut off, when: not cache reaches db, tint: bad }]]

@@ -50,6 +50,8 @@ export interface QuorumDetails {
 export interface NodeDetails {
   readonly blockchain?: BlockchainDetails
   readonly breakers?: readonly BreakerDetails[]
+  /** A cache's misses that have taken a lease and are still waiting for the store. */
+  readonly fillLeases?: readonly { readonly key: string; readonly holder: NodeId; readonly isRevoked: boolean }[]
   readonly workerPool?: WorkerPoolDetails
   readonly log?: ReplicatedLogDetails
   readonly queue?: QueueDetails

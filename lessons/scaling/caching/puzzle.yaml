@@ -23,7 +23,7 @@ map:
   - "         cache           "
   - "bob               replica"
 colours: { $10: magenta, $12: cyan }
-words: { request: read, replicate: copy, acknowledge: ack }
+words: { request: read, write: set, replicate: copy, acknowledge: got it }
 cards:
   cache: ["{price}"]
   store: ["{price}"]
@@ -43,12 +43,24 @@ panels:
       - name: Alice
         node: alice
         lines: [[{ text: $12, when: alice.write invoked }], [{ text: OK, when: alice.write ok, tint: ok }]]
-      - { name: Bob, node: bob, lines: ["{bob.answer}", [{ text: waiting, when: bob.read open }]] }
+      - name: Bob
+        node: bob
+        lines:
+          - "{bob.answer}"
+          - - { text: waiting, when: bob.read open }
+            - { text: stale, when: see stale-read and not bob.read ok ="$12", tint: bad }
       - name: cache
         node: cache
         entry: price
         lines: []
-        marks: { hit: hit, miss: miss, filled: stores, fill refused: refuses, invalidated: deletes }
+        marks:
+          hit: hit
+          miss: miss
+          filled:
+            - { text: stores old $10, when: cache shows price="$10" and primary has price="$12", tint: bad }
+            - stores it
+          fill refused: refuses to store
+          invalidated: deletes
       - { name: replica, node: replica, lines: ["{replica.price}"] }
       - { name: primary, node: primary, lines: ["{primary.price}"] }
 keys:

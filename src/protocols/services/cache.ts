@@ -284,6 +284,9 @@ const details = ({ memory }: CacheState): NodeDetails => ({
     ttlUs: entry.ttlUs ?? Infinity,
     untilUs: entry.ttlUs === null ? null : entry.filledUs + entry.ttlUs,
   })),
+  fillLeases: (memory.config.leases ? Object.values(memory.pending) : [])
+    .filter(({ call }) => isRead(call))
+    .map(({ call, callers, mayFill }) => ({ key: call.key, holder: callers[0]!.from, isRevoked: !mayFill })),
 })
 
 export const cache: Protocol<CacheDisk, CacheMemory, ServiceMessage, CacheTimer, CacheConfig> = {

@@ -11,7 +11,9 @@ const createShop = () => {
     del: async key => entries.delete(key),
     set: async (key, value, condition, ...rest) => {
       expect([condition, rest.at(-2)]).toEqual([expect.stringMatching(/^(NX|IFEQ)$/), 'EX'])
-      if (get(key) === (condition === 'NX' ? null : rest[0])) entries.set(key, { value, until: shop.now + rest.at(-1) })
+      if (get(key) !== (condition === 'NX' ? null : rest[0])) return null
+      entries.set(key, { value, until: shop.now + rest.at(-1) })
+      return 'OK'
     },
   }
   const db = {
@@ -27,7 +29,11 @@ const createShop = () => {
       shop.afterWrite()
     },
   }
-  return Object.assign(shop, { given: { valkey, db } })
+  const sleep = async ms => {
+    await new Promise(setImmediate)
+    shop.now += ms / 1000
+  }
+  return Object.assign(shop, { given: { valkey, db, sleep } })
 }
 
 takeaway('scaling/caching', 'serves hits until the TTL runs out', async load => {
@@ -38,6 +44,19 @@ takeaway('scaling/caching', 'serves hits until the TTL runs out', async load => 
   expect([await getPrice('ticket'), shop.reads]).toEqual(['$10', 1])
   shop.now = 60
   expect(await getPrice('ticket')).toBe('$12')
+})
+
+takeaway('scaling/caching', 'serves ten misses with one database read', async load => {
+  const shop = createShop()
+  const prices = await Promise.all(Array.from({ length: 10 }, () => load(shop.given).getPrice('ticket')))
+  expect([prices, shop.reads]).toEqual([Array(10).fill('$10'), 1])
+})
+
+takeaway('scaling/caching', 'does not give a waiting reader a price that a write has replaced', async load => {
+  const shop = createShop()
+  const { getPrice, setPrice } = load(shop.given)
+  shop.duringRead = () => setPrice('ticket', '$12')
+  expect(await Promise.all([getPrice('ticket'), getPrice('ticket')])).toEqual(['$10', '$12'])
 })
 
 takeaway('scaling/caching', 'does not keep a reply that a write has overtaken', async load => {
@@ -75,9 +94,8 @@ takeaway(
     await expect(load(shop.given).getPrice('ticket')).rejects.toThrow('crash')
     const { getPrice } = load(shop.given)
     expect(await getPrice('ticket')).toBe('$10')
-    shop.now = 10
+    expect(shop.now).toBeCloseTo(5, 0)
     await getPrice('ticket')
-    await getPrice('ticket')
-    expect(shop.reads).toBe(3)
+    expect(shop.reads).toBe(2)
   },
 )

@@ -185,13 +185,19 @@ describe('the pictures', () => {
       messageRows: 8,
       boxes: [
         { name: 'Bob', node: 'bob', lines: [] },
-        { name: 'cache', node: 'cache', entry: 'x', lines: [], marks: { miss: 'miss', filled: 'stores' } },
+        {
+          name: 'cache',
+          node: 'cache',
+          entry: 'x',
+          lines: [],
+          marks: { miss: 'miss', filled: 'stores', expired: 'expires' },
+        },
         { name: 'db', node: 'db', lines: [] },
       ],
     },
   }
-  const draw = (name, config, script, atMs) => {
-    const lab = labWith(config, { panels, script })
+  const draw = (name, config, script, atMs, more = {}) => {
+    const lab = labWith(config, { panels, script, ...more })
     const picture = LabSession.create(lab, {})
       .advanceTo(atMs * 1000)
       .picture(name, { setupEndUs: 0, colourOf: () => undefined })
@@ -203,7 +209,7 @@ describe('the pictures', () => {
   }
 
   test.each([
-    ['running down', {}, WARM, 6200, /4 s left\s+1, fetched 6 s ago/, /###\.{4} +4 s/],
+    ['running down', {}, WARM, 6200, /4 s left\s+1, fetched 6 s ago/, /#\. +4 s left/],
     ['without a TTL', { ttlMs: null }, WARM, 6200, /no expiry/, /no TTL/],
     ['expired', {}, WARM, 11_000, /expired/, /~1~.*expired/s],
     ['deleted, also after its TTL', {}, `${WARM} write(alice x 2)@200`, 11_000, /removed/, /~1~.*deleted/s],
@@ -213,8 +219,49 @@ describe('the pictures', () => {
     expect(draw('path', config, script, atMs)).toMatch(path)
   })
 
-  test('show an overtaken reply where it left and where it arrived', () => {
-    expect(draw('path', {}, RACE, 700)).toMatch(/miss .*1 slow.* OK .*1 late.* stores/s)
+  const rowsOf = picture =>
+    picture
+      .split('\n')
+      .slice(5)
+      .map(row => row.trim())
+  const SLOWED = 'write(alice x 1)@0 link(db>cache latencyMs=500)@100 read(bob x)@100 link(db>cache default)@150'
+
+  test.each([
+    ['held', RACE],
+    ['on a slow link', `${SLOWED} write(alice x 2)@200`],
+  ])('show a reply that is %s as one arrow, which the write crosses', (_, script) => {
+    expect(rowsOf(draw('path', {}, script, 700)).slice(3)).toEqual([
+      '|              |          1 +=+ slow',
+      '|              +---- 2 -----|>|',
+      '|              |<--- OK ----|-+',
+      '|              |<==== 1 ====+ |',
+      '|<----- 1 -----+ stores       |',
+    ])
+  })
+
+  test('show that a reply is slow before it arrives, also once its row has scrolled away', () => {
+    expect(draw('path', {}, SLOWED, 140)).toMatch(/< slow.*1 \+=\+ slow *\n[ |]*v \|/s)
+    const writes = [200, 250, 300, 350, 400].map(ms => `write(alice x ${ms})@${ms}`).join(' ')
+    expect(draw('path', {}, `${SLOWED} ${writes}`, 700)).toMatch(/-\|>\|.*<=+ 1 =+\+ \|/s)
+  })
+
+  test.each([
+    [140, /lease.*for Bob/s],
+    [300, /~lease~.*revoked/s],
+    [700, /empty/],
+  ])('show the state of a lease at %i ms', (atMs, box) => {
+    expect(draw('path', { leases: true }, RACE, atMs)).toMatch(box)
+    expect(draw('path', {}, RACE, atMs)).not.toContain('lease')
+  })
+
+  test('give a mark its own row if no message goes with it', () => {
+    expect(rowsOf(draw('path', {}, WARM, 11_000))).toContain('|           expires           |')
+  })
+
+  test('leave out a set-up at time 0, but not the requests that follow it', () => {
+    const picture = draw('path', {}, WARM, 700, { openAtMs: 600 })
+    expect(rowsOf(picture)[0]).toMatch(/request.* miss/)
+    expect(picture).not.toContain('OK')
   })
 
   test('refuse an entry in the box of a node that is no cache', () => {

@@ -12,9 +12,9 @@ const box = z.strictObject({
     .describe('If `node` is a `cache`: a key whose entry is shown above the `lines`, with its TTL running down.')
     .optional(),
   marks: z
-    .record(z.string(), z.string().min(1))
+    .record(z.string(), liveLabelSchema)
     .describe(
-      "With `messageRows`: words for the node's notes, shown beside the message that it sends next: `{hit: hit}`.",
+      "With `messageRows`: live labels for the node's notes, beside its next message or alone: `{hit: hit}`.",
     )
     .optional(),
 })

@@ -1,4 +1,4 @@
-import type { TintedLabel } from '../label.ts'
+import type { Tint, TintedLabel } from '../label.ts'
 
 export interface PathLine extends TintedLabel {
   /** Draws a bar before the text, filled to this share, from 0 to 1. */
@@ -11,15 +11,21 @@ export interface PathBox {
 }
 
 /** `from` and `to` are indexes into `PathShape.boxes`. */
-export interface PathArrow {
+export interface PathLink {
   readonly from: number
   readonly to: number
+}
+
+/** With `from` equal to `to`, it is only a `mark`. */
+export interface PathArrow extends PathLink {
   readonly label: TintedLabel
+  /** Keeps the label off the lines of the boxes that the arrow passes. */
+  readonly isLabelAtLeft?: boolean
   readonly above?: TintedLabel | undefined
   /** What the sender did as it sent the message. */
-  readonly mark?: string | undefined
-  /** An overtaken message has two arrows: `slow` where it leaves, without a head, and `late` where it arrives. */
-  readonly delay?: 'slow' | 'late' | undefined
+  readonly mark?: TintedLabel | undefined
+  /** A slow message bends down in the row where it `leaves`, and gets its head in the row where it `arrives`. */
+  readonly slow?: 'leaves' | 'arrives' | undefined
   readonly isStopped: boolean
 }
 
@@ -27,6 +33,8 @@ export interface PathRow {
   /** Reserves a line for the arrows' `above` labels even while there are none, so that the picture holds still. */
   readonly isTall: boolean
   readonly arrows: readonly PathArrow[]
+  /** The slow messages that left above this row and arrive below it. One that is still on its way ends in a tip. */
+  readonly passing?: readonly (PathLink & { readonly tint: Tint | undefined; readonly isTip: boolean })[]
 }
 
 /** A sequence diagram whose parties are boxes that show their state. */
@@ -35,4 +43,5 @@ export interface PathShape {
   readonly lineNames: readonly string[]
   readonly boxes: readonly PathBox[]
   readonly rows: readonly PathRow[]
+  readonly slowLinks?: readonly PathLink[]
 }

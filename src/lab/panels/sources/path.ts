@@ -12,7 +12,7 @@ import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { PathArrow, PathShape } from '../shapes/path.ts'
 import { entryAfterEvent, entryLines } from './path-entry.ts'
-import { type MessageRows, observeMessages, pathRowsOf } from './path-messages.ts'
+import { latestRows, type MessageRows, observeMessages, pathRowsOf, slowLinksOf } from './path-messages.ts'
 import type { RememberedTtlEntry } from './ttl-entries.ts'
 
 type Definition = PanelDefinitionOf<'path'>
@@ -66,10 +66,16 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
       name,
       node,
       entry,
-      marks,
+      marks: Object.fromEntries(
+        Object.entries(marks ?? {}).map(([note, mark]) => [
+          note,
+          compileLiveLabel(mark, lab, [...boxPath, 'marks', note]),
+        ]),
+      ),
       lines: lines.map((line, index) => compileLiveLabel(line, lab, [...boxPath, 'lines', index])),
     }
   })
+  const nameOf = (id: string): string => boxes.find(({ node }) => node === id)?.name ?? id
   const rows = (definition.arrows ?? []).map((arrows, row) => ({
     isTall: arrows.some(({ above }) => above !== undefined),
     arrows: arrows.map((arrow, index) => compileArrow(arrow, names, lab, [...path, 'arrows', row, index])),
@@ -77,7 +83,7 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
   return {
     ...((messageRows > 0 || boxes.some(({ entry }) => entry !== undefined)) && {
       observe: ({ messages, entries } = NOTHING_YET, event, run) => ({
-        messages: messageRows > 0 ? observeMessages(messages, event, run, lab, boxes).slice(-messageRows) : [],
+        messages: messageRows > 0 ? latestRows(observeMessages(messages, event, run, lab, boxes), messageRows) : [],
         entries: boxes.map(({ node, entry }, position) =>
           node && entry ? entryAfterEvent(entries[position], node, entry, event, run) : undefined,
         ),
@@ -90,7 +96,7 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
         boxes: boxes.map(({ name, lines, node, entry }, position) => ({
           name: { text: name, tint: pageContext.colourOf(name) ?? 'strong' },
           lines: [
-            ...(node && entry ? entryLines(entries[position], node, run, pageContext) : []),
+            ...(node && entry ? entryLines(entries[position], node, entry, run, pageContext, nameOf) : []),
             ...lines.map(line => line(run, pageContext) ?? BLANK),
           ],
         })),
@@ -99,8 +105,9 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
             isTall,
             arrows: arrows.flatMap(arrow => arrow(run, pageContext) ?? []),
           })),
-          ...pathRowsOf(messages, messageRows),
+          ...pathRowsOf(messages, messageRows, pageContext),
         ],
+        slowLinks: slowLinksOf(boxes, run),
       }
       const lines = notes.map(note => [note(run, pageContext) ?? BLANK])
       return {

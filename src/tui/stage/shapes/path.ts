@@ -7,6 +7,7 @@ import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
+import { drawPathRows } from './path-arrows.ts'
 
 const MAX_PITCH = 28
 const MAX_BOX_WIDTH = 20
@@ -15,13 +16,13 @@ const ROOMY_PITCH = 14
 
 const boxHeightOf = ({ boxes }: PathShape): number => Math.max(...boxes.map(({ lines }) => lines.length)) + 2
 
-/** The room beside a bar, for a reading such as `10 s`. */
-const READING_WIDTH = 4
+/** The room beside a bar, for a reading such as `10 s left`. */
+const READING_WIDTH = 9
 
 const withBar = (line: PathLine, width: number, { glyph }: Theme): TintedLabel => {
   const length = width - 1 - Math.max(READING_WIDTH, stringWidth(line.text))
   if (line.share === undefined || length < 2) return line
-  const filled = Math.ceil(line.share * length)
+  const filled = Math.round(line.share * length)
   const bar = glyph.block.repeat(filled) + glyph.shade.repeat(length - filled)
   return { ...line, text: `${bar} ${line.text.padStart(READING_WIDTH)}` }
 }
@@ -58,30 +59,17 @@ const drawPath = (shape: PathShape, width: number, height: number, rowGap: numbe
     for (const [index, line] of lines.entries()) centre(x + 1, 1 + index, inner, withBar(line, inner, theme))
   }
 
-  let y = bottom
-  for (const { isTall, arrows } of shape.rows) {
-    y += rowGap + (isTall ? 2 : 1)
-    for (const { from, to, label, above, mark, delay, isStopped } of arrows) {
-      const isRight = from < to
-      const x = middleOf(Math.min(from, to)) + 1
-      const room = Math.abs(to - from) * pitch - 1
-      const style = label.tint ?? 'plain'
-      const head = isStopped ? glyph.lost : isRight ? glyph.arrowRight : glyph.arrowLeft
-      canvas.text(middleOf(from), y, isRight ? glyph.teeLeft : glyph.teeRight, style)
-      canvas.text(x, y, glyph.horizontal.repeat(room), style)
-      canvas.text(isRight ? x + room - 1 : x, y, delay === 'slow' ? ' ' : head, style)
-      const text = delay && (stringWidth(`${label.text} ${delay}`) < room ? `${label.text} ${delay}` : delay)
-      centre(isRight ? x : x + 1, y, room - 1, { ...label, text: text ?? label.text }, true)
-      if (above !== undefined) centre(x, y - 1, room, above)
-      if (mark === undefined) continue
-      const word = plainText(truncateLine([textSpanOfLabel({ text: mark })], pitch - 2, theme))
-      canvas.text(isRight ? middleOf(from) - 1 - stringWidth(word) : middleOf(from) + 2, y, word, 'strong')
-    }
+  for (const { from, to } of shape.slowLinks ?? []) {
+    const isMutual = shape.slowLinks?.some(other => other.from === to && other.to === from)
+    const text = isMutual ? 'slow' : from < to ? `slow ${glyph.arrowRight}` : `${glyph.arrowLeft} slow`
+    centre(middleOf(Math.max(from, to) - 1) + 1, bottom, pitch - 1, { text, tint: 'highlight' }, true)
   }
+
+  drawPathRows(shape.rows, bottom + 1, { canvas, theme, pitch, rowGap, middleOf, centre })
   return canvas.lines()
 }
 
-const describePath = ({ lineNames, boxes, rows }: PathShape): readonly string[] => {
+const describePath = ({ lineNames, boxes, rows, slowLinks = [] }: PathShape): readonly string[] => {
   const nameOf = (position: number): string | undefined => boxes[position]?.name.text
   const sentence = (subject: string, details: readonly (string | undefined)[]): string =>
     `${[subject, details.filter(Boolean).join(', ')].filter(Boolean).join(': ')}.`
@@ -92,15 +80,18 @@ const describePath = ({ lineNames, boxes, rows }: PathShape): readonly string[] 
         lines.map(({ text }, index) => (text && lineNames[index] ? `${lineNames[index]} ${text}` : text)),
       ),
     ),
+    ...slowLinks.map(({ from, to }) => `The link from ${nameOf(from)} to ${nameOf(to)} is slow.`),
     ...rows
       .flatMap(({ arrows }) => arrows)
-      .map(({ from, to, label, above, mark, delay, isStopped }) =>
-        sentence(`From ${nameOf(from)}${mark ? ` (${mark})` : ''} to ${nameOf(to)}`, [
-          above?.text,
-          label.text,
-          delay,
-          isStopped ? 'stopped' : '',
-        ]),
+      .map(({ from, to, label, above, mark, slow, isStopped }) =>
+        from === to
+          ? sentence(`At ${nameOf(from)}`, [mark?.text])
+          : sentence(`From ${nameOf(from)}${mark ? ` (${mark.text})` : ''} to ${nameOf(to)}`, [
+              above?.text,
+              label.text,
+              slow && { leaves: 'slow', arrives: 'arrives only now' }[slow],
+              isStopped ? 'stopped' : '',
+            ]),
       ),
   ]
 }
