@@ -22,13 +22,16 @@ cards:
 called: { router: the router, A: A, B: B, C: C, D: D }
 story:
   asks write: "{client} saves the address {value}"
-  asks read: "{client} looks up the address"
-  starts copying: The router copies the keys that move
-  moved: The router switches to D, and deletes the old copies
+  asks read: ""
+  starts copying: The shop copies some keys to D
+  moved: D takes over
+  diverged: ""
+  new-then-old: Bob's address is back to Lima
+  converged: C deletes Bob's address
 panels:
   shards:
     kind: shards
-    title: 10,000 addresses
+    title: 10,000 customer keys
     router: router
     servers: A,B,C,D
     marks: { k3: Alice, k22: Bob }
@@ -39,13 +42,14 @@ panels:
       - "Alice: {*.k3}"
     caption:
       - { text: "Bob saved Kyiv, but reads Lima.", tint: bad, when: see stale-read }
+      - { text: "Bob read Kyiv from C during the copy.", when: D has k22=Lima and bob.read ok =Kyiv }
       - { text: C still serves Bob during the copy., when: router shows phase=copying }
       - { text: D serves Bob now., when: router shows moves=1 }
 keys:
-  w: { do: write(alice k3 Rome), label: Alice moves to Rome }
-  b: { do: write(bob k22 Kyiv), label: Bob moves to Kyiv }
+  w: { do: write(alice k3 Rome), label: Alice saves Rome }
+  b: { do: write(bob k22 Kyiv), label: Bob saves Kyiv }
   a: { do: set(servers=four), label: add server D, tells: The shop adds server D }
-  r: { do: read(alice k3) read(bob k22), label: both check }
+  r: { do: read(alice k3) read(bob k22), label: both read their address }
 knobs:
   servers:
     values:
@@ -55,23 +59,23 @@ knobs:
 puzzle:
   say: Lose a confirmed write
   steps:
-    - { say: D has joined, when: router shows moves=1 }
+    - { say: D has taken over, when: router shows moves=1 }
     - { say: somebody reads an old address, when: see stale-read }
   why:
     works: Bob's write reached his old server after his key had been copied. D never heard of it, and the old copy was deleted.
-    tempting: A write before the copy travels with it, and one after the move goes to D.
+    tempting: A test that writes before or after the copy passes. Only a write during it is lost.
     production: Hold a key's writes while it moves. Or replay them on the new server, and hold them only for the final switch.
     at: see stale-read
   lost:
     - {
         when: router shows moves=1 and not bob.write#2 invoked,
-        because: "The move is over, and D has every write that it needs.",
+        because: "D has taken over, and no write was left behind.",
       }
   tips:
-    - Whose key moves? Which server takes its writes during the copy?
-    - Change that key after it has been copied, but before the router switches to D.
-    - Press a, then b during the copy. Press space until the move is over, and then r.
+    - Which server takes Bob's writes during the copy? Which one answers him afterwards?
+    - Change his address after it has been copied. Read it only once D has taken over.
+    - Press a, then b during the copy. Press space until D has taken over, and then r.
   solution: a@100 b@1000 r@7000
   wrong:
-    - { do: b@100 a@1000 r@7000, because: "Bob wrote before the copy, so his new address moved with it." }
-    - { do: a@100 w@1000 r@7000, because: "Alice's key does not move." }
+    - { do: b@100 a@1000 r@7000, because: "Bob wrote before the copy, so it included his new address." }
+    - { do: a@100 w@1000 r@7000, because: "Alice's key stays on A." }

@@ -53,7 +53,7 @@ export const routerOptions = defineOptions({
     min: 0,
     max: 100_000,
     default: 0,
-    doc: 'How many keys, named k1, k2 and so on, are stored at the start. They have no values, and each store keeps its share in one record.',
+    doc: 'How many keys, named k1, k2 and so on, are placed at the start. They are hashed and moved like any other, but have no value until a client writes one: each store keeps only a list of their names.',
   }),
   copyMs: numberOption({ min: 0, max: 1000, default: 0.1, doc: 'How long a move takes for each key that it copies.' }),
   holdCalls: booleanOption({

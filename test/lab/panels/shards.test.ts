@@ -8,27 +8,28 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 
 const lab = resolveLabWithBuiltIns(bundledCourse.lesson('scaling/sharding').lab)
 const ascii = createTheme({ colour: false, unicode: false })
-const panelOf = session => panelFromPicture(session.picture('shards', { setupEndUs: 0, colourOf: () => undefined }))
-const rowsOf = (session, width = 46) =>
-  panelOf(session)
-    .draw(width, 11, ascii)
+const panelOf = (session, name = 'shards') =>
+  panelFromPicture(session.picture(name, { setupEndUs: 0, colourOf: () => undefined }))
+const rowsOf = (session, width = 46, name = 'shards') =>
+  panelOf(session, name)
+    .draw(width, 16, ascii)
     .map(row => plainText(row).trimEnd())
 const afterAdding = settings => LabSession.create(lab, { settings }).advanceTo(100_000).press('a').advanceTo(2e6)
 
 it('the shards panel marks the hashes that change their server, and forgets the move when it is rewound', () => {
   const ended = afterAdding({ placement: 'hash' })
   expect(rowsOf(ended).slice(1, 5)).toEqual([
-    'hash   0  1  2  3  4  5  6  7  8  9  10 11',
-    'before A..B..C..A..B..C..A..B..C..A..B..C..',
-    'after  A..B..C..D..A..B..C..D..A..B..C..D..',
-    'moved           ^^^^^^^^^^^^^^^^^^^^^^^^^^^',
+    'key hash 0  1  2  3  4  5  6  7  8  9  10 11',
+    'mod 3    A..B..C..A..B..C..A..B..C..A..B..C..',
+    'moved             v  v  v  v  v  v  v  v  v',
+    'mod 4    A..B..C..D..A..B..C..D..A..B..C..D..',
   ])
-  expect(rowsOf(ended.seek({ us: 50_000 })).slice(2, 5)).toEqual([expect.stringMatching(/^server A/), '', ''])
+  expect(rowsOf(ended.seek({ us: 50_000 })).slice(2, 5)).toEqual([expect.stringMatching(/^mod 3 +A/), '', ''])
 })
 
 it('the shards panel reads out each share', () => {
   expect(panelOf(afterAdding({})).describe(ascii).map(plainText).join(' ')).toMatch(
-    /1,667 keys moved A has 33 % of the keys\. B has 33 %.* C has 17 %.* D has 17 %/,
+    /1,667 keys moved \(17 %\) A has 33 % of the keys\. B has 33 %.* C has 17 %.* D has 17 %/,
   )
 })
 
@@ -36,5 +37,33 @@ it.each([46, 58, 130])('a marked key stands above its own server on a fine ring,
   const settings = { day: 'famous', servers: 'four', placement: 'ring', points: 'thousand' }
   const rows = rowsOf(LabSession.create(lab, { settings }).advanceTo(2e6), width)
   const [owner] = /[A-D]/.exec(rows[2].slice(rows[1].search(/vStella|(?<=Stella)v/)))
-  expect(rows.find(row => row.startsWith(`${owner} `))).toMatch(/ [789]\d % #/)
+  expect(rows.find(row => row.startsWith(`server ${owner} `))).toMatch(/ [789]\d % #/)
+})
+
+it('the shards panel works out the server that got a request', () => {
+  const session = LabSession.create(lab, { settings: { day: 'launch', split: 'hash' } }).advanceTo(2e6)
+  const [, key, hash, remainder, server] = /^(k\d+) > hash (\d+) > mod 3 = (\d) > (.)$/.exec(rowsOf(session)[3])
+  expect([hash % 3, 'ABC'[remainder]]).toEqual([Number(remainder), server])
+  expect(session.view(server).values).toHaveProperty(key)
+})
+
+it.each(['range', 'hash', 'ring'])("under %s, the marks and the caption account for Stella's 16 keys", placement => {
+  const settings = { day: 'famous', servers: 'four', placement, points: 'hundred', likes: 'sixteen' }
+  const session = LabSession.create(lab, { settings }).advanceTo(2e6)
+  const marks = [...rowsOf(session)[1].matchAll(/v(?:x(\d+))?/g)]
+  expect(marks.reduce((total, [, count = 1]) => total + Number(count), 0)).toBe(16)
+
+  const sentences = panelOf(session).describe(ascii).map(plainText)
+  const [, count, server] = /(\d+) (?:of her 16 )?keys .* ([A-D])(?:'s range)?\.$/.exec(sentences.at(-1))
+  expect(sentences.filter(text => text.endsWith(`: on ${server}.`))).toHaveLength(Number(count))
+})
+
+it("on the circle, Bob's key walks over the top to C, until D's point is in its way", () => {
+  const ended = afterAdding({ placement: 'ring' })
+  const [before, after] = [ended.seek({ us: 50_000 }), ended].map(session => rowsOf(session, 46, 'ring'))
+  expect(before[1]).toContain('>')
+  expect(before.join('\n')).toMatch(/walks clockwise to C/)
+  expect(after[1]).not.toContain('>')
+  expect(after.join('\n')).toMatch(/stops at D/)
+  expect(panelOf(ended, 'ring').describe(ascii).map(plainText)).toContain('Bob: from C to D.')
 })

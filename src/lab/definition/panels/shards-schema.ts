@@ -9,6 +9,7 @@ export const shardsPanelSchema = z.strictObject({
   router: z.string().describe('The node that runs `router`.'),
   servers: z.string().describe('The servers, `n1..n4`, with those that join later.'),
   marks: z.record(z.string(), liveLabelSchema).describe('Keys to point at, each with a live label.').optional(),
+  circle: z.boolean().describe('Draws a ring as a circle instead of a strip (default false).').optional(),
   holds: liveLabelSchema
     .describe('A live label in place of the share of requests, with `*` for the server.')
     .optional(),

@@ -1,6 +1,7 @@
-import type { ShardLayout } from '../../../kernel/details.ts'
+import type { ShardDetails, ShardLayout } from '../../../kernel/details.ts'
 import { lookup } from '../../../kernel/lookup.ts'
-import { ownerAt, POSITIONS, positionOf } from '../../../protocols/sharding/placement.ts'
+import { sum } from '../../../kernel/sum.ts'
+import { ownerAt, ownerOf, POSITIONS, positionOf } from '../../../protocols/sharding/placement.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet, requireNode } from '../../definition/resolve-nodes.ts'
 import { compileCaption } from '../caption.ts'
@@ -12,17 +13,35 @@ import type { ShardsShape, Strip } from '../shapes/shards.ts'
 
 /** Under `hash`, the strip shows the first hashes one by one. With up to four servers, the pattern then repeats. */
 const HASHES = 12
+/** Among this many requests, the panel prefers to explain one for a marked key. */
+const RECENT_REQUESTS = 4
 
 const axisOf = ({ placement, keys }: ShardLayout): ShardsShape['axis'] => {
-  if (placement === 'hash') return { name: 'hash', labels: Array.from({ length: HASHES }, (_, hash) => `${hash}`) }
-  if (placement === 'ring') return { name: 'hash', labels: 'the ring, unrolled' }
-  return { name: 'key', labels: keys > 0 ? `1 to ${formatQuantity(keys, 'count')}` : 'a to z' }
+  if (placement === 'hash') return { name: 'key hash', labels: Array.from({ length: HASHES }, (_, hash) => `${hash}`) }
+  if (placement === 'ring') return { name: 'key hash', labels: 'the ring, unrolled' }
+  return { name: 'key', labels: keys > 0 ? `k1 to k${keys} and up` : 'a to z' }
 }
 
+/** Under `hash`, a place lies just inside its cell, above the server's name. */
 const placeOf = (layout: ShardLayout, key: string): number =>
   layout.placement === 'hash'
-    ? ((positionOf(layout, key) % HASHES) + 0.5) / HASHES
+    ? ((positionOf(layout, key) % HASHES) + 0.01) / HASHES
     : positionOf(layout, key) / POSITIONS
+
+const lookupOf = (layout: ShardLayout, key: string): readonly string[] => {
+  const { placement, servers } = layout
+  const [position, owner] = [positionOf(layout, key), ownerOf(layout, key)]
+  if (placement === 'range') return [key, `the range of ${owner}`]
+  const rule = placement === 'ring' ? 'next point' : `mod ${servers.length} = ${position % servers.length}`
+  return [key, `hash ${position}`, rule, owner]
+}
+
+const asideOf = ({ before, isMoving, moved, keys }: ShardDetails): string => {
+  if (before === null || (isMoving && moved === 0)) return ''
+  const count = `${formatQuantity(moved, 'count')} ${moved === 1 ? 'key' : 'keys'}`
+  const percent = Math.round((100 * moved) / Math.max(1, sum(Object.values(keys))))
+  return isMoving ? `copying ${count}` : `${count} moved (${percent} %)`
+}
 
 export const createShardsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'shards'>> = (definition, lab, path) => {
   requireProtocolInLab('router', lab, path)
@@ -34,37 +53,50 @@ export const createShardsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
     label: compileLiveLabel(label, lab, [...path, 'marks', key]),
   }))
   const caption = compileCaption(definition.caption, lab, path)
-  const stripOf =
-    (layout: ShardLayout): Strip =>
-    place =>
-      servers.indexOf(ownerAt(layout, Math.floor(place * (layout.placement === 'hash' ? HASHES : POSITIONS))))
+  const stripOf = (layout: ShardLayout, name: string): Strip => {
+    const isHash = layout.placement === 'hash'
+    return {
+      name: isHash ? `mod ${layout.servers.length}` : name,
+      ownerAt: place => servers.indexOf(ownerAt(layout, Math.floor(place * (isHash ? HASHES : POSITIONS)))),
+    }
+  }
   return {
     picture: (run, pageContext) => {
       const shards = run.details(router).shards ?? run.detailsAfterRestart(router).shards
       if (shards === undefined || shards.layout.servers.length === 0)
         return { title: definition.title, shapes: [{ kind: 'text', lines: [[{ text: 'no shards yet' }]] }] }
-      const { layout, before, isMoving, moved, keys, requests } = shards
+      const { layout, before, keys, requests } = shards
+      const isRing = layout.placement === 'ring'
+      // Two placements have different axes, so their strips cannot be compared.
+      const former = before?.placement === layout.placement ? stripOf(before, 'before') : undefined
+      const showsRequests = definition.holds === undefined
+      const shownMarks = marks.flatMap(({ key, label }) => {
+        const text = label(run, pageContext)
+        return text === undefined ? [] : { key, place: placeOf(layout, key), label: text }
+      })
+      const recent = showsRequests && former === undefined ? run.history.slice(-RECENT_REQUESTS) : []
+      const request = recent.findLast(op => shownMarks.some(({ key }) => key === op.key)) ?? recent.at(-1)
       const shape: ShardsShape = {
         kind: 'shards',
         axis: axisOf(layout),
-        isRing: layout.placement === 'ring',
-        // Two placements have different axes, so their strips cannot be compared.
-        before: before?.placement === layout.placement ? stripOf(before) : undefined,
-        now: stripOf(layout),
-        marks: marks.flatMap(({ key, label }) => {
-          const text = label(run, pageContext)
-          return text === undefined ? [] : { place: placeOf(layout, key), label: text }
-        }),
+        isRing,
+        circle:
+          isRing && definition.circle
+            ? layout.table.map(({ end, server }) => ({ place: end / POSITIONS, server: servers.indexOf(server) }))
+            : undefined,
+        before: former,
+        now: stripOf(layout, former ? 'after' : 'server'),
+        lookup: request === undefined || request.kind === 'txn' ? [] : lookupOf(layout, request.key),
+        marks: shownMarks,
         servers: servers.map((server, index) => ({
           name: server,
           keys: lookup(keys, server) ?? (layout.servers.includes(server) ? 0 : undefined),
-          requests: definition.holds === undefined ? (lookup(requests, server) ?? 0) : 0,
+          isNew: before !== null && !before.servers.includes(server),
+          requests: showsRequests ? (lookup(requests, server) ?? 0) : 0,
           note: run.status(server) === 'down' ? { text: 'down', tint: 'bad' } : notes[index]?.(run, pageContext),
         })),
       }
-      const count = `${formatQuantity(moved, 'count')} ${moved === 1 ? 'key' : 'keys'}`
-      const aside = before === null || (isMoving && moved === 0) ? '' : isMoving ? `copying ${count}` : `${count} moved`
-      return { title: definition.title, aside, shapes: [shape, ...caption(run, pageContext)] }
+      return { title: definition.title, aside: asideOf(shards), shapes: [shape, ...caption(run, pageContext)] }
     },
   }
 }

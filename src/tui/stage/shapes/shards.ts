@@ -8,19 +8,38 @@ import { stringWidth } from '../../width.ts'
 import { barText } from '../charts.ts'
 import type { Panel } from '../panel.ts'
 
-const LEFT = 'before '.length
-/** The axis, two strips, the marks of what moved, and the headings of the bars. */
+const LEFT = 'server A '.length
+/** The axis, two strips with the marks of what moved between them, and the headings of the bars. */
 const FIXED_ROWS = 5
+const RADIUS = { x: 13, y: 6 }
+/** As a share of the radius. */
+const BAND_HALF_WIDTH = 0.095
+/** As a share of the circle. */
+const ARROW_GAP = 1 / 16
 const TONES: readonly Tone[] = ['cyan', 'magenta', 'ok', 'highlight', 'blue']
+
+type Mark = ShardsShape['marks'][number]
 
 const toneOf = (server: number): Tone => TONES[server % TONES.length] ?? 'plain'
 const percent = (part: number, whole: number): string => `${Math.round((100 * part) / Math.max(1, whole))} %`
+const allKeysOf = ({ servers }: ShardsShape): number => sum(servers.map(({ keys = 0 }) => keys))
 
-/** A column shows the owner of the marked key in it, or else of its centre. */
-const ownersOf = (strip: Strip, columns: number, marks: ShardsShape['marks']): number[] =>
-  Array.from({ length: columns }, (_, x) =>
-    strip(marks.find(({ place }) => Math.floor(place * columns) === x)?.place ?? (x + 0.5) / columns),
-  )
+/** Keys in the same place share a mark. One that merely falls into a taken column gets the nearest free one. */
+const marksByColumn = (marks: readonly Mark[], columns: number, theme: Theme): ReadonlyMap<number, Mark> => {
+  const placed = new Map<number, Mark>()
+  for (const mark of marks) {
+    const group = marks.filter(({ place }) => place === mark.place)
+    if (group[0] !== mark) continue
+    const names = group.flatMap(({ label }) => label.text || []).join(', ')
+    const text = names || (group.length > 1 ? `${theme.glyph.times}${group.length}` : '')
+    const wanted = Math.floor(mark.place * columns)
+    const [x = wanted] = Array.from({ length: columns }, (_, column) => column)
+      .filter(column => !placed.has(column))
+      .sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))
+    placed.set(x, { ...mark, label: { ...mark.label, text } })
+  }
+  return placed
+}
 
 /**
  * Each stretch has its server's name, or the name's last character if it is too short for more. On a ring the name
@@ -34,85 +53,149 @@ const drawStrip = (canvas: Canvas, y: number, owners: readonly number[], shape: 
     const wraps = shape.isRing && x > 0 && end === owners.length && owner === owners[0]
     const name = wraps ? theme.glyph.right : (shape.servers[owner]?.name ?? '?')
     const text = name.length > end - x ? name.slice(-1) : name
-    const padded = shape.isRing ? text.padStart(end - x, fill) : text.padEnd(end - x, fill)
+    const isCell = typeof shape.axis.labels !== 'string'
+    const lead = shape.isRing ? end - x : isCell ? 0 : Math.ceil((end - x) / 2)
+    const padded = text.padStart(lead, fill).padEnd(end - x, fill)
     canvas.text(LEFT + x, y, padded, [toneOf(owner), 'filled'])
   }
 }
 
 const drawKeySpace = (canvas: Canvas, shape: ShardsShape, room: number, theme: Theme): void => {
-  const { axis, before, now, marks } = shape
+  const { axis, before, now } = shape
   const { glyph } = theme
   const cells = typeof axis.labels === 'string' ? 1 : axis.labels.length
   const columns = Math.max(cells, room - (room % cells))
+  const marks = marksByColumn(shape.marks, columns, theme)
   canvas.text(0, 0, axis.name, 'dim')
-  if (marks.length === 0)
+  if (marks.size === 0)
     for (const [index, label] of [axis.labels].flat().entries())
       canvas.text(LEFT + (index * columns) / cells, 0, label, 'dim')
-  for (const { place, label } of marks) {
-    const x = Math.floor(place * columns)
+  for (const [x, { label }] of marks) {
     const text = sanitizeLine(label.text)
-    const fits = x + 1 + stringWidth(text) <= room
-    canvas.text(
-      LEFT + x - (fits ? 0 : stringWidth(text)),
-      0,
-      fits ? glyph.below + text : text + glyph.below,
-      label.tint,
-    )
+    if (x + 1 + stringWidth(text) <= room) canvas.text(LEFT + x, 0, glyph.below + text, label.tint)
+    else canvas.text(LEFT + x - stringWidth(text), 0, text + glyph.below, label.tint)
   }
-  const owners = ownersOf(now, columns, marks)
-  const former = before && ownersOf(before, columns, marks)
-  canvas.text(0, 1, former ? 'before' : 'server', 'dim')
-  drawStrip(canvas, 1, former ?? owners, shape, theme)
-  if (former === undefined) return
-  canvas.text(0, 2, 'after', 'dim')
-  drawStrip(canvas, 2, owners, shape, theme)
-  canvas.text(0, 3, 'moved', 'dim')
-  for (const [x, owner] of owners.entries())
-    if (owner !== former[x]) canvas.text(LEFT + x, 3, glyph.above, toneOf(owner))
+  // A column shows the owner of the marked key in it, or else of its centre.
+  const draw = (y: number, { name, ownerAt }: Strip): readonly number[] => {
+    const owners = Array.from({ length: columns }, (_, x) => ownerAt(marks.get(x)?.place ?? (x + 0.5) / columns))
+    canvas.text(0, y, name, 'dim')
+    drawStrip(canvas, y, owners, shape, theme)
+    return owners
+  }
+  const former = draw(1, before ?? now)
+  if (before === undefined) {
+    canvas.text(0, 2, sanitizeLine(shape.lookup.join(` ${glyph.right} `)))
+    return
+  }
+  const moves = draw(3, now).map((owner, x) => owner !== former[x])
+  const step = cells > 1 ? columns / cells : 1
+  canvas.text(0, 2, 'moved', 'dim')
+  for (let x = 0; x < columns; x += step) if (moves[x]) canvas.text(LEFT + x, 2, glyph.down, 'strong')
+}
+
+const drawShares = (canvas: Canvas, shape: ShardsShape, room: number, theme: Theme): void => {
+  const { servers } = shape
+  const allKeys = allKeysOf(shape)
+  const allRequests = sum(servers.map(({ requests }) => requests))
+  const right = LEFT + Math.floor(room / 2)
+  const barWidth = Math.max(1, Math.floor(room / 2) - '100 %  '.length)
+  const drawShare = (x: number, server: number, part: number, whole: number, full: number): void => {
+    canvas.text(x, FIXED_ROWS + server, percent(part, whole).padStart(5))
+    canvas.text(x + 6, FIXED_ROWS + server, barText(part, Math.max(1, full), barWidth, theme), toneOf(server))
+  }
+  const fullBar = Math.max(allKeys / 2, ...servers.map(({ keys = 0 }) => keys))
+  canvas.text(LEFT, FIXED_ROWS - 1, 'share of keys', 'dim')
+  if (allRequests > 0) canvas.text(right, FIXED_ROWS - 1, 'share of requests', 'dim')
+  for (const [index, { name, keys, isNew, requests, note }] of servers.entries()) {
+    if (keys === undefined) continue
+    const y = FIXED_ROWS + index
+    canvas.text(0, y, name.length === 1 ? `server ${name}` : name.slice(0, LEFT - 1), toneOf(index))
+    drawShare(LEFT, index, keys, allKeys, fullBar)
+    if (note !== undefined) canvas.text(right, y, sanitizeLine(note.text), note.tint)
+    else if (allRequests > 0) drawShare(right, index, requests, allRequests, allRequests)
+    else if (isNew) canvas.text(right, y, 'new', toneOf(index))
+  }
+}
+
+/** Places run clockwise from the top. */
+const cellOnCircle = (place: number, inset = 0): { x: number; y: number } => ({
+  x: Math.round(RADIUS.x + 0.5 + (RADIUS.x - 2 * inset) * Math.sin(2 * Math.PI * place)),
+  y: Math.round(RADIUS.y - (RADIUS.y - inset) * Math.cos(2 * Math.PI * place)),
+})
+
+/** Arrows lead from each marked key to the next point. The servers' shares stand beside the circle. */
+const drawCircle = (canvas: Canvas, shape: ShardsShape, theme: Theme): void => {
+  const { circle: points = [], marks, now, servers } = shape
+  const { glyph } = theme
+  const put = (place: number, text: string, owner = now.ownerAt(place)): void => {
+    const { x, y } = cellOnCircle(place)
+    canvas.text(x, y, text, [toneOf(owner), 'filled'])
+  }
+  for (let y = 0; y <= 2 * RADIUS.y; y++)
+    for (let x = 0; x <= 2 * RADIUS.x + 1; x++) {
+      const [right, up] = [(x - 0.5 - RADIUS.x) / RADIUS.x, (RADIUS.y - y) / RADIUS.y]
+      if (Math.abs(Math.hypot(right, up) - 1) > BAND_HALF_WIDTH) continue
+      const place = (1 + Math.atan2(right, up) / (2 * Math.PI)) % 1
+      canvas.text(x, y, theme.colour ? ' ' : glyph.dot, [toneOf(now.ownerAt(place)), 'filled'])
+    }
+  const arrows = [glyph.right, glyph.down, glyph.left, glyph.up]
+  for (const { place: from } of marks) {
+    const length = points.reduce((nearest, { place }) => Math.min(nearest, (place - from + 1) % 1), 1)
+    for (let walked = ARROW_GAP; walked < length; walked += ARROW_GAP) {
+      const place = (from + walked) % 1
+      put(place, arrows[Math.round(4 * place) % 4] ?? '')
+    }
+  }
+  for (const { place, server } of points) put(place, servers[server]?.name.slice(-1) ?? '?', server)
+  for (const { place, label } of marks) {
+    put(place, glyph.event)
+    const { x, y } = cellOnCircle(place, 1.5)
+    const text = sanitizeLine(label.text)
+    canvas.text(x <= RADIUS.x ? x : x + 1 - stringWidth(text), y, text, label.tint)
+  }
+  const [right, top] = [2 * RADIUS.x + 5, Math.max(0, RADIUS.y - Math.ceil(servers.length / 2))]
+  canvas.text(right, top, 'share of keys', 'dim')
+  for (const [index, { name, keys, isNew, note }] of servers.entries()) {
+    if (keys === undefined) continue
+    const remark = note === undefined ? (isNew ? 'new' : '') : sanitizeLine(note.text)
+    const share = percent(keys, allKeysOf(shape)).padStart(5)
+    canvas.text(right, top + 1 + index, `${name} ${share} ${remark}`, toneOf(index))
+  }
+}
+
+const sentencesOf = (shape: ShardsShape): readonly string[] => {
+  const { servers, marks, before, now, lookup } = shape
+  const allRequests = sum(servers.map(({ requests }) => requests))
+  const nameAt = (strip: Strip, place: number): string => servers[strip.ownerAt(place)]?.name ?? 'another server'
+  return [
+    ...servers.flatMap(({ name, keys, requests, note }) => {
+      if (keys === undefined) return []
+      const load = allRequests > 0 ? ` and gets ${percent(requests, allRequests)} of the requests` : ''
+      return `${name} has ${percent(keys, allKeysOf(shape))} of the keys${load}${note ? `: ${note.text}` : ''}.`
+    }),
+    ...(lookup.length > 0 ? [`A request: ${lookup.join(', ')}.`] : []),
+    ...marks.map(({ key, place, label }) => {
+      const [from, to] = [nameAt(before ?? now, place), nameAt(now, place)]
+      return `${label.text || key}: ${from === to ? `on ${to}` : `from ${from} to ${to}`}.`
+    }),
+  ]
 }
 
 export const shardsPanel = (shape: ShardsShape): Panel => {
-  const { servers } = shape
-  const allKeys = sum(servers.map(({ keys = 0 }) => keys))
-  const allRequests = sum(servers.map(({ requests }) => requests))
-  const rows = FIXED_ROWS + servers.length
+  const { circle, servers } = shape
+  const rows = circle ? Math.max(2 * RADIUS.y, servers.length) + 1 : FIXED_ROWS + servers.length
   return {
     heightRange: () => ({ min: rows, max: rows }),
     draw: (width, height, theme) => {
       const canvas = new Canvas(width, Math.min(height, rows), theme)
       const room = Math.max(1, width - LEFT)
-      drawKeySpace(canvas, shape, room, theme)
-      const right = LEFT + Math.floor(room / 2)
-      const barWidth = Math.max(1, Math.floor(room / 2) - '100 %  '.length)
-      const drawShare = (x: number, server: number, part: number, whole: number, full: number): void => {
-        canvas.text(x, FIXED_ROWS + server, percent(part, whole).padStart(5))
-        canvas.text(x + 6, FIXED_ROWS + server, barText(part, Math.max(1, full), barWidth, theme), toneOf(server))
-      }
-      const fullBar = Math.max(allKeys / 2, ...servers.map(({ keys = 0 }) => keys))
-      canvas.text(LEFT, FIXED_ROWS - 1, 'share of keys', 'dim')
-      if (allRequests > 0) canvas.text(right, FIXED_ROWS - 1, 'share of requests', 'dim')
-      for (const [index, { name, keys, requests, note }] of servers.entries()) {
-        if (keys === undefined) continue
-        canvas.text(0, FIXED_ROWS + index, name.slice(0, LEFT - 1), toneOf(index))
-        drawShare(LEFT, index, keys, allKeys, fullBar)
-        if (note !== undefined) canvas.text(right, FIXED_ROWS + index, sanitizeLine(note.text), note.tint)
-        else if (allRequests > 0) drawShare(right, index, requests, allRequests, allRequests)
+      if (circle) drawCircle(canvas, shape, theme)
+      else {
+        drawKeySpace(canvas, shape, room, theme)
+        drawShares(canvas, shape, room, theme)
       }
       return canvas.lines()
     },
-    describe: () => {
-      const nameAt = (strip: Strip, place: number): string => servers[strip(place)]?.name ?? 'another server'
-      return [
-        ...servers.flatMap(({ name, keys, requests, note }) => {
-          if (keys === undefined) return []
-          const load = allRequests > 0 ? ` and gets ${percent(requests, allRequests)} of the requests` : ''
-          return `${name} has ${percent(keys, allKeys)} of the keys${load}${note ? `: ${note.text}` : ''}.`
-        }),
-        ...shape.marks.map(({ place, label }) => {
-          const [from, to] = [nameAt(shape.before ?? shape.now, place), nameAt(shape.now, place)]
-          return `${label.text}: ${from === to ? `on ${to}` : `from ${from} to ${to}`}.`
-        }),
-      ].map(text => line(sanitizeLine(text)))
-    },
+    describe: () => sentencesOf(shape).map(text => line(sanitizeLine(text))),
   }
 }
