@@ -263,7 +263,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'scaling/queues', released: 'wf7jixjfscq1' },
   { lab: 'scaling/queues/puzzle', released: 'c3cjixjfsopc' },
   { lab: 'scaling/sharding', released: 'mvexbor6wpcn' },
-  { lab: 'scaling/sharding/puzzle', released: 'u3uxbor6w04o' },
+  { lab: 'scaling/sharding/puzzle', released: 'u3uxbor6w04o', equals: 'u3uxbor6wo26' },
   { lab: 'server', released: 'f91yzmnakqcw' },
   { lab: 'server', released: 'f91yzmnakqjt', equals: 'f91yzmnakqcw' },
   { lab: 'service', released: 'j07oywwap9hs' },

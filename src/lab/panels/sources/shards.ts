@@ -18,7 +18,7 @@ const RECENT_REQUESTS = 4
 
 const axisOf = ({ placement, keys }: ShardLayout): ShardsShape['axis'] => {
   if (placement === 'hash') return { name: 'key hash', labels: Array.from({ length: HASHES }, (_, hash) => `${hash}`) }
-  if (placement === 'ring') return { name: 'key hash', labels: 'the ring, unrolled' }
+  if (placement === 'ring') return { name: 'hash', labels: 'the ring, unrolled' }
   return { name: 'key', labels: keys > 0 ? `k1 to k${keys} and up` : 'a to z' }
 }
 
