@@ -67,3 +67,11 @@ it("on the circle, Bob's key walks over the top to C, until D's point is in its 
   expect(after.join('\n')).toMatch(/stops at D/)
   expect(panelOf(ended, 'ring').describe(ascii).map(plainText)).toContain('Bob: from C to D.')
 })
+
+it("in the puzzle, a read during the copy is still shown once D has taken over, and the story names Bob's loss", () => {
+  const puzzle = resolveLabWithBuiltIns(bundledCourse.lesson('scaling/sharding').puzzle)
+  const copying = LabSession.create(puzzle).advanceTo(100_000).press('a').advanceTo(200_000)
+  const ended = copying.press('b').advanceTo(300_000).press('r').advanceTo(2e6)
+  expect(rowsOf(ended)).toContain('Bob read Kyiv from C during the copy.')
+  expect(ended.story.map(({ text }) => text)).toContain("C deletes Bob's address")
+})
