@@ -1,5 +1,6 @@
 import { fnv1a32 } from '../../kernel/fnv32.ts'
 import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
+import { numericOrder } from './numeric-order.ts'
 
 /** A permutation of 0 to `count` - 1. The same seed always gives the same order. */
 export const shuffledOrder = (count: number, seed: string): number[] =>
@@ -12,13 +13,16 @@ export const shuffledOrder = (count: number, seed: string): number[] =>
 export const shuffle = <Item>(items: readonly Item[], seed: string): Item[] =>
   shuffledOrder(items.length, seed).map(index => items[index] as Item)
 
-/** The order Yes, No (or True, False) if those are the only options, which are not shuffled. */
-export const yesNoOrder = (options: readonly { readonly say: string }[]): number[] | null => {
+const yesNoOrder = (options: readonly { readonly say: string }[]): number[] | null => {
   const order = [/^(yes|true)([,.:;!]|$)/i, /^(no|false)([,.:;!]|$)/i].map(word =>
     options.findIndex(({ say }) => word.test(say)),
   )
   return options.length === 2 && !order.includes(-1) ? order : null
 }
+
+/** The order of options that are not shuffled: Yes before No, and quantities by size. */
+export const naturalOrder = (options: readonly { readonly say: string }[]): number[] | null =>
+  yesNoOrder(options) ?? numericOrder(options)
 
 const ABOVE_IN_CJK = '以上|上述|上記'
 
@@ -35,4 +39,4 @@ export const withCatchAllsLast = (order: readonly number[], options: readonly { 
 }
 
 export const predictionOrderOf = ({ id, options }: PredictionQuestion): number[] =>
-  yesNoOrder(options) ?? withCatchAllsLast(shuffledOrder(options.length, id), options)
+  naturalOrder(options) ?? withCatchAllsLast(shuffledOrder(options.length, id), options)

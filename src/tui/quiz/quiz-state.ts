@@ -2,7 +2,7 @@ import type { Progress } from '../../course/learner/progress.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { type AnswerGrade, type Certainty, gradeAnswer, optionTexts, type QuizAnswer } from '../../course/quiz/grade.ts'
-import { shuffledOrder, withCatchAllsLast, yesNoOrder } from '../../course/quiz/shuffle.ts'
+import { naturalOrder, shuffledOrder, withCatchAllsLast } from '../../course/quiz/shuffle.ts'
 import { predictionQuestionId } from '../../course/review/question-history.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import type { NumberedOptions } from '../prose/numbered-options.ts'
@@ -66,8 +66,8 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
   // If the options are lines of a code listing, keep them in source order.
   if (question.kind === 'line')
     return question.options.toSorted((a, b) => a.line - b.line).map(option => question.options.indexOf(option))
-  const yesNo = question.kind === 'single' && yesNoOrder(question.options)
-  if (yesNo) return yesNo
+  const natural = question.kind === 'single' && naturalOrder(question.options)
+  if (natural) return natural
   // If the question repeats a prediction that the learner made on a lesson's page, avoid the order of the options on
   // that page.
   const { sourcePrediction: prediction } = question
