@@ -149,6 +149,12 @@ describe('the course', () => {
     expect(cited.filter(title => !lessons.some(lesson => lesson.title === title))).toEqual([])
   })
 
+  it('cites no line numbers in a question about code, where the screen numbers only the choices', () => {
+    const questions = [...lessons.flatMap(({ quiz }) => quiz), ...Object.values(bundledCourse.trackQuizzes()).flat()]
+    const citing = questions.filter(item => 'code' in item && /\blines? \d/i.test(JSON.stringify(item)))
+    expect(citing.map(({ id }) => id)).toEqual([])
+  })
+
   it('ties every question to the misconceptions that it is about', () => {
     const bare = lessons.flatMap(lesson =>
       lesson.quiz.filter(item => misconceptionReferences([item]).length === 0).map(item => `${lesson.id} ${item.id}`),

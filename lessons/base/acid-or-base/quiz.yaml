@@ -33,7 +33,7 @@ items:
     options:
       - line: 3
         right: true
-        why: The default is read committed, where both may read 1 and write 0. Begin at serializable, and one has to retry. Locking the row in line 5 would work too.
+        why: The default is read committed, where both may read 1 and write 0. Begin at serializable, and one has to retry. Locking the row as it is read would work too.
         misconception: committed-means-undisturbed
       - line: 4
         why: The timeout ends a transaction that takes too long. These two were quick.

@@ -33,7 +33,7 @@ items:
       lock.give_back()
     options:
       - line: 2
-        why: The lease expires, but the check in line 5 is still to come, and skips the write.
+        why: The lease expires, but the check of seconds_left() is still to come, and skips the write.
       - line: 5
         why: The check comes after the pause, so it sees that the lease has expired.
         misconception: late-is-harmless

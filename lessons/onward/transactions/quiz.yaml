@@ -43,7 +43,7 @@ items:
           airline.cancel(seat)
     options:
       - line: 3
-        why: The refund in line 7 makes up for this charge.
+        why: The refund further down makes up for this charge.
       - line: 2
         right: true
         why: Nobody can take back an email once it has been read. It belongs after the last step that may be refused.

@@ -30,7 +30,7 @@ items:
         why: Taking a message does not delete it. It comes back unless it is acked.
       - line: 4
         right: true
-        why: The ack deletes the message, so a crash in line 5 or 6 loses the invoice. Ack last; the key makes a repeat harmless.
+        why: The ack deletes the message, so a crash before mail.send() loses the invoice. Ack last; the key makes a repeat harmless.
       - line: 5
         why: The invoice has to be made before it is sent. Making it twice does no harm.
       - line: 6
@@ -59,6 +59,6 @@ items:
         misconception: queues-add-capacity
       - say: Shorten the timeout for acks.
         why: That makes no worker faster, and may add redeliveries to the load.
-      - say: Limit the queue, and block senders.
+      - say: Make the job wait for room.
         right: true
-        why: Backpressure slows the job to 100 a second, and the limit bounds how many messages are ahead of a new one.
+        why: That is backpressure. It slows the job to 100 a second, and the queue's limit bounds how many messages are ahead of a new one.

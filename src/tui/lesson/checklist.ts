@@ -25,6 +25,14 @@ interface Step {
   readonly progressText: string | null
 }
 
+/** The number after a step. A plain colon would give "all 12 are sent: 12", and "no order fails: 3". */
+const progressSuffix = (description: string, text: string, columns: number): string => {
+  if (description.startsWith(`all ${text} `)) return ''
+  const isDenied = /^(no|none|nobody|nothing) /.test(description) && /^(?!0$)[\d.,]+( ?%| m?s)?$/.test(text)
+  const aside = ` (now ${text})`
+  return isDenied && stringWidth(aside) <= columns ? aside : `: ${text}`
+}
+
 /** One step of a goal. Its number has its place from the start, so that the rows below hold still. */
 export const stepLines = (mark: Line, step: Step, { columns, isTight }: TaskRoom): readonly Line[] => {
   const { description, progressTemplate, progressText } = step
@@ -33,7 +41,9 @@ export const stepLines = (mark: Line, step: Step, { columns, isTight }: TaskRoom
   const last = rows.at(-1) ?? []
   const text = progressText && inSeconds(progressText)
   const width = Math.max(stringWidth(text ?? ''), stringWidth(progressTemplate.replace(/\{.*?\}/g, '000')))
-  if (lineWidth(last) + 2 + width <= columns) return text ? rows.with(-1, [...last, ...line(`: ${text}`, 'dim')]) : rows
+  const room = columns - lineWidth(last)
+  if (2 + width <= room)
+    return text ? rows.with(-1, [...last, ...line(progressSuffix(description, text, room), 'dim')]) : rows
   if (text) return [...rows, ...wrapAfterPrefix(line('    '), line(text, 'dim'), columns)]
   return isTight ? rows : [...rows, blankLine]
 }

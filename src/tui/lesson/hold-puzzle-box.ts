@@ -48,7 +48,7 @@ export const holdPuzzleLines = (task: PuzzleTaskState, run: StageRun, room: Task
   return [
     ...wrapAfterPrefix(mark, line(puzzle.description, 'strong'), columns),
     ...puzzle.parts.flatMap(part => conditionLines(part, task, run, room, theme)),
-    line('tested on these days:', 'dim'),
+    line('one test run for each day:', 'dim'),
     ...puzzle.scenarios.flatMap(({ description }, index) =>
       wrapAfterPrefix(
         [

@@ -52,7 +52,7 @@ export const promptOf = ({ run, task, tries, controls }: LessonState): Line | nu
     return task.scenarioResults.length === 0 ? withSpace('Set the switches, then press') : null
   const isFirstTry = task.kind === 'goal' && task.reached.length === 0 && run.showsResult && tries.length <= 1
   if (isFirstTry && controls.switches.length > 0)
-    return withSpace('These settings end like this. Turn a switch, or watch with')
+    return withSpace('The picture shows the result. Turn a switch, or watch the run with')
   if (run.direction.moves === 'lined-up' && run.session.moves.length === 0 && run.story.length === 0)
     return withSpace('Here your moves wait until you press')
   const isAtStop = run.direction.moves !== null && currentForecastOf(run)?.end && !isAtFinalMoment(run)

@@ -39,7 +39,7 @@ export const currentPuzzleMoves = (state: PuzzleLessonState): PuzzleMoves => ({
 const describeScore = ({ task, tries }: PuzzleLessonState, moves: number): string => {
   if (task.isShowingSolution) return 'That was the solution. Press ! to do it yourself.'
   if (task.puzzle.kind === 'hold')
-    return `Solved ${tries.length === 1 ? 'at the first try' : `in ${tries.length} tries`}. Every day goes well.`
+    return `Solved ${tries.length === 1 ? 'at the first try' : `in ${tries.length} tries`}. Your settings pass every test.`
   const bestKnown = countPuzzleMoves(task.lab, task.puzzle.solution)
   const comparison =
     moves > bestKnown

@@ -18,10 +18,11 @@ export const verdictOnMissedGoal = (state: LessonState, goal: Goal, mistake: str
   const { switches, moves } = state.controls
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
   const unmet = goalPartStates(goal, session).find(({ holds }) => !holds)
-  const missing = unmet === undefined ? 'Not there yet.' : `Still missing: ${unmet.description}.`
+  const missing = unmet === undefined ? 'Not there yet.' : `This run has not met "${unmet.description}".`
   if (moves.length === 0) {
     const text = mistake ?? whyUnreachable ?? missing
-    return { kind: 'lost', text: switches.length > 0 ? withSwitchAdvice(text) : text }
+    const isExploring = state.task.kind === 'goal' && state.task.reached.includes(goal.id)
+    return { kind: 'lost', text: switches.length > 0 && !isExploring ? withSwitchAdvice(text) : text }
   }
   const nearMiss = explainNearMiss(goal, session)
   const reason = (nearMiss === WRONG_MOMENT ? null : nearMiss) ?? mistake ?? whyUnreachable ?? nearMiss

@@ -20,7 +20,7 @@ export const quizScoreLines = (results: readonly AnsweredQuestion[], columns: nu
   const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
   return joinWithBlankRows([
     [line(`${formatScore(results)} right`, 'strong')],
-    sure.length === 0 ? [] : wrapToWidth(`When you were sure: ${formatScore(sure)} right`, columns),
+    sure.length === 0 ? [] : wrapToWidth(`Answers that you were sure of: ${formatScore(sure)} right`, columns),
   ])
 }
 

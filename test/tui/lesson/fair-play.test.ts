@@ -71,7 +71,7 @@ it('no tip leads to a switch that is set already', () => {
 
 it('a failed run says what is missing, and points to the switches', () => {
   expect(goal().press('space').model.notice).toBe('Nothing happens by itself here.')
-  expect(goal().press('w space').play().words).toContain('Still missing: it is done. Try another setting.')
+  expect(goal().press('w space').play().words).toContain('This run has not met "it is done". Try another setting.')
 })
 
 it.each([

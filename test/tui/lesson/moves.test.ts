@@ -92,7 +92,7 @@ describe('a goal that is out of reach', () => {
 
 it("moves that lead to the goal in another order than the author's are not called lost", () => {
   const trial = new Trial(bundledCourse).openPage('cap/cp-or-ap', 'your-turn').press('j').play().press('p').play()
-  expect(trial.words).not.toMatch(/✗ Still missing|go back/)
+  expect(trial.words).not.toMatch(/✗ This run has not met|go back/)
 })
 
 it('enter plays the rest of a scene that a move has begun, and only then turns the page', () => {

@@ -20,8 +20,8 @@ it('a page of switches opens with the result of its setting, and with no verdict
   expect(text(trial)).toMatch(/❯ d distance +\[far\] middle {2}near/)
   expect(text(trial)).toMatch(/your tries +answers +wait *\n.*▸ far, 1 s +✓ 1 +✗ 200 ms/)
   expect(trial.lesson.verdict).toBeNull()
-  expect(trial.words).toContain('These settings end like this.')
-  expect(trial.press('o').words).not.toContain('These settings end like this.')
+  expect(trial.words).toContain('The picture shows the result.')
+  expect(trial.press('o').words).not.toContain('The picture shows the result.')
 })
 
 it('enter is not lost while a page computes the result that it opens with', () => {
