@@ -255,7 +255,7 @@ scaling/queues:
   More workers (More): [partitioned log]
   A long queue: [backpressure]
   A long queue (More): [Little's law]
-  Your turn: [poison message, dead-letter queue]
+  A message that always fails: [poison message, dead-letter queue]
 onward/raft:
   Consensus: [consensus, Raft]
   Electing a leader: [leader election]

@@ -219,7 +219,7 @@ stops:
     ask: Does your queue deliver each message exactly once?
     remedy: >-
       No, at least once. Workers ack last, and an idempotency key makes a repeat harmless. Backpressure keeps the queue
-      short.
+      short. A message that always fails is set aside in a dead-letter queue.
     pages:
       - page: a-worker-crashes
         scene: A queue hands a shop's emails to workers.

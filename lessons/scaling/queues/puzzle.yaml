@@ -31,6 +31,7 @@ panels:
     store: printer
     applied: printed
     dead: set aside
+    outages: printer
     axisMs: 16000
 story:
   asks write: "The shop queues label {value}"
@@ -71,7 +72,7 @@ puzzle:
   say: Keep the labels coming
   days:
     poison: { say: label 2 is poison }
-    outage: { say: printer off for 4 s, knobs: { day: outage }, do: crash(printer)@3000 restart(printer)@7000 }
+    outage: { say: printer down for 4 s, knobs: { day: outage }, do: crash(printer)@3000 restart(printer)@7000 }
   steps:
     - say: good ones printed in 16 s
       when: printer has a=1 and printer has c=3 and printer has d=4 and (knob day=poison or printer has b=2)
@@ -82,12 +83,13 @@ puzzle:
     - The timeout must be longer than the 2 s of work. The tries must outlast the outage, and no more.
     - Press d twice, o twice, then space.
   why:
-    works: Three tries outlast the outage, and the poison blocks the queue for only 9 s.
-    tempting: One try sets good labels aside too. A timeout shorter than the work repeats them.
+    works: Three tries outlast the outage, and the poison blocks the queue for only 3 × 3 s.
+    tempting: With a single try, the outage sends good labels to the dead-letter queue. With a timeout under 2 s, labels print twice.
     production: Raise an alarm for dead letters, and replay them after the fix. They then come out of order.
     day: 1
   solution: { knobs: { tries: three, timeout: three } }
   wrong:
+    - { knobs: { tries: none }, because: "Label 2 comes back for ever, and the others must wait for it." }
     - { knobs: { timeout: three }, because: "Label 2 comes back for ever, and the others must wait for it." }
     - { knobs: { tries: one, timeout: three }, because: "Label 2 was good this time, but one failure set it aside." }
     - { knobs: { tries: three }, because: "Each try of label 2 blocks the queue for 8 s." }

@@ -260,7 +260,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'router', released: 'a16xbo2az4ga' },
   { lab: 'scaling/caching', released: 'o8gzn1rbgppk' },
   { lab: 'scaling/caching/puzzle', released: 'u84zmbrbgs6u' },
-  { lab: 'scaling/queues', released: 'wf7jixjfscq1' },
+  { lab: 'scaling/queues', released: 'wf7jixjfscq1', equals: 'wf7jixjfsboz' },
   { lab: 'scaling/queues/puzzle', released: 'c3cjixjfsopc' },
   { lab: 'scaling/sharding', released: 'mvexbor6wpcn' },
   { lab: 'scaling/sharding/puzzle', released: 'u3uxbor6w04o', equals: 'u3uxbor6wo26' },

@@ -1,20 +1,22 @@
 import { describe, expect, it } from 'vitest'
+import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { LabSession } from '../../../src/lab/session/session.ts'
 import { lineWidth, plainText } from '../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
 import { bundledLab } from '../bundled-labs.ts'
 
 const ascii = createTheme({ colour: false, unicode: false })
 
-const panelAt = (labName, name, script, ms, settings = {}) => {
-  const lab = bundledLab(labName)
+const panelAt = (lab, name, script, ms, settings = {}) => {
   const session = LabSession.create(lab, { settings, commands: parseScript(script, lab.names) }).advanceTo(ms * 1000)
   return panelFromPicture(session.picture(name, { setupEndUs: 0, colourOf: () => undefined }))
 }
-const steps = (...args) => panelAt('scaling/queues', 'steps', ...args)
-const sandbox = (...args) => panelAt('queue', 'queue', ...args)
+const steps = (...args) => panelAt(bundledLab('scaling/queues'), 'steps', ...args)
+const work = (...args) => panelAt(bundledLab('scaling/queues'), 'work', ...args)
+const sandbox = (...args) => panelAt(bundledLab('queue'), 'queue', ...args)
 const draw = panel =>
   panel
     .draw(46, panel.heightRange(46).min, ascii)
@@ -27,27 +29,86 @@ describe('the queue panel', () => {
     expect(draw(steps('k@0 w@0', 8000))).toMatchInlineSnapshot(`
       "the email queue -------------- ack timeout 5 s
       waiting  none
-      unacked  none
-      acked    [Alice] [Carol] [Bob]
+      taken    none
+      deleted  ―Alice― ―Carol― ―Bob―
       Bob's message -------------------------------
-      queue                timeout
+      queue    ↓ no ack for 5 s --↓ again ---deleted
       worker 1 [take][send]✗ crash
       worker 2                    [take][send][ack]
       Bob gets       1st email          2nd email
-      Bob gets the same email twice."
+      Worker 1 never acked. Bob gets two emails."
     `)
   })
 
+  it('makes room for the timeout after an early crash', () => {
+    expect(draw(steps('k@0 w@0', 8000, { crash: 'before' }))).toMatchInlineSnapshot(`
+      "the email queue -------------- ack timeout 5 s
+      waiting  none
+      taken    none
+      deleted  ―Alice― ―Carol― ―Bob―
+      Bob's message -------------------------------
+      queue    ↓ no ack for 5 s ↓ again ----deleted
+      worker 1 [take]✗ crash
+      worker 2                  [take][send][ack]
+      Bob gets                        1st email
+      Bob gets one email."
+    `)
+  })
+
+  it('shows that the store knew the key, and skipped the write', () => {
+    expect(read(steps('k@0 w@0', 8000, { keys: 'on' }))).toEqual(
+      expect.arrayContaining(['its key: new, seen before.', 'Bob gets: 1st email, ✓ skipped.']),
+    )
+  })
+
+  it('says what a worker does instead of the followed message', () => {
+    expect(read(steps('w@0', 500))).toContain('worker 2: busy with Alice.')
+  })
+
+  it('draws how long each sender was held back, and how long its last message was queued', () => {
+    expect(draw(work('b@500', 12000, { newsletter: 'on', limit: 'two', full: 'block' }))).toMatchInlineSnapshot(`
+      "the email queue -----------------------------
+      waiting  none
+      taken    none
+      sent     1 2 3 4 5 Bob 6 7 8 9 10 11
+      the job   [held back]###########------ queued
+      Bob       #####------ queued
+      worker 1 [1   ][3   ][5  ][6   ][8   ][10 ]
+      worker 2 [2   ][4   ][Bob][7   ][9   ][11 ]
+               +--------------+-------------+-------
+               0             5 s           10 s
+      The numbers are the newsletter's emails."
+    `)
+  })
+
+  it('holds nobody back who only has a slow link', () => {
+    const text = read(work('link(bob>queue latencyMs=900)@0 b@500', 12000, { newsletter: 'on' })).join('\n')
+    expect(text).toContain('Bob: queued, from 1.4 s')
+    expect(text).not.toContain('held back')
+  })
+
+  it('marks the senders that were refused', () => {
+    expect(draw(work('b@500', 5000, { newsletter: 'on', limit: 'two' }))).toMatch(
+      /the job +x 7 refused\nBob +x refused/,
+    )
+  })
+
+  it("draws the store's outage", () => {
+    const puzzle = resolveLabWithBuiltIns(bundledCourse.lesson('scaling/queues').puzzle)
+    const panel = panelAt(puzzle, 'labels', 'crash(printer)@3000 restart(printer)@7000', 8000)
+    expect(read(panel)).toContain('printer: down, from 3 s to 7 s.')
+  })
+
   it('counts down to the redelivery', () => {
-    expect(read(steps('k@0 w@0', 4110))).toContain('unacked: Bob, timeout in 1.0 s.')
+    expect(read(steps('k@0 w@0', 4110))).toContain('taken: Bob, ack due in 1.0 s.')
   })
 
   it('draws failed deliveries, and the dead letter that they lead to', () => {
     expect(draw(sandbox('x@200 w@300', 9000, { order: 'key', dead: 'on' }))).toMatchInlineSnapshot(`
       "the queue -------------------- ack timeout 3 s
       waiting   none
-      unacked   none
-      written   [1]
+      taken     none
+      written   1
       set aside [P]
       worker 1   [P ] x              [1 ]
       worker 2             [P ] x

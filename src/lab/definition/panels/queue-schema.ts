@@ -9,7 +9,14 @@ export const queuePanelSchema = z.strictObject({
   workers: z.string().min(1).describe('Its workers: `w1..w3`.'),
   store: z.string().min(1).describe('The node to which they write.'),
   applied: z.string().min(1).describe('The label of the row of writes that the store has applied.'),
-  dead: z.string().min(1).describe('The label of a row for the dead-letter queue (default: no such row).').optional(),
+  dead: liveLabelSchema
+    .describe('The live label of a row for the dead-letter queue (default: no such row).')
+    .optional(),
+  senders: z
+    .record(z.string(), liveLabelSchema)
+    .describe('Clients whose waits are drawn on the time axis, each with the live label of its row.')
+    .optional(),
+  outages: z.string().min(1).describe('The label of a row that shows when the store was down.').optional(),
   follow: z
     .strictObject({
       key: z.string().min(1).describe('The key of the message. The latest one with this key is drawn.'),
@@ -21,7 +28,7 @@ export const queuePanelSchema = z.strictObject({
   axisMs: z
     .number()
     .min(1)
-    .describe('The length of the time axis, so that tries can be compared. A longer run scrolls (default 10000).')
+    .describe('The length of the time axis, so that tries can be compared. A much longer run scrolls (default 10000).')
     .optional(),
   caption: liveLabelSchema.describe('A sentence below the picture.').optional(),
 })

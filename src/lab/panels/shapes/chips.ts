@@ -4,10 +4,12 @@ export interface Chip extends TintedLabel {
   /** Drawn as bare text, without the block around it. */
   readonly isBare?: boolean | undefined
   /**
-   * Chips with the same column start below one another. A column is as wide as its topmost chip. Without a column, a
-   * chip follows the previous one.
+   * Chips with the same column start below one another. A column is as wide as its first block, or else its topmost
+   * text. Without a column, a chip follows the previous one.
    */
   readonly column?: number | undefined
+  /** Bare text that lasts until the next chip of its row, to which a line leads. It may cover several columns. */
+  readonly isLasting?: boolean | undefined
 }
 
 export interface ChipRow {

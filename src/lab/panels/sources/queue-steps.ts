@@ -4,9 +4,11 @@ import { lookup } from '../../../kernel/lookup.ts'
 import type { TraceEffect, TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 
-/** Something that a broker, a worker or a store did with the message of the operation `op`. */
+type WorkerStep = 'take' | 'send' | 'ack' | 'fail' | 'crash' | 'done'
+
+/** Something that a broker, a worker or a store did with the message of the operation `op`, if any. */
 export interface Step {
-  readonly kind: 'take' | 'send' | 'ack' | 'fail' | 'crash' | 'done' | 'timeout' | 'acked' | 'applied' | 'recognised'
+  readonly kind: WorkerStep | 'arrived' | 'queued' | 'timeout' | 'acked' | 'applied' | 'recognised' | 'down' | 'up'
   readonly node: NodeId
   readonly op: string
   readonly atUs: number
@@ -16,6 +18,7 @@ export interface Step {
 const MAX_STEPS = 400
 
 const STEP_OF_NOTE: { readonly [note: string]: Step['kind'] } = {
+  [NOTE_TEXTS.queued]: 'queued',
   [NOTE_TEXTS.takes]: 'take',
   [NOTE_TEXTS.acks]: 'ack',
   [NOTE_TEXTS.fails]: 'fail',
@@ -34,7 +37,11 @@ const stepsOf = (effect: TraceEffect, event: TraceEvent, before: readonly Step[]
     const last = workers.includes(node) ? before.findLast(step => step.node === node) : undefined
     return last === undefined || endsWork(last) ? [] : [{ kind, node, op: last.op, atUs }]
   }
-  if (effect.type === 'status') return effect.status === 'down' ? ifBusy(effect.node, 'crash') : []
+  if (effect.type === 'status') {
+    const { node, status } = effect
+    if (workers.includes(node)) return status === 'down' ? ifBusy(node, 'crash') : []
+    return [{ kind: status === 'down' ? 'down' : 'up', node, op: '', atUs }] satisfies Step[]
+  }
   if ((effect.type === 'sent' || effect.type === 'lost') && effect.message.sentAt === index) {
     const { from, info } = effect.message
     return info.purpose === 'acknowledge' ? [] : ifBusy(from, info.purpose === 'request' ? 'send' : 'done')
@@ -46,8 +53,20 @@ const stepsOf = (effect: TraceEffect, event: TraceEvent, before: readonly Step[]
   return kind === 'take' ? [...ifBusy(effect.node, 'done'), step] : [step]
 }
 
-export const stepsAfter = (before: readonly Step[], event: TraceEvent, workers: readonly NodeId[]): readonly Step[] => {
-  let steps = before
+const arrivalAt = (broker: NodeId, { cause, atUs }: TraceEvent): Step | undefined => {
+  if (cause.type !== 'deliver' || cause.node !== broker) return undefined
+  const { purpose, op } = cause.message.info
+  return purpose === 'request' ? { kind: 'arrived', node: broker, op: String(op), atUs } : undefined
+}
+
+export const stepsAfter = (
+  before: readonly Step[],
+  event: TraceEvent,
+  broker: NodeId,
+  workers: readonly NodeId[],
+): readonly Step[] => {
+  const arrival = arrivalAt(broker, event)
+  let steps = arrival === undefined ? before : [...before, arrival].slice(-MAX_STEPS)
   for (const effect of event.effects) {
     const added = stepsOf(effect, event, steps, workers)
     if (added.length > 0) steps = steps.concat(added).slice(-MAX_STEPS)

@@ -15,10 +15,15 @@ import { compileLiveLabel } from '../live-label.ts'
 import type { Shape } from '../picture.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { Chip, ChipRow } from '../shapes/chips.ts'
-import type { SpanBar } from '../shapes/spans.ts'
+import { formatAxisDurationUs, type SpanBar, type SpanRow } from '../shapes/spans.ts'
 import { endsWork, type Step, stepsAfter } from './queue-steps.ts'
 
 type Definition = PanelDefinitionOf<'queue'>
+
+interface Lane {
+  readonly node: NodeId
+  readonly label: TintedLabel
+}
 
 interface Scene {
   readonly definition: Definition
@@ -26,7 +31,9 @@ interface Scene {
   readonly steps: readonly Step[]
   readonly broker: NodeId
   readonly store: NodeId
-  readonly workers: readonly { readonly node: NodeId; readonly label: TintedLabel }[]
+  readonly workers: readonly Lane[]
+  readonly senders: readonly Lane[]
+  readonly deadLabel: string | undefined
   readonly labelWidth: number
   /** A message's value. The lab's colour for that value replaces a tint that means nothing special. */
   labelOf(op: string, tint: Tint): TintedLabel
@@ -38,22 +45,28 @@ const STEP_CHIPS: { readonly [kind in Step['kind']]?: Chip } = {
   ack: { text: 'ack', tint: 'ok' },
   fail: { text: '✗ fails', tint: 'bad', isBare: true },
   crash: { text: '✗ crash', tint: 'bad', isBare: true },
-  timeout: { text: 'timeout', tint: 'highlight', isBare: true },
 }
+
+/** How far a time axis stretches before it scrolls. */
+const MAX_STRETCH = 1.25
+
+const isRefused = ({ reason }: { readonly reason?: string }): boolean => reason === 'queue full'
 
 const FAILURE: Partial<SpanBar> = { tint: 'bad', note: { text: '✗', tint: 'bad' } }
 
 /** The store's writes in order. One that is repeated, or was overtaken on its key, has a `!`. */
 const appliedChips = ({ run, steps, store, labelOf }: Scene): readonly Chip[] => {
   const latestByKey = new Map<string, number>()
-  return steps.flatMap(({ kind, node, op }) => {
+  const labels = steps.flatMap(({ kind, node, op }): TintedLabel | [] => {
     if (kind !== 'applied' || node !== store) return []
     const index = run.history.findLastIndex(({ id }) => id === op)
     const key = run.history[index]?.key ?? ''
     if (index <= (latestByKey.get(key) ?? -1)) return { text: `${labelOf(op, 'bad').text}!`, tint: 'bad' }
     latestByKey.set(key, index)
-    return labelOf(op, 'ok')
+    return labelOf(op, 'plain')
   })
+  // As blocks they would look like bars on the time axis below.
+  return labels.map(label => ({ ...label, isBare: true }))
 }
 
 const chipRow = (text: string, chips: readonly Chip[], keeps: ChipRow['keeps'], note?: TintedLabel): ChipRow => ({
@@ -64,11 +77,11 @@ const chipRow = (text: string, chips: readonly Chip[], keeps: ChipRow['keeps'], 
 })
 
 const queueShape = (scene: Scene): Shape => {
-  const { definition, run, steps, broker, labelWidth, labelOf } = scene
+  const { definition, run, steps, broker, deadLabel, labelWidth, labelOf } = scene
   const isDown = run.status(broker) === 'down'
   const { queue } = isDown ? run.detailsAfterRestart(broker) : run.details(broker)
   const { waiting = [], unacked = [], deadLetters = [], blocked = 0 } = queue ?? {}
-  const refused = run.history.filter(({ reason }) => reason === 'queue full').length
+  const refused = run.history.filter(isRefused).length
   const [trouble] = [
     isDown && 'the broker is down',
     blocked > 0 && `full: ${formatCount(blocked, 'sender waits', 'senders wait')}`,
@@ -76,45 +89,78 @@ const queueShape = (scene: Scene): Shape => {
   ].flatMap((text): TintedLabel[] => (text ? [{ text, tint: 'bad' }] : []))
   const [countdown] = (run.world.nodes[broker]?.timers ?? [])
     .toSorted((a, b) => a.firesUs - b.firesUs)
-    .map(({ firesUs }) => ({ text: `timeout in ${formatSeconds(Math.max(0, firesUs - run.nowUs) / 1000)}` }))
+    .map(({ firesUs }) => ({ text: `ack due in ${formatSeconds(Math.max(0, firesUs - run.nowUs) / 1000)}` }))
   const chipsOf = (messages: readonly QueuedMessageDetails[], tint: Tint, usualDeliveries: number): readonly Chip[] =>
     messages.map(({ op, deliveries }) => labelOf(op, deliveries > usualDeliveries ? 'highlight' : tint))
-  const acked = steps.flatMap(({ kind, node, op }) => (kind === 'acked' && node === broker ? labelOf(op, 'ok') : []))
+  const deleted = steps
+    .filter(({ kind, node }) => kind === 'acked' && node === broker)
+    .map(({ op }): Chip => ({ ...struckLabel(labelOf(op, 'dim').text), tint: 'dim', isBare: true }))
   const rows = [
     chipRow('waiting', chipsOf(waiting, 'plain', 0), 'first', trouble),
-    chipRow('unacked', chipsOf(unacked, 'cyan', 1), 'first', countdown),
-    definition.follow ? chipRow('acked', acked, 'last') : chipRow(definition.applied, appliedChips(scene), 'last'),
+    chipRow('taken', chipsOf(unacked, 'cyan', 1), 'first', countdown),
+    definition.follow ? chipRow('deleted', deleted, 'last') : chipRow(definition.applied, appliedChips(scene), 'last'),
   ]
-  if (definition.dead !== undefined) rows.push(chipRow(definition.dead, chipsOf(deadLetters, 'bad', Infinity), 'last'))
+  if (deadLabel !== undefined) rows.push(chipRow(deadLabel, chipsOf(deadLetters, 'bad', Infinity), 'last'))
   return { kind: 'chips', labelWidth, rows }
 }
 
 const ordinal = (n: number): string => `${n}${['st', 'nd', 'rd'][n - 1] ?? 'th'}`
 
-/** One message's steps from left to right. A timeout stands above the failure before it, and a write below its send. */
+/** The queue's wait for the ack of the delivery that begins with the first of `steps`. */
+const waitChip = (steps: readonly Step[]): Chip => {
+  const [take, ...later] = steps as [Step, ...Step[]]
+  const end = later.find(({ kind }) => kind === 'timeout' || kind === 'acked')
+  const chip = { isBare: true, isLasting: true }
+  if (end?.kind !== 'timeout') return { ...chip, text: take.isRedelivery ? '↓ again' : '↓' }
+  return {
+    ...chip,
+    text: `↓ no ack for ${formatAxisDurationUs(Math.round((end.atUs - take.atUs) / 1e5) * 1e5)}`,
+    tint: 'highlight',
+  }
+}
+
+/** One message's steps from left to right, with the queue's waits above them and each write below its send. */
 const stepsShape = (scene: Scene, { key, title, noun }: NonNullable<Definition['follow']>): Shape => {
-  const { definition, run, steps, broker, workers, store, labelWidth } = scene
+  const { definition, run, workers, store, labelWidth, labelOf } = scene
   const followed = run.history.findLast(op => op.key === key && !isRead(op))?.id
-  const rows = [
-    { node: broker, label: { text: 'queue' } },
-    ...workers,
-    { node: store, label: { text: definition.applied } },
-  ].map(lane => ({ ...lane, chips: [] as Chip[] }))
-  let [column, sendColumn, writes, hasFailed] = [-1, 0, 0, false]
-  for (const { kind, node, op } of steps) {
-    const chips = op === followed ? rows.find(row => row.node === node)?.chips : undefined
+  const steps = scene.steps.filter(({ op }) => op === followed)
+  const [queue, keys, writes]: [Chip[], Chip[], Chip[]] = [[], [], []]
+  const lanes = workers.map(worker => ({ ...worker, chips: [] as Chip[] }))
+  let [column, sendColumn, writeCount] = [-1, 0, 0]
+  for (const [index, { kind, node }] of steps.entries()) {
     const chip = STEP_CHIPS[kind]
-    if (chips === undefined) continue
-    const write = { text: `${ordinal(writes + 1)} ${noun}`, isBare: true, column: sendColumn }
-    if (kind === 'applied') chips.push({ ...write, tint: writes++ > 0 ? 'bad' : 'strong' })
-    else if (kind === 'recognised') chips.push({ ...write, ...struckLabel(write.text) })
-    else if (chip !== undefined) {
-      if (kind !== 'timeout' || !hasFailed) column += 1
-      if (kind === 'send') sendColumn = column
-      hasFailed = kind === 'crash' || kind === 'fail'
-      chips.push({ ...chip, column })
+    if (chip !== undefined) column += 1
+    if (chip !== undefined) lanes.find(lane => lane.node === node)?.chips.push({ ...chip, column })
+    if (kind === 'send') sendColumn = column
+    if (kind === 'take') queue.push({ ...waitChip(steps.slice(index)), column })
+    if (kind === 'acked') queue.push({ text: 'deleted', isBare: true, column })
+    const below = { isBare: true, column: sendColumn }
+    if (node === store && kind === 'applied') {
+      writeCount += 1
+      keys.push({ ...below, text: 'new' })
+      writes.push({ ...below, text: `${ordinal(writeCount)} ${noun}`, tint: writeCount > 1 ? 'bad' : 'strong' })
+    } else if (node === store && kind === 'recognised') {
+      keys.push({ ...below, text: 'seen before', tint: 'ok' })
+      writes.push({ ...below, text: '✓ skipped', tint: 'ok' })
     }
   }
+  const otherWork = (worker: NodeId): TintedLabel | undefined => {
+    const last = scene.steps.findLast(({ node }) => node === worker)
+    return last && !endsWork(last) ? { text: `busy with ${labelOf(last.op, 'dim').text}`, tint: 'dim' } : undefined
+  }
+  const { deduplicate } = Object(
+    run.world.nodes[store]?.config ?? run.spec.nodes.find(({ id }) => id === store)?.config,
+  )
+  const rows = [
+    { label: { text: 'queue' }, chips: queue },
+    ...lanes.map(({ node, label, chips }) => ({
+      label,
+      chips,
+      note: chips.length === 0 ? otherWork(node) : undefined,
+    })),
+    ...(deduplicate ? [{ label: { text: 'its key' }, chips: keys }] : []),
+    { label: { text: definition.applied }, chips: writes },
+  ]
   return { kind: 'chips', heading: title, labelWidth, rows }
 }
 
@@ -127,11 +173,50 @@ const barsOf = ({ run, steps, labelOf }: Scene, worker: NodeId): readonly SpanBa
     return { ...label, ...failure, fromUs: atUs, toUs: end?.atUs ?? run.nowUs, isOpen: end === undefined }
   })
 
+/** When a full queue held a sender back or refused it, and how long its latest message then waited for a worker. */
+const senderRow = ({ run, steps }: Scene, { node, label }: Lane): SpanRow => {
+  const sent = run.history.filter(op => op.client === node && !isRead(op))
+  const timeOf = (wanted: Step['kind'], id?: string): number | undefined =>
+    steps.find(({ kind, op }) => kind === wanted && op === id)?.atUs
+  const until = (fromUs: number, toUs?: number) => ({ fromUs, toUs: toUs ?? run.nowUs, isOpen: toUs === undefined })
+  const bars: SpanBar[] = []
+  let heldSinceUs: number | undefined
+  for (const { id, returnedUs } of sent) {
+    const [arrivedUs, queuedUs] = [timeOf('arrived', id), timeOf('queued', id)]
+    if (arrivedUs === undefined) continue
+    const isHeld = queuedUs === undefined ? returnedUs === null : queuedUs > arrivedUs
+    // Messages that are held one after another share a bar.
+    if (isHeld && heldSinceUs !== undefined) bars.pop()
+    heldSinceUs = isHeld ? (heldSinceUs ?? arrivedUs) : undefined
+    if (heldSinceUs !== undefined) bars.push({ ...until(heldSinceUs, queuedUs), text: 'held back', tint: 'highlight' })
+  }
+  const latest = sent.at(-1)?.id
+  const queuedUs = timeOf('queued', latest)
+  if (queuedUs !== undefined) bars.push({ ...until(queuedUs, timeOf('take', latest)), text: 'queued', isThin: true })
+  const refused = sent.filter(isRefused)
+  const text = sent.length > 1 ? `${refused.length} refused` : 'refused'
+  const marks = refused.slice(-1).map(({ invokedUs }) => ({ atUs: invokedUs, sign: 'bad', text, tint: 'bad' }) as const)
+  return { label, bars, marks }
+}
+
+const outageBars = ({ run, steps, store }: Scene): readonly SpanBar[] =>
+  steps.flatMap(({ kind, node, atUs }, index) => {
+    if (kind !== 'down' || node !== store) return []
+    const end = steps.slice(index).find(step => step.kind === 'up' && step.node === store)
+    return { text: 'down', tint: 'bad', fromUs: atUs, toUs: end?.atUs ?? run.nowUs, isOpen: end === undefined }
+  })
+
 const timeShape = (scene: Scene, reservedRows: number): Shape => {
-  const rows = scene.workers.map(({ node, label }) => ({ label, bars: barsOf(scene, node) }))
+  const { outages } = scene.definition
+  const rows = [
+    ...scene.senders.map(sender => senderRow(scene, sender)),
+    ...scene.workers.map(({ node, label }) => ({ label, bars: barsOf(scene, node) })),
+    ...(outages === undefined ? [] : [{ label: { text: outages }, bars: outageBars(scene) }]),
+  ]
   const axisUs = msToUs(scene.definition.axisMs ?? 10_000)
   const toUs = Math.max(axisUs, ...rows.flatMap(({ bars }) => bars.at(-1)?.toUs ?? []))
-  return { kind: 'spans', axis: { kind: 'time', fromUs: toUs - axisUs, toUs }, rows, isDense: true, reservedRows }
+  const fromUs = Math.max(0, toUs - MAX_STRETCH * axisUs)
+  return { kind: 'spans', axis: { kind: 'time', fromUs, toUs }, rows, isDense: true, reservedRows }
 }
 
 export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly Step[]> = (definition, lab, path) => {
@@ -142,23 +227,35 @@ export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly 
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const caption = compileCaption(definition.caption, lab, path)
   const nameOf = (node: NodeId): string => lookup(lab.displayNames, node) ?? node
-  const labelWidth = Math.max(
-    ...['unacked', definition.applied, definition.dead ?? '', ...allWorkers.map(nameOf)].map(({ length }) => length),
-  )
+  const dead = compileLiveLabel(definition.dead, lab, [...path, 'dead'])
+  const allSenders = Object.entries(definition.senders ?? {}).map(([name, label]) => ({
+    node: requireNode(name, lab.nodes, [...path, 'senders', name]),
+    label: compileLiveLabel(label, lab, [...path, 'senders', name]),
+  }))
+  const fixedLabels = ['waiting', definition.applied, definition.outages ?? '', ...allWorkers.map(nameOf)]
   return {
-    observe: (before, event) => stepsAfter(before ?? [], event, allWorkers),
+    observe: (before, event) => stepsAfter(before ?? [], event, broker, allWorkers),
     picture: (run, pageContext, steps = []) => {
+      const deadLabel = dead(run, pageContext)?.text
+      const senders = allSenders.flatMap(({ node, label }) => {
+        const shown = label(run, pageContext)
+        return shown === undefined ? [] : { node, label: shown }
+      })
+      const labels = [...fixedLabels, deadLabel ?? '', ...senders.map(({ label }) => label.text)]
+      const labelWidth = Math.max(...labels.map(({ length }) => length))
       const workers = allWorkers
         .filter(node => node in run.world.nodes)
-        .map((node): Scene['workers'][number] => ({
-          node,
-          label: { text: nameOf(node).padEnd(labelWidth), tint: run.status(node) === 'down' ? 'bad' : 'plain' },
-        }))
+        .map(
+          (node): Lane => ({
+            node,
+            label: { text: nameOf(node).padEnd(labelWidth), tint: run.status(node) === 'down' ? 'bad' : 'plain' },
+          }),
+        )
       const labelOf = (op: string, tint: Tint): TintedLabel => {
         const text = textOf(run.history.findLast(({ id }) => id === op)?.input ?? '')
         return { text, tint: (tint === 'plain' || tint === 'cyan' ? pageContext.colourOf(text) : undefined) ?? tint }
       }
-      const scene = { definition, run, steps, broker, store, workers, labelWidth, labelOf }
+      const scene = { definition, run, steps, broker, store, workers, senders, deadLabel, labelWidth, labelOf }
       const work = definition.follow ? stepsShape(scene, definition.follow) : timeShape(scene, allWorkers.length)
       return {
         title: definition.title,

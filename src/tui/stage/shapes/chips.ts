@@ -30,20 +30,34 @@ const drawList = ({ chips, keeps, note }: ChipRow, width: number, theme: Theme):
 /** Where each column starts. The first columns are left out if the rest would not fit. */
 const columnStarts = (rows: readonly ChipRow[], width: number, theme: Theme): readonly (number | undefined)[] => {
   const widths: number[] = []
-  for (const chip of rows.flatMap(({ chips }) => chips))
-    if (chip.column !== undefined) widths[chip.column] ??= lineWidth([spanOf(chip, theme)])
+  const widthOf = (chip: Chip): number => lineWidth([spanOf(chip, theme)])
+  const sizing = rows.flatMap(({ chips }) => chips).filter(({ isLasting }) => !isLasting)
+  for (const chip of [...sizing.filter(({ isBare }) => !isBare), ...sizing])
+    if (chip.column !== undefined) widths[chip.column] ??= widthOf(chip)
+  for (const { chips } of rows)
+    for (const [index, chip] of chips.entries()) {
+      const end = chips[index + 1]?.column
+      if (!chip.isLasting || !end) continue
+      const lacking = widthOf(chip) + 1 - sum(widths.slice(chip.column, end).flat())
+      widths[end - 1] = (widths[end - 1] ?? 0) + Math.max(0, lacking)
+    }
   const all = Array.from(widths, (columns = 0) => columns)
   const first = all.findIndex((_, index) => sum(all.slice(index)) <= width)
   return all.map((_, index) => (index < first ? undefined : sum(all.slice(Math.max(0, first), index))))
 }
 
-const drawColumns = (chips: readonly Chip[], starts: readonly (number | undefined)[], theme: Theme): Line => {
+const drawColumns = (chips: readonly Chip[], starts: readonly (number | undefined)[], width: number, theme: Theme) => {
   const spans: TextSpan[] = []
+  let previous: Chip | undefined
   for (const chip of chips) {
     const start = starts[chip.column ?? 0]
     if (start === undefined) continue
-    const blanks = start - lineWidth(spans)
-    spans.push({ text: ' '.repeat(blanks < 0 ? 1 : blanks) }, spanOf(chip, theme))
+    const span = spanOf(chip, theme)
+    const room = Math.min(start, width - lineWidth([span])) - lineWidth(spans)
+    const blanks = room < 0 ? 1 : room
+    const gap = previous?.isLasting ? ' '.padEnd(blanks, theme.glyph.horizontal) : ' '.repeat(blanks)
+    spans.push({ text: gap, style: previous?.isLasting ? (previous.tint ?? 'plain') : 'plain' }, span)
+    previous = chip
   }
   return spans
 }
@@ -65,7 +79,9 @@ export const chipsPanel = ({ heading, labelWidth, rows }: ChipsShape): Panel => 
       const body = rows.map(row => [
         ...fitToWidth([textSpanOfLabel(row.label)], labelColumns, theme),
         GAP,
-        ...(row.chips[0]?.column === undefined ? drawList(row, rest, theme) : drawColumns(row.chips, starts, theme)),
+        ...(row.chips[0]?.column === undefined
+          ? drawList(row, rest, theme)
+          : drawColumns(row.chips, starts, rest, theme)),
       ])
       return [...title.map(text => drawPanelHeading(text, '', width, theme)), ...body]
         .slice(0, room)
