@@ -196,12 +196,8 @@ export async function* judgeSolution(
   if (failures.length === 0) {
     yield* runWhile(() => failures.length === 0 && runner.totalCostInEvents < (flood?.searchLimit ?? Infinity))
     if (failures.length === 0 && flood) addFailure(flood.failure)
-    const until = {
-      runs: runCount + EXTRA_SEARCH_BUDGET.runs,
-      events:
-        runner.totalCostInEvents +
-        (failures[0]?.originalScenario.nemesis ? EXTRA_SEARCH_EVENTS_WITH_NEMESIS : EXTRA_SEARCH_BUDGET.events),
-    }
+    const events = failures[0]?.originalScenario.nemesis ? EXTRA_SEARCH_EVENTS_WITH_NEMESIS : EXTRA_SEARCH_BUDGET.events
+    const until = { runs: runCount + EXTRA_SEARCH_BUDGET.runs, events: runner.totalCostInEvents + events }
     yield* runWhile(() => runCount < until.runs && runner.totalCostInEvents < until.events)
   }
   const [rule] = brokenRules()

@@ -13,9 +13,7 @@ const box = z.strictObject({
     .optional(),
   marks: z
     .record(z.string(), liveLabelSchema)
-    .describe(
-      "With `messageRows`: live labels for the node's notes, beside its next message or alone: `{hit: hit}`.",
-    )
+    .describe("With `messageRows`: live labels for the node's notes, beside its next message or alone: `{hit: hit}`.")
     .optional(),
 })
 
