@@ -1,16 +1,14 @@
 import type { NodeId, RequestId } from './ids.ts'
 import type { Json } from './json.ts'
 
-/** An entry of a replicated log, as panels see it. */
 export interface LogEntryDetails {
   readonly term: number
   /** The client operation that the entry carries; null for a no-op. */
   readonly command: { readonly op: RequestId; readonly kind: string; readonly key: string; readonly input: Json } | null
 }
 
-/** A node's replicated log and election state, as panels see them. Indexes start at 1. */
+/** Indexes start at 1. */
 export interface ReplicatedLogDetails {
-  /** The node's current term. */
   readonly term: number
   readonly votedFor: NodeId | null
   readonly commitIndex: number
@@ -19,7 +17,7 @@ export interface ReplicatedLogDetails {
   readonly entries: readonly LogEntryDetails[]
 }
 
-/** The state of one node of a quorum store, as panels see it. Reads wait for `r` replicas, and writes for `w`. */
+/** One node of a quorum store. Reads wait for `r` replicas, and writes for `w`. */
 export interface QuorumDetails {
   readonly r: number
   readonly w: number
@@ -33,10 +31,7 @@ export interface QuorumDetails {
     readonly timestampUs: number | undefined
   }[]
   replicasOf(key: string): readonly NodeId[]
-  /**
-   * The value that the node holds for `key`, or null if it has none. A value that the node keeps on behalf of another
-   * replica (hinted handoff) counts too.
-   */
+  /** Null if the node holds no value. A value kept for another replica (hinted handoff) counts too. */
   storedValue(key: string): Json
   /** The timestamp that last write wins compares. Undefined without a value, and under other rules for conflicts. */
   timestampUs(key: string): number | undefined
@@ -58,10 +53,7 @@ export interface NodeDetails {
   readonly quorum?: QuorumDetails
   readonly shards?: ShardDetails
   readonly ttlEntries?: readonly TtlEntry[]
-  /**
-   * The node's concurrent versions of its data, formatted for display. Each shows a value and, if there is one, its
-   * vector clock.
-   */
+  /** Concurrent versions, formatted for display: a value and, if there is one, its vector clock. */
   readonly siblings?: readonly string[]
 }
 
@@ -113,21 +105,16 @@ export interface TtlEntry {
   readonly isEvictedLazily?: boolean
 }
 
-/** A block of a blockchain. `parent` is the id of the block before it. */
 export interface BlockDetails {
   readonly id: string
   readonly parent: string
   readonly height: number
   /** Empty for the genesis block. */
   readonly miner: string
-  /**
-   * The payments in this block. Each coin is a register, and a client pays by writing the payee's name to it. `op` is
-   * the id of that write, and `value` is the payee's name.
-   */
+  /** Each coin is a register. `op` is the write that pays it, and `value` is the payee's name. */
   readonly payments: readonly { readonly op: string; readonly value: Json }[]
 }
 
-/** A blockchain as one node knows it. */
 export interface BlockchainDetails {
   readonly blocks: readonly BlockDetails[]
   /** The last block of the longest chain, not counting an attacker's secret branch. */
@@ -153,7 +140,6 @@ export type CircuitState =
   | { readonly is: 'open'; readonly untilUs: number }
   | { readonly is: 'half-open' }
 
-/** A circuit breaker that guards a node's calls to `targets`. */
 export interface BreakerDetails {
   readonly targets: readonly NodeId[]
   readonly circuit: CircuitState
@@ -162,26 +148,17 @@ export interface BreakerDetails {
   readonly openMs: number
 }
 
-/** A service's pool of workers, as panels see it. A worker blocks while it calls another node. */
+/** A worker blocks while it calls another node. */
 export interface WorkerPoolDetails {
-  /**
-   * One element for each worker, or null for an idle worker. `caller` sent the request that the worker is handling.
-   *
-   * `wait` is set while the worker is blocked on a call to `wait.target`. `wait.timeoutUs` is the timeout of that one
-   * call, and `wait.timer` is the name of the timer that enforces it.
-   */
+  /** Null for an idle worker. `wait` is set while a worker is blocked on a call, and `timer` enforces its timeout. */
   readonly workers: readonly ({
     readonly caller: NodeId
     readonly wait: { readonly target: NodeId; readonly timer: string; readonly timeoutUs: number } | null
   } | null)[]
   /** The senders of the requests that are waiting for a free worker. */
   readonly queue: readonly NodeId[]
-  /** The nodes that the workers may call. */
   readonly targets: readonly NodeId[]
-  /**
-   * The timeout that is configured for all calls. If timeouts are adaptive, a particular call's `wait.timeoutUs` may
-   * differ from it.
-   */
+  /** The configured timeout. If timeouts are adaptive, a call's `wait.timeoutUs` may differ from it. */
   readonly timeoutUs: number
   /** How many workers may wait for one target; 0 for no limit. */
   readonly bulkhead: number

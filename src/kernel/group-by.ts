@@ -1,4 +1,4 @@
-/** Groups items by key, in order of first appearance. It stands in for `Map.groupBy`, which Node 20 lacks. */
+/** Stands in for `Map.groupBy`, which Node 20 lacks. Groups are in order of first appearance. */
 export const groupBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, [Item, ...Item[]]> => {
   const groups = new Map<Key, [Item, ...Item[]]>()
   for (const item of items) {

@@ -2,9 +2,7 @@
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject
 export type JsonObject = { readonly [key: string]: Json | undefined }
 
-/**
- * Serialises a value with sorted keys, no white space and no `undefined` fields, so that equal values give equal text.
- */
+/** Sorts keys and omits `undefined` fields, so that equal values give equal text. */
 export const canonicalJson = (value: Json | undefined): string => {
   if (value === undefined) return 'null'
   if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return `${value}`
@@ -22,16 +20,11 @@ export const canonicalJson = (value: Json | undefined): string => {
   return `{${fields}}`
 }
 
-/**
- * Whether two values are deeply equal. The order of keys does not matter, and an `undefined` argument counts as null.
- */
+/** The order of keys does not matter, and an `undefined` argument counts as null. */
 export const isSameJson = (a: Json = null, b: Json = null): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && canonicalJson(a) === canonicalJson(b))
 
-/**
- * Freezes a value deeply. `copyJson` shares frozen values instead of copying them, so it pays to freeze data that a
- * protocol keeps for a long time and never changes, such as log entries.
- */
+/** `copyJson` shares frozen values, so it pays to freeze long-lived data that never changes, such as log entries. */
 export const freezeJson = <T>(value: T): T => {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value
   for (const field of Object.values(value)) freezeJson(field)
@@ -51,10 +44,7 @@ export const copyJson = <T>(value: T): T => {
   return copy
 }
 
-/**
- * Converts a value to a string that can be appended to; null becomes `''`. The key-value store and the checker both use
- * this function, so that they agree on the result of an `append`.
- */
+/** The key-value store and the checker share this function, so that they agree on the result of an `append`. */
 export const toAppendableString = (value: Json): string =>
   typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)
 

@@ -1,6 +1,6 @@
 /**
- * Looks up a user-supplied name among a table's own properties. State has to be JSON, so tables are plain objects, and
- * `table[name]` would also find inherited properties such as `constructor`.
+ * For user-supplied names, with which `table[name]` could find inherited properties such as `constructor`. State has to
+ * be JSON, so a table cannot be a `Map`.
  */
 export const lookup = <Entry>(table: { readonly [name: string]: Entry }, name: string): Entry | undefined =>
   Object.hasOwn(table, name) ? table[name] : undefined

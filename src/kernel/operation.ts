@@ -38,16 +38,12 @@ export interface Operation {
   readonly invokedUs: number
   /** When the reply arrived. Null if the outcome is `unknown`, which includes an operation that is still pending. */
   readonly returnedUs: number | null
-  /**
-   * When the client gave up waiting for a reply, leaving the outcome `unknown`. Null or absent if the client has not
-   * given up. Both mean the same.
-   */
+  /** When the client gave up waiting, leaving the outcome `unknown`. Null or absent if it has not given up. */
   readonly gaveUpUs?: number | null
   /** The node that replied, if the client's protocol reports it. */
   readonly servedBy?: NodeId
 }
 
-/** Whether the operation is a plain read, of a register or of a key-value store. */
 export const isRead = ({ kind }: Pick<Operation, 'kind'>): boolean => kind === 'read' || kind === 'get'
 
 /** False once the client has given up, although the operation may still take effect. */
@@ -57,7 +53,7 @@ export const isAwaitingReply = ({ returnedUs, gaveUpUs = null }: Operation): boo
 /** Operations in the order of their invocation. */
 export type History = readonly Operation[]
 
-/** An operation that the lab asks a client to perform. It reaches the client's protocol as an event. */
+/** An operation that the lab asks a client to perform. */
 export interface ClientRequest {
   readonly id: RequestId
   readonly kind: OperationKind
@@ -65,11 +61,9 @@ export interface ClientRequest {
   readonly input: Json
 }
 
-/** The result with which a client's protocol completes an operation. */
 export type OperationCompletion =
   | { readonly outcome: 'ok'; readonly output: Json; readonly servedBy?: NodeId }
   | { readonly outcome: 'fail'; readonly reason: string; readonly servedBy?: NodeId }
   | { readonly outcome: 'unknown'; readonly reason: string }
 
-/** Whether the client has learnt what became of the operation: its outcome is `ok` or `fail`. */
 export const hasResponse = (op: Operation): boolean => op.outcome !== 'unknown'

@@ -1,3 +1,3 @@
-/** A count with its noun: `1 goal`, `2 goals`. Pass `plural` if the noun is irregular. */
+/** `1 goal`, `2 goals` */
 export const formatCount = (count: number, singular: string, plural = `${singular}s`): string =>
   `${count} ${count === 1 ? singular : plural}`

@@ -17,11 +17,8 @@ export interface ProtocolState<Disk, Memory> {
   memory: Memory
 }
 
-/**
- * What can happen to a node. `now` is the node's own clock in integer microseconds; it may be skewed, drift or jump.
- */
+/** `now` is the node's own clock in integer microseconds; it may be skewed, drift or jump. */
 export type NodeEvent<Message, Timer extends string, Config> =
-  /** The node has just booted, for the first time or after a crash. */
   | { readonly type: 'started'; readonly now: number; readonly restarted: boolean }
   | { readonly type: 'message'; readonly now: number; readonly from: NodeId; readonly message: Message }
   | { readonly type: 'timer'; readonly now: number; readonly timer: Timer }
@@ -45,15 +42,12 @@ export interface TimerRange {
 }
 
 /**
- * Everything that a protocol's event handler (`Protocol.on`) can ask the simulator to do: send messages, set timers,
- * sync the disk, add notes to the trace and use cryptography.
- *
  * Effects take place in the order in which they are requested, except that an fsync starts at the end of the event.
  * Every argument is copied or frozen, so it never aliases the node's state.
  */
 export interface Outbox<Message, Timer extends string> {
   send(to: NodeId, message: Message): void
-  /** Completes a client operation. A second call for the same operation is ignored. */
+  /** A second call for the same operation is ignored. */
   complete(request: RequestId, result: OperationCompletion): void
   /** Sets or resets the one-shot timer of this name, to fire after a random delay within `range`. */
   setTimer(timer: Timer, range: TimerRange): void
@@ -80,7 +74,7 @@ export interface Outbox<Message, Timer extends string> {
   verify<P extends Json>(signed: Signed<P>): boolean
   /** Encrypts a payload so that only `readers` can `open` it. */
   seal<P extends Json>(readers: readonly NodeId[], payload: P): Sealed<P>
-  /** Decrypts a sealed payload. Returns undefined if this node is not among its readers, or if it was tampered with. */
+  /** Undefined if this node is not among the readers, or if the payload was tampered with. */
   open<P extends Json>(sealed: Sealed<P>): P | undefined
 }
 
@@ -112,9 +106,7 @@ export interface MessageInfo {
    * paper uses the paper's type names.
    */
   readonly label: string
-  /**
-   * The one word that stands for the message on the map, such as `yes` or `vote?`. The default depends on `purpose`.
-   */
+  /** The one word that stands for the message on the map, such as `vote?`. The default depends on `purpose`. */
   readonly word?: string | undefined
   readonly purpose: MessagePurpose
   readonly bytes: number
@@ -132,10 +124,7 @@ export interface MessageInfo {
  */
 export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   readonly name: string
-  /**
-   * The version of the protocol's behaviour. Increase it with every change that can alter a trace. A run code contains
-   * a hash of its lab, and this number goes into that hash.
-   */
+  /** Increase the revision with every change that can alter a trace. It goes into the lab's hash in a run code. */
   readonly revision: number
   /**
    * Creates the state of a starting node. `disk` is what survived the node's last crash, if anything did. `peers` are
@@ -150,10 +139,7 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
    * far more often. The result must share nothing mutable with `state`.
    */
   details?(state: ProtocolState<Disk, Memory>): NodeDetails
-  /**
-   * Returns the same value as `view(state).authority`: the node's belief that it is a leader or lock holder. The belief
-   * is read after every event, so implement this shortcut to avoid building the whole view each time.
-   */
+  /** A shortcut for `view(state).authority`, which is read after every event. It avoids building the whole view. */
   authority?(state: ProtocolState<Disk, Memory>): NodeView['authority']
   describe(message: Message): MessageInfo
   /**
@@ -189,7 +175,6 @@ type NoteData<Text extends string> = Text extends typeof NOTE_TEXTS.applied
         ? [data: WithFields<'about' | 'value'>]
         : [data?: Json]
 
-/** The data of an `applied` note, with which a replica reports that it has applied the write `op` to `key`. */
 type AppliedNoteData = WithFields<'key' | 'op'> & {
   /** The id of the write whose value the replica held before; null for the initial value. */
   readonly over?: Json | undefined

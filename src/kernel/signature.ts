@@ -1,10 +1,7 @@
 import type { NodeId } from './ids.ts'
 import type { Json } from './json.ts'
 
-/**
- * A payload with a digital signature, made by `Outbox.sign` and checked by `Outbox.verify`. A node can sign only as
- * itself. The result is JSON too, so it can be encrypted in turn.
- */
+/** Made by `Outbox.sign` and checked by `Outbox.verify`. It is JSON too, so it can be encrypted in turn. */
 export type Signed<P extends Json> = {
   readonly signer: NodeId
   readonly payload: P
@@ -12,12 +9,9 @@ export type Signed<P extends Json> = {
   readonly tag: string
 }
 
-/**
- * An encrypted payload that only the named readers can decrypt, with `Outbox.open`. `_P` only records the payload's
- * type, for `open` to return.
- */
+/** An encrypted payload. `_P` only records the payload's type, for `Outbox.open` to return. */
 export interface Sealed<_P extends Json> {
   readonly readers: readonly NodeId[]
-  /** The encrypted payload: a nonce, the ciphertext and an authentication tag, separated by spaces. */
+  /** A nonce, the ciphertext and an authentication tag, separated by spaces. */
   readonly box: string
 }

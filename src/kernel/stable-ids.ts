@@ -1,10 +1,7 @@
 /**
- * Matches a valid id for something whose progress is saved, such as a page or a quiz option: any text without white
- * space.
- *
- * An item without an explicit id gets one from its title (`idFromText`), so rewording the title would lose saved
- * progress. To prevent that, an author can write the generated id into the lesson file. The pattern is lenient because
- * a generated id may contain non-ASCII letters or punctuation.
+ * The id of something whose progress is saved, such as a page. An author can write a generated id into the lesson file,
+ * so that rewording the title loses no progress. The pattern is lenient because a generated id may contain non-ASCII
+ * letters or punctuation.
  */
 export const STABLE_ID_PATTERN = /^\S+$/
 
@@ -14,8 +11,8 @@ const slug = (text: string, separators: RegExp): string =>
 const asciiSlug = (text: string): string => slug(text, /[^a-z0-9]+/g)
 
 /**
- * The functions that turn a title or label into an id. The next one is tried if an id comes out empty, or the same as
- * another item's. Saved progress contains these ids, so neither the functions nor their order may change.
+ * Each keeps more of the text than the last. Saved progress contains these ids, so neither the functions nor their
+ * order may change.
  */
 const SLUGIFIERS: readonly ((text: string) => string)[] = [
   asciiSlug,
@@ -24,11 +21,7 @@ const SLUGIFIERS: readonly ((text: string) => string)[] = [
 ]
 
 /**
- * Generates an id from the title or label of an item that has no explicit id, such as a page or a quiz option.
- * `siblingTexts` are the texts of the items in the same list.
- *
- * It tries several kinds of slug, each keeping more of the text than the last, and takes the first that is neither
- * empty nor shared with a sibling. The last resort is the text itself.
+ * The id of an item that has no explicit one. `siblingTexts` are the titles or labels of the items in the same list.
  */
 export const idFromText = (text: string, siblingTexts: readonly string[]): string => {
   const others = siblingTexts.filter(other => other !== text)
@@ -39,8 +32,8 @@ export const idFromText = (text: string, siblingTexts: readonly string[]): strin
 }
 
 /**
- * Finds the index of the item whose id was saved as `stored`, or -1. Progress in the legacy format holds only the ASCII
- * slug of each id. So if no id matches exactly, this looks for a single item whose ASCII slug is `stored`.
+ * -1 if there is none. Progress in the legacy format holds only the ASCII slug of each id, so a unique match of that
+ * slug counts too.
  */
 export const indexOfStoredId = (
   list: readonly { readonly id: string }[],

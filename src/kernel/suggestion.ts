@@ -15,23 +15,17 @@ const editDistance = (a: string, b: string): number => {
   return row[b.length] ?? 0
 }
 
-/** The known words, sorted by their edit distance from `word`, ignoring case. The most similar comes first. */
+/** The most similar word comes first. */
 export const sortBySimilarity = (word: string, known: readonly string[]): readonly string[] => {
   const distances = new Map(known.map(name => [name, editDistance(word.toLowerCase(), name.toLowerCase())]))
   return known.toSorted((a, b) => (distances.get(a) ?? 0) - (distances.get(b) ?? 0))
 }
 
-/**
- * Whether `word` could be a misspelling of `known`. As a heuristic, it allows one edit for every three letters, and at
- * least one.
- */
+/** A heuristic: one edit is allowed for every three letters, and at least one. */
 export const isLikelyTypo = (word: string, known: string): boolean =>
   editDistance(word.toLowerCase(), known.toLowerCase()) <= Math.max(1, Math.floor(known.length / 3))
 
-/**
- * The end of an error message about an unknown word: `did you mean "leader"?` if a known word is similar, and otherwise
- * `fallback`, which defaults to a list of all known words.
- */
+/** The end of an error message about an unknown word. `fallback` is used if no known word is similar. */
 export const formatSuggestion = (word: string, known: readonly string[], fallback?: string): string => {
   const closest = sortBySimilarity(word, known)[0]
   if (closest !== undefined && isLikelyTypo(word, closest)) return `did you mean "${closest}"?`

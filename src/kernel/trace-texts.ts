@@ -1,27 +1,18 @@
 // Texts that a protocol writes and another layer recognises. They appear in traces and labs, so they must not change.
 
-/**
- * The texts of the notes that a protocol adds to the trace (`Outbox.note`) and that other code looks for. Each text
- * says what happened at the node that wrote the note.
- */
+/** Each text says what happened at the node that wrote the note (`Outbox.note`). */
 export const NOTE_TEXTS = {
-  /** The node applied a write to its copy of the data. */
   applied: 'applied',
   /** With `{key, op}`: the write `op` will carry the key's present value to another store. */
   copying: 'copying',
   /** The node undid a write that it had applied. */
   rolledBack: 'rolled back',
-  /** A failure detector now believes that a node is down. */
   suspect: 'suspect',
-  /** A failure detector now believes that a node is up. */
   trust: 'trust',
   /** The node reached a decision, such as commit or abort. */
   decided: 'decided',
-  /** A candidate in an election received a vote. */
   getsVote: 'gets a vote',
-  /** The node refused to vote for a candidate. */
   refusesVote: 'refuses a vote',
-  /** The node won an election. */
   becomesLeader: 'becomes leader',
   /** A merchant on a blockchain handed over the goods for a confirmed payment. */
   deliversGoods: 'delivers',
@@ -45,7 +36,6 @@ export const NOTE_TEXTS = {
   takes: 'takes message',
   /** A worker sent the ack for a message. */
   acks: 'acks message',
-  /** A worker gave up on a message. */
   fails: 'fails on message',
 } as const
 
@@ -55,8 +45,5 @@ export const FACT_LABELS = { cpu: 'cpu', queue: 'queue', lastKey: 'last key' } a
 /** The prefixes of a reply's label, as in `ok 5`, or `no: ` followed by the reason for the failure. */
 export const REPLY_PREFIXES = { ok: 'ok ', fail: 'no: ' } as const
 
-/**
- * The prefix of a failure's reason if other nodes did not answer. Their names follow it, and
- * `course/incidents/evidence.ts` extracts them for an incident's logs.
- */
+/** Starts a failure's reason if other nodes did not answer. Their names follow, for an incident's logs to extract. */
 export const SILENT_NODES_REASON_PREFIX = 'nothing from '

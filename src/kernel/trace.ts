@@ -3,30 +3,25 @@ import type { Json } from './json.ts'
 import type { ClientRequest, Outcome } from './operation.ts'
 import type { MessageInfo } from './protocol.ts'
 
-/** A message as the trace records it: its metadata, without its content. */
 export interface MessageRecord {
   readonly id: MessageId
   readonly from: NodeId
   readonly to: NodeId
   readonly info: MessageInfo
-  /** The simulated time at which the message was sent. */
   readonly sentUs: number
   /**
-   * The index in the trace (`TraceEvent.index`) of the event that sent the message. For the time, see `sentUs`. The
-   * JSON of `netsplit run` shows this field, so its name cannot change.
+   * The `TraceEvent.index` of the event that sent the message. The JSON of `netsplit run` shows this field, so its name
+   * cannot change.
    */
   readonly sentAt: number
 }
 
-/** Why a message never arrived, or was not handled. */
 export type LossReason =
-  /** The link was cut, as in a network partition. */
   | 'cut'
   /** The link lost it at random. */
   | 'lost'
   /** The learner or a script picked this particular message to be dropped. */
   | 'dropped'
-  /** The receiver had crashed. */
   | 'receiver-down'
   /** The sender has a fault that makes it skip some of its outgoing messages, at random. */
   | 'send-omission'
@@ -76,7 +71,7 @@ export type TraceCause =
       readonly messages: readonly MessageId[]
     }
 
-/** One consequence of an event. An event lists its effects in the order in which they happened. */
+/** An event lists its effects in the order in which they happened. */
 export type TraceEffect =
   | { readonly type: 'sent'; readonly message: MessageRecord }
   | { readonly type: 'lost'; readonly message: MessageRecord; readonly reason: LossReason }

@@ -1,7 +1,6 @@
 import type { NodeId, RequestId } from './ids.ts'
 import type { Json } from './json.ts'
 
-/** The value that one node stores for one key. */
 export interface ReplicaValue {
   readonly value: Json
   /** The client operation that wrote the value; null for the initial value. */
@@ -17,16 +16,13 @@ export interface Fact {
   readonly label: string
   /** The text to display. Code that needs the data reads `amount` or `Protocol.details` instead. */
   readonly value: string
-  /**
-   * The number that `value` starts with, in the unit shown: 25 for `25%`. The helpers in facts.ts keep `amount` and
-   * `value` consistent.
-   */
+  /** The number that `value` starts with, in the unit shown: 25 for `25%`. */
   readonly amount?: number
 }
 
 /**
- * Every role that a node can report about itself, to be shown on its card. The names follow the protocol's paper if
- * there is one. These roles can change during a run, unlike the fixed `role` that a lab file assigns to a node.
+ * The names follow the protocol's paper if there is one. These roles can change during a run, unlike the fixed `role`
+ * that a lab file assigns to a node.
  */
 const PROTOCOL_ROLES = [
   'leader',
@@ -60,8 +56,7 @@ const PROTOCOL_ROLES = [
 ] as const
 
 /**
- * Protocol-specific states that a node can report in `NodeView.role`, in place of a role such as `leader`. They are
- * listed here so that a lab's commands can select the nodes in a state, as in `crash(ready)`.
+ * States that a node can report in place of a role. They are listed so that commands can select them: `crash(ready)`.
  */
 const SELECTABLE_STATES = [
   // The four steps in which a node replaces a root certificate:
@@ -89,23 +84,19 @@ type RoleOrState = (typeof SELECTABLE_ROLES_AND_STATES)[number]
 
 /** A summary of a node's state, for its card, the panels and the anomaly detectors. */
 export interface NodeView {
-  /** One word for what the node is doing: a protocol role (`leader`), a state (`waiting`), or `down` after a crash. */
+  /** `down` after a crash. */
   readonly role: RoleOrState | 'down'
   /**
    * Set while the node believes that it is a leader or lock holder. `over` is the key that it controls (`*` for all
    * keys), and `term` is the term or epoch in which it does so.
    */
   readonly authority?: { readonly over: string; readonly term: number }
-  /** The node's current term or epoch, if its protocol has them. Set whether or not the node is a leader. */
+  /** The current term or epoch, if the protocol has them, whether or not the node is a leader. */
   readonly term?: number
   /** For a client, or a service that calls others: the server that it is talking to. Null or absent if none. */
   readonly currentServer?: NodeId | null
-  /**
-   * The correction that a clock synchronisation protocol adds to the node's clock. A card's template can show the error
-   * that remains after the correction, as `{clock}`.
-   */
+  /** What a clock synchronisation protocol adds to the node's clock. `{clock}` on a card shows the remaining error. */
   readonly clockCorrectionUs?: number
-  /** The node's copies of the stored data, by key. */
   readonly values: { readonly [key: string]: ReplicaValue }
   /** The operations that the node has stored but not applied, such as the end of a Raft log after a restart. */
   readonly unapplied?: readonly RequestId[]
@@ -114,6 +105,6 @@ export interface NodeView {
    * that holds only for writes that different replicas accepted.
    */
   readonly merges?: 'always' | 'between-replicas'
-  /** The labelled values to show on the node's card, the most important first. */
+  /** Shown on the node's card, the most important first. */
   readonly facts: readonly Fact[]
 }
