@@ -16,10 +16,7 @@ type ActionOfKind<Kind extends SimAction['act']> = Extract<SimAction, { readonly
 
 const refuse = (refusalReason: string): ActionRefusal => ({ refusalReason })
 
-/**
- * Applies an action, such as a fault or a client request, and describes it for the trace. A refused action leaves the
- * world unchanged. `applyAction` wraps this in a simulation step for outside callers.
- */
+/** A refused action leaves the world unchanged. */
 export const applyActionWithinStep = (step: StepContext, action: SimAction): TraceCause | ActionRefusal => {
   switch (action.act) {
     case 'cut':
@@ -106,10 +103,7 @@ const omit = (step: StepContext, action: ActionOfKind<'omit'>): TraceCause => {
   return causeOf(action, `${action.node} loses ${percent} % of what it ${verb}`)
 }
 
-/**
- * Makes a node's clock jump, changes its rate, or both. A jump (`stepUs`) moves only the wall clock, whereas a new rate
- * also changes when pending timers fire.
- */
+/** A jump (`stepUs`) moves only the wall clock, whereas a new rate also changes when pending timers fire. */
 const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCause | ActionRefusal => {
   const { ratePpm, stepUs = 0 } = action
   if (ratePpm !== undefined && ratePpm <= -1e6)
@@ -134,10 +128,7 @@ const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCau
   return causeOf(action, `the clock of ${action.node} ${parts.join(' and ')}`)
 }
 
-/**
- * Resolves the action's path in the node's state to an object and the name of a field, or says why it cannot. Inherited
- * properties, such as `constructor`, are not followed.
- */
+/** Inherited properties, such as `constructor`, are not followed. */
 const resolvePath = (
   step: StepContext,
   action: ActionOfKind<'corrupt' | 'flip'>,
@@ -158,13 +149,10 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
   return causeOf(action, `${action.path.join('.')} of ${action.node} is corrupted`)
 }
 
-/**
- * The highest bit position that a bit-flip fault may invert in an integer, counting from 0 for the least significant
- * bit. The limit ensures that the result is still a safe integer.
- */
+/** Counted from 0 for the least significant bit. The limit keeps the result a safe integer. */
 export const MAX_FLIPPABLE_BIT = 51
 
-/** Flips one bit of a non-negative integer in the node's state. The trace records the flip as a corruption. */
+/** The trace records the flip as a corruption. */
 const flipBit = (step: StepContext, action: ActionOfKind<'flip'>): TraceCause | ActionRefusal => {
   const target = resolvePath(step, action)
   if ('refusalReason' in target) return target
@@ -178,10 +166,7 @@ const flipBit = (step: StepContext, action: ActionOfKind<'flip'>): TraceCause | 
   return causeOf({ act: 'corrupt', node: action.node }, `bit ${action.bit} of ${String(field)} in ${action.node} flips`)
 }
 
-/**
- * Returns a field of an object or array, ready to be mutated. The value may be shared with other nodes and even with
- * other runs, as a protocol's constant is, so it is copied first.
- */
+/** Copies the field first, because its value may be shared with other nodes and even other runs, as a constant is. */
 const mutableField = (parent: unknown, name: string | number): unknown => {
   if (typeof parent !== 'object' || parent === null || !Object.hasOwn(parent, name)) return undefined
   const fields = parent as Record<string | number, unknown>

@@ -2,19 +2,13 @@ import type { ClockState } from './world.ts'
 
 const rateFactor = (clock: ClockState): number => 1 + clock.ratePpm / 1e6
 
-/**
- * Reads a node's monotonic clock at the global simulation time `atUs`. It runs at the clock's rate, and is not affected
- * by jumps of the wall clock.
- */
+/** `atUs` is global simulation time. The monotonic clock drifts, but is not affected by jumps of the wall clock. */
 export const monotonicClockUs = (clock: ClockState, atUs: number): number => {
   const elapsed = atUs - clock.simulationUs
   return clock.monotonicUs + (clock.ratePpm === 0 ? elapsed : Math.floor(elapsed * rateFactor(clock)))
 }
 
-/**
- * Reads a node's wall clock at the global simulation time `atUs`. This is the clock that protocols see, and it can
- * jump, even backwards.
- */
+/** The clock that protocols see. It can jump, even backwards. */
 export const wallClockUs = (clock: ClockState, atUs: number): number => monotonicClockUs(clock, atUs) + clock.offsetUs
 
 /**

@@ -6,13 +6,11 @@ import type { LinkSpec, NodeSpec, SimSpec } from './spec.ts'
 import { genericByzantineStrategies } from './strategies.ts'
 import type { ByzantineStrategy } from './strategy.ts'
 
-/** A node's specification, with the values that the simulator derives from it once rather than at every event. */
+/** What the simulator derives from a node's specification once, rather than at every event. */
 export interface CompiledNode {
   readonly spec: NodeSpec
   readonly protocol: AnyProtocol
-  /** Selects the node's own sequence of random numbers. */
   readonly randomSubstream: Word64
-  /** Selects the sequence of random numbers for the delays of one of the node's timers. */
   timerRandomSubstream(timer: string): Word64
   /** Whether the node has `syncMs: 0`, so that its disk is durable at the end of every event, even without a sync. */
   readonly instantDisk: boolean
@@ -20,11 +18,9 @@ export interface CompiledNode {
 
 interface CompiledLink {
   readonly spec: LinkSpec
-  /** Selects the link's own sequence of random numbers. */
   readonly randomSubstream: Word64
 }
 
-/** A run's specification as lookup tables: its nodes, links and Byzantine strategies by name. */
 export interface CompiledSpec {
   readonly nodes: ReadonlyMap<string, CompiledNode>
   readonly strategies: ReadonlyMap<string, ByzantineStrategy>
@@ -33,7 +29,6 @@ export interface CompiledSpec {
 
 const compiledSpecs = new WeakMap<SimSpec, CompiledSpec>()
 
-/** Builds the lookup tables for a specification. The result is cached for each `spec` object. */
 export const compileSpec = (spec: SimSpec): CompiledSpec => {
   const cached = compiledSpecs.get(spec)
   if (cached !== undefined) return cached
@@ -42,10 +37,7 @@ export const compileSpec = (spec: SimSpec): CompiledSpec => {
   return compiled
 }
 
-/**
- * Returns a function that gives the id of a timer's random substream: the hash of the node's and the timer's names. It
- * caches the last result, because a node mostly sets the same timer again and again.
- */
+/** Caches the last result, because a node mostly sets the same timer again and again. */
 const createTimerSubstreamLookup = (nodeNameHash: Word64): CompiledNode['timerRandomSubstream'] => {
   let last = { timer: '', substream: nodeNameHash }
   return timer => {

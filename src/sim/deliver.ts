@@ -9,7 +9,6 @@ import { RANDOM_STREAM_IDS, randomSubstreamIdOf } from './random.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { Envelope, InboxItem, NodeState, ScheduledEvent } from './world.ts'
 
-/** Carries out an event that has been taken from the queue, and describes it for the trace. */
 export const dispatchEvent = (step: StepContext, due: ScheduledEvent): TraceCause => {
   switch (due.type) {
     case 'start':
@@ -22,7 +21,7 @@ export const dispatchEvent = (step: StepContext, due: ScheduledEvent): TraceCaus
     case 'synced':
       return finishSync(step, due.node, due.disk)
     case 'resume':
-      // A timed pause has ended. The trace shows this just like a `resume` action that ends a pause by hand.
+      // The trace shows the end of a timed pause just like a `resume` action.
       resumeNode(step, due.node)
       return { type: 'act', kind: 'resume', label: `${due.node} resumes`, nodes: [due.node], links: [], messages: [] }
     case 'wake':
@@ -43,7 +42,6 @@ const fireTimer = (step: StepContext, id: NodeId, timer: string): TraceCause => 
   return { type: 'timer', node: id, timer }
 }
 
-/** Takes in a message that has reached its receiver. The message is handled at once, queued in the inbox, or lost. */
 const receiveMessage = (step: StepContext, id: NodeId, envelope: Envelope): TraceCause => {
   const { record } = envelope
   const node = nodeStateOf(step, id)
@@ -77,10 +75,6 @@ const deliver = (step: StepContext, id: NodeId, { record, content }: Envelope): 
   return { type: 'deliver', node: id, message: record }
 }
 
-/**
- * Adds an event to the inbox of a node that is paused, or whose CPU is busy. Unless the node is paused, it will wake to
- * handle the event when its CPU is free.
- */
 export const addToInbox = (step: StepContext, id: NodeId, node: NodeState, item: InboxItem): void => {
   const wasEmpty = node.inbox.length === 0
   node.inbox.push(item)

@@ -3,7 +3,7 @@ import { msToUs } from '../kernel/time.ts'
 import { normalQuantile } from './normal.ts'
 import type { DurationDistributionMs } from './spec.ts'
 
-/** Turns a uniform random number `u` (0 < u < 1) into one sample of a distribution, in milliseconds. */
+/** `u` is a uniform random number, with 0 < u < 1. */
 export const sampleDistributionMs = (distribution: DurationDistributionMs, u: number): number => {
   if (typeof distribution === 'number') return distribution
   if ('constant' in distribution) return distribution.constant
@@ -27,14 +27,10 @@ export const sampleDistributionMs = (distribution: DurationDistributionMs, u: nu
 
 const MIXTURE_QUANTILE_SAMPLES = 1000
 
-/**
- * Returns the `p`-quantile of a distribution (0 < p < 1), in milliseconds. For example, 0.5 gives the median. If the
- * distribution is a `mixture`, the result is approximate.
- */
+/** Requires 0 < p < 1. The result is approximate for a `mixture`. */
 export const distributionQuantileMs = (distribution: DurationDistributionMs, p: number): number => {
   if (typeof distribution === 'number') return distribution
-  // Use `sampleDistributionMs(distribution, u)` as the inverse CDF. The exponential and Pareto samplers return the
-  // quantile at `1 - u` rather than at `u`, so pass them `1 - p`.
+  // The exponential and Pareto samplers return the quantile at `1 - u` rather than at `u`.
   if ('exponential' in distribution || 'pareto' in distribution) return sampleDistributionMs(distribution, 1 - p)
   if ('empirical' in distribution)
     return sampleDistributionMs({ empirical: distribution.empirical.toSorted((a, b) => a - b) }, p)
@@ -46,8 +42,8 @@ export const distributionQuantileMs = (distribution: DurationDistributionMs, p: 
 }
 
 /**
- * Samples a mixture of distributions with a single uniform number `u`. The weights divide 0..1 into intervals. The
- * interval that holds `u` selects the component, and the position of `u` within that interval selects the value.
+ * The weights divide 0..1 into intervals. The interval that holds `u` selects the component, and the position of `u`
+ * within that interval selects the value.
  */
 const sampleMixtureMs = (
   parts: readonly { readonly weight: number; readonly of: DurationDistributionMs }[],
@@ -65,10 +61,7 @@ const sampleMixtureMs = (
   return 0
 }
 
-/**
- * Samples a duration in integer microseconds. A sample below `minMs` is raised to `minMs`. `drawUniform` supplies the
- * random number. It is a function so that a fixed duration does not pay for generating one.
- */
+/** `drawUniform` is a function so that a fixed duration does not pay for generating a random number. */
 export const sampleDurationUs = (
   distribution: DurationDistributionMs,
   minMs: number,

@@ -6,7 +6,7 @@ export interface Word64 {
   readonly lo: number
 }
 
-/** The offset basis, which is the hash of the empty string. */
+/** The hash of the empty string. */
 export const FNV_OFFSET_BASIS: Word64 = { hi: 0xcbf29ce4, lo: 0x84222325 }
 
 /**
@@ -41,6 +41,5 @@ export const fnv1a64 = (text: string, from: Word64 = FNV_OFFSET_BASIS): Word64 =
   return { hi, lo }
 }
 
-/** Formats a 64-bit value as sixteen hexadecimal digits. */
 export const word64ToHex = ({ hi, lo }: Word64): string =>
   hi.toString(16).padStart(8, '0') + lo.toString(16).padStart(8, '0')

@@ -1,12 +1,8 @@
 import type { Json, JsonObject } from '../kernel/json.ts'
 
-/**
- * The names of the fields in which protocols put a message's payload. Addresses, sequence numbers and types are never
- * garbled.
- */
+/** Addresses, sequence numbers and types are never garbled. */
 const PAYLOAD_FIELDS = new Set(['body', 'value', 'values', 'input', 'output'])
 
-/** Flips the lowest bit of a boolean, an integer or a string's last code unit. Undefined for other values. */
 const flipLowestBit = (value: Json): Json | undefined => {
   if (typeof value === 'boolean') return !value
   if (typeof value === 'number' && Number.isSafeInteger(value)) return value % 2 === 0 ? value + 1 : value - 1
@@ -16,8 +12,7 @@ const flipLowestBit = (value: Json): Json | undefined => {
 }
 
 /**
- * Simulates a single bit error by returning a copy of the message with one bit flipped in its payload. The payload is
- * anything under a field such as `body` or `value`. Returns undefined if no payload holds a boolean, an integer or a
+ * A copy of the message with one bit flipped in its payload. Undefined if no payload holds a boolean, an integer or a
  * non-empty string. Only recursive calls pass `isPayload`.
  */
 export const garble = (message: Json, isPayload = false): Json | undefined => {

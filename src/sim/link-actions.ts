@@ -9,7 +9,6 @@ import type { StepContext } from './step.ts'
 export type DirectedLink = readonly [from: NodeId, to: NodeId]
 type LinkAction = Extract<SimAction, { readonly act: 'cut' | 'heal' | 'link' }>
 
-/** Cuts or heals directed links, or changes their properties. */
 export const applyLinkAction = (step: StepContext, action: LinkAction): TraceCause | ActionRefusal => {
   switch (action.act) {
     case 'cut': {

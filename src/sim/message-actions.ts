@@ -11,18 +11,14 @@ import type { Envelope, HeldMessage } from './world.ts'
 
 type MessageAction = Extract<SimAction, { readonly act: 'message' }>
 
-/** Access to a message that is either in flight or stopped by a `hold` action. */
 interface MessageHandle extends HeldMessage {
   readonly isHeld: boolean
   remove(): void
-  /** Replaces the message's envelope, without changing when the message arrives. */
+  /** Does not change when the message arrives. */
   replace(envelope: Envelope): void
 }
 
-/**
- * Holds, releases, delivers, drops, duplicates or garbles one message. Holding stops a message in mid-flight. Once
- * released, it arrives after the travel time that it had left.
- */
+/** Holding stops a message in mid-flight. Once released, it arrives after the travel time that it had left. */
 export const applyMessageAction = (step: StepContext, action: MessageAction): TraceCause | ActionRefusal => {
   const found = locateMessage(step, action.message)
   if (found === undefined) return { refusalReason: `The message ${action.message} is not under way.` }

@@ -19,13 +19,12 @@ export const getOrCreateLinkState = (world: World, from: NodeId, to: NodeId): Li
   return world.links[from][to]
 }
 
-/** The properties in force on a link: those of its specification, overridden by any that an action has set. */
 const propertiesOf = (step: StepContext, link: LinkState, from: NodeId, to: NodeId): LinkSpec => {
   const { spec } = step.compiledSpec.link(from, to)
   return link.overrides === undefined ? spec : { ...spec, ...link.overrides }
 }
 
-/** The node that an address resolves to, or null. An address that is not in the table is taken as a node's id. */
+/** An address that is not in the table is taken as a node's id. */
 const resolveAddress = (step: StepContext, address: NodeId): NodeId | null => {
   const entry = lookup(step.world.addresses, address)
   if (entry !== undefined) return entry
@@ -33,13 +32,10 @@ const resolveAddress = (step: StepContext, address: NodeId): NodeId | null => {
 }
 
 /**
- * Sends a message over the simulated network: either schedules its arrival, or records its loss. `address` is the
- * receiver's node id, or an alias that `World.addresses` maps to a node id.
- *
  * The message counts as sent now, but enters its link only after `departureDelayUs`, which is normally the sender's CPU
  * time. Cutting the link after this call does not stop the message.
  *
- * `content` is not copied for the receiver, so the caller must not keep a reference to `content`.
+ * `content` is not copied for the receiver, so the caller must not keep a reference to it.
  */
 export const transmit = (
   step: StepContext,
@@ -66,10 +62,7 @@ export const transmit = (
   if (lossReason !== undefined) step.effects.push({ type: 'lost', message, reason: lossReason })
 }
 
-/**
- * Puts a message on its link, or returns the reason why the message is lost. A message from a node to itself bypasses
- * the link, so it has no latency and the link cannot lose it.
- */
+/** A message from a node to itself bypasses the link, so it has no latency and the link cannot lose it. */
 const enterLink = (
   step: StepContext,
   link: LinkState,
@@ -104,10 +97,6 @@ const enterLink = (
   return undefined
 }
 
-/**
- * The reason why a message is lost before it is transmitted: a send omission, a cut link, or a size above the MTU.
- * Undefined if none of these applies.
- */
 const lossAtSender = (
   step: StepContext,
   link: LinkState,
@@ -130,10 +119,7 @@ const lossAtSender = (
   return properties.mtu !== null && info.bytes > properties.mtu ? 'too-big' : undefined
 }
 
-/**
- * Returns true with the given probability. The outcome is deterministic: it uses the `ordinal`-th random number for one
- * purpose (`stream`) and one link, node or message (`substream`).
- */
+/** Deterministic, like `sampleUniform`. */
 export const sampleBernoulli = (
   step: StepContext,
   stream: number,
@@ -144,10 +130,7 @@ export const sampleBernoulli = (
   probability > 0 && (probability >= 1 || sampleUniform(step.spec.seed, stream, substream, ordinal) < probability)
 
 /**
- * Queues a message on its link's physical line, and returns the time at which its last byte is sent. A line sends one
- * message after the other, at `bandwidth` bytes per second. Links that name the same `line` share its queue.
- *
- * Returns undefined if the unsent bytes, including this message, would exceed `queueBytes`. An idle line accepts a
+ * Returns the time at which the message's last byte is sent, or undefined if the queue is full. An idle line accepts a
  * message of any size, because the message does not have to wait.
  */
 const queueForLine = (
@@ -198,9 +181,8 @@ const scheduleArrival = (
 }
 
 /**
- * Sends a duplicate of a message. The first one has `duplicateNumber` 1, and an id like `n1>n2#5+1`. The duplicate sets
- * off at `transmittedUs`, with a random latency of its own. Cuts, random loss and the bandwidth limit do not apply to
- * it, because the original has already got past them.
+ * `duplicateNumber` counts from 1. Cuts, random loss and the bandwidth limit do not apply to a duplicate, because the
+ * original has already got past them.
  */
 export const sendDuplicate = (
   step: StepContext,
@@ -213,7 +195,7 @@ export const sendDuplicate = (
   const link = getOrCreateLinkState(step.world, record.from, record.to)
   const properties = propertiesOf(step, link, record.from, record.to)
   const envelope: Envelope = { record, content, duplicateCount: 0 }
-  // Seed the duplicate's random latency from its new id, so that the latency is independent of the original's.
+  // The new id makes the duplicate's latency independent of the original's.
   const substream = randomSubstreamIdOf(record.id)
   const ordinal = 0
   scheduleArrival(step, link, properties, envelope, substream, ordinal, transmittedUs)

@@ -13,16 +13,15 @@ import { resumeTimers, suspendTimers } from './timers.ts'
 import type { NodeState, World } from './world.ts'
 
 type Event = NodeEvent<Json, string, Json>
-/** Applies `Omit` to each member of a union. A plain `Omit` would keep only the fields that all members share. */
+/** A plain `Omit` would keep only the fields that all members of the union share. */
 type OmitFromEach<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never
 
-/** A node's event without `now`, which is read from the node's clock when the event is handled. */
+/** `now` is read from the node's clock when the event is handled. */
 export type NodeEventWithoutTime = OmitFromEach<Event, 'now'>
 
 /**
- * Passes an event to the node's protocol or, if the node is Byzantine, to its Byzantine strategy. `costUs` is the CPU
- * time that the event takes, and a `slow` fault adds to it. The node is busy for that time, and its messages leave
- * afterwards.
+ * `costUs` is the event's CPU time, and a `slow` fault adds to it. The node is busy for that time, and its messages
+ * leave afterwards.
  */
 export const handleNodeEvent = (
   step: StepContext,
@@ -82,10 +81,6 @@ const runStrategy = (
   strategy.onEvent(context)
 }
 
-/**
- * Starts an fsync: takes a snapshot of the disk, and schedules a `synced` event for the time at which the snapshot
- * becomes durable. A disk with `syncMs: 0` needs no snapshot, and is durable at once.
- */
 const startSync = (step: StepContext, id: NodeId): void => {
   const { world } = step
   const { spec, instantDisk, randomSubstream } = compiledNodeOf(step, id)
@@ -99,10 +94,7 @@ const startSync = (step: StepContext, id: NodeId): void => {
   scheduleEvent(step, node.syncDoneUs, { type: 'synced', node: id, disk })
 }
 
-/**
- * Boots a node that is down, and passes a `started` event to its protocol. The node gets its durable disk back if
- * `diskKept`. `restarted` is false only for the node's first boot.
- */
+/** `restarted` is false only for the node's first boot. */
 export const startNode = (
   step: StepContext,
   id: NodeId,
@@ -124,8 +116,7 @@ const setStatus = (step: StepContext, id: NodeId, status: NodeStatus): void => {
 }
 
 /**
- * Crashes a node. Its memory, timers, unfinished syncs and inbox are lost. Messages in flight, in either direction,
- * travel on.
+ * The node's memory, timers, unfinished syncs and inbox are lost. Messages in flight, in either direction, travel on.
  */
 export const crashNode = (step: StepContext, id: NodeId): void => {
   const node = nodeStateOf(step, id)
@@ -144,19 +135,16 @@ export const crashNode = (step: StepContext, id: NodeId): void => {
 }
 
 /**
- * Stops a node from handling events, without losing its state. Timers that fall due during the pause fire when the node
- * resumes. If `forUs` is given, the node resumes by itself after that time.
+ * Timers that fall due during the pause fire when the node resumes, which it does by itself after `forUs`, if given.
  */
 export const pauseNode = (step: StepContext, id: NodeId, forUs: number | undefined): void => {
   suspendTimers(step, id)
-  // Cancel the node's `wake` event, so that the node stops working through its inbox. `resumeNode` schedules a new
-  // `wake` event.
+  // Stop the node from working through its inbox. `resumeNode` schedules a new `wake` event.
   heapRemoveAll(step.world.queue, due => due.type === 'wake' && due.node === id)
   if (forUs !== undefined) scheduleEvent(step, step.world.nowUs + forUs, { type: 'resume', node: id })
   setStatus(step, id, 'paused')
 }
 
-/** Ends a pause. The node then catches up with its overdue timers and its inbox. */
 export const resumeNode = (step: StepContext, id: NodeId): void => {
   heapRemoveAll(step.world.queue, due => due.type === 'resume' && due.node === id)
   resumeTimers(step, id)
@@ -165,13 +153,9 @@ export const resumeNode = (step: StepContext, id: NodeId): void => {
   if (node.inbox.length > 0) scheduleWake(step, id, node)
 }
 
-/**
- * Schedules a `wake` event for the time at which the node stops being busy. At that event, the node handles the first
- * item in its inbox. A node that is up and has items in its inbox always has exactly one `wake` event in the queue.
- */
+/** A node that is up and has items in its inbox always has exactly one `wake` event in the queue. */
 export const scheduleWake = (step: StepContext, id: NodeId, node: NodeState): void =>
   scheduleEvent(step, Math.max(step.world.nowUs, node.busyUntilUs), { type: 'wake', node: id })
 
-/** Whether a new event must wait, because the node is paused or busy, or other events are already waiting. */
 export const mustWaitInInbox = (world: World, node: NodeState): boolean =>
   node.status === 'paused' || node.busyUntilUs > world.nowUs || node.inbox.length > 0

@@ -1,7 +1,6 @@
 /**
- * Wichura's algorithm AS 241 (PPND16) approximates the inverse normal CDF by three rational functions: for the centre,
- * the middle range and the far tail. Each of the three tables below holds the coefficients of one function's numerator
- * and denominator, from the highest power down.
+ * AS 241 (PPND16) has three rational functions: for the centre, the middle range and the far tail. Each table holds the
+ * coefficients of a numerator and a denominator, from the highest power down.
  */
 const CENTRAL_COEFFICIENTS = [
   [
@@ -41,9 +40,8 @@ const polynomial = (coefficients: readonly number[], x: number): number => {
 }
 
 /**
- * The quantile of the standard normal distribution at `p` (0 < p < 1). It turns one uniform random number into one
- * normally distributed number. The relative accuracy is about 1e-16. Source: Wichura, "Algorithm AS 241: The Percentage
- * Points of the Normal Distribution", Applied Statistics 37 (1988).
+ * Requires 0 < p < 1. The relative accuracy is about 1e-16. Source: Wichura, "Algorithm AS 241: The Percentage Points
+ * of the Normal Distribution", Applied Statistics 37 (1988).
  */
 export const normalQuantile = (p: number): number => {
   const q = p - 0.5

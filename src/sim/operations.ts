@@ -4,10 +4,6 @@ import { type ClientRequest, isAwaitingReply, type Operation, type OperationComp
 import { heapRemoveAt } from './queue.ts'
 import { nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 
-/**
- * Adds an operation to the history, and schedules the deadline at which its client gives up. Returns the request with
- * its new id.
- */
 export const recordInvocation = (
   step: StepContext,
   client: NodeId,
@@ -33,10 +29,7 @@ export const recordInvocation = (
   return { id, kind, key, input: copyJson(request.input) }
 }
 
-/**
- * Records the result of a client's operation, and cancels its deadline. It does nothing if the operation is another
- * client's, or if the client already has its reply or has given up.
- */
+/** Does nothing if the operation is another client's, or if the client already has its reply or has given up. */
 export const recordCompletion = (
   step: StepContext,
   client: NodeId,

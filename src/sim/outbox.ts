@@ -10,16 +10,12 @@ import { nodeStateOf, type StepContext } from './step.ts'
 import type { OutgoingMessage } from './strategy.ts'
 import { cancelTimer, setTimer } from './timers.ts'
 
-/**
- * The outbox that a node writes to while it handles one event. It carries out each effect at once, except for an fsync.
- * An fsync waits, because it must cover the disk as it is at the end of the event.
- */
+/** Carries out each effect at once, except for an fsync, which must cover the disk as it is at the end of the event. */
 export class NodeOutbox implements Outbox<Json, string> {
-  /** Whether the protocol has requested an fsync. */
   wantsSync = false
   /**
-   * While this array is set, `send` collects messages in it instead of sending them. A Byzantine strategy uses that to
-   * see what the honest protocol would send.
+   * While this is set, `send` only collects messages, so that a Byzantine strategy can see what the protocol would
+   * send.
    */
   intercepted: OutgoingMessage[] | undefined
   readonly #step: StepContext
@@ -39,10 +35,6 @@ export class NodeOutbox implements Outbox<Json, string> {
     else transmit(this.#step, this.#self, to, content, this.#costUs)
   }
 
-  /**
-   * Sends a message for a Byzantine strategy. Unlike messages from the protocol's `send`, which the strategy may
-   * intercept, it always goes to the network.
-   */
   sendWithoutInterception(outgoing: OutgoingMessage): void {
     const delayUs = Math.max(0, Math.round(outgoing.delayUs ?? 0))
     transmit(this.#step, this.#self, outgoing.to, copyJson(outgoing.message), this.#costUs + delayUs)

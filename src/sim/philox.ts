@@ -38,10 +38,7 @@ export const philox4x32 = (
   out[3] = x3
 }
 
-/**
- * Multiplies `word` by a 32-bit constant, and returns the upper 32 bits of the 64-bit product. The constant is passed
- * as two 16-bit halves, so that no intermediate sum needs more than 32 bits.
- */
+/** The upper 32 bits of the product. The constant comes in 16-bit halves, so that no sum needs more than 32 bits. */
 const highWord = (word: number, constantHigh: number, constantLow: number): number => {
   const high = word >>> 16
   const low = word & 0xffff

@@ -1,6 +1,5 @@
 import type { QueueEntry, ScheduledEvent } from './world.ts'
 
-/** Orders entries by time, then by the order in which they were scheduled. */
 const isBefore = (a: QueueEntry, b: QueueEntry): boolean => a.us < b.us || (a.us === b.us && a.seq < b.seq)
 
 const siftUp = (heap: QueueEntry[], from: number, entry: QueueEntry): void => {
@@ -30,7 +29,7 @@ const siftDown = (heap: QueueEntry[], from: number, entry: QueueEntry): void => 
   heap[at] = entry
 }
 
-/** Adds an entry to the event queue, which is a binary heap with the earliest entry first. */
+/** The event queue is a binary heap with the earliest entry first. */
 export const heapPush = (heap: QueueEntry[], entry: QueueEntry): void => {
   heap.push(entry)
   siftUp(heap, heap.length - 1, entry)
@@ -43,7 +42,7 @@ export const heapPop = (heap: QueueEntry[]): QueueEntry | undefined => {
   return first
 }
 
-/** Removes the earliest entry and adds `entry`, in a single pass through the heap. */
+/** A pop and a push in a single pass through the heap. */
 export const heapReplaceFirst = (heap: QueueEntry[], entry: QueueEntry): void => siftDown(heap, 0, entry)
 
 export const heapRemoveAt = (heap: QueueEntry[], at: number): void => {
@@ -54,7 +53,7 @@ export const heapRemoveAt = (heap: QueueEntry[], at: number): void => {
   else siftDown(heap, at, last)
 }
 
-/** Removes every entry that matches, and rebuilds the heap (Floyd's method). */
+/** Rebuilds the heap by Floyd's method. */
 export const heapRemoveAll = (heap: QueueEntry[], shouldRemove: (due: ScheduledEvent) => boolean): void => {
   let kept = 0
   for (const entry of heap) if (!shouldRemove(entry.event)) heap[kept++] = entry

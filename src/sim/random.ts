@@ -2,11 +2,8 @@ import { fnv1a64, type Word64 } from './fnv.ts'
 import { philox4x32 } from './philox.ts'
 
 /**
- * The ids of the simulator's independent streams of random numbers, one stream for each kind of random decision.
- * Workloads and generated questions define further ids in their own modules.
- *
- * Never change or reuse an id. The ids are inputs of the random generator, so a change would make saved run codes
- * replay differently.
+ * One independent stream for each kind of random decision. Workloads and generated questions define further ids. Never
+ * change or reuse an id, or saved run codes would replay differently.
  */
 export const RANDOM_STREAM_IDS = {
   latency: 1,
@@ -17,13 +14,9 @@ export const RANDOM_STREAM_IDS = {
   sendOmission: 6,
   receiveOmission: 7,
   timer: 8,
-  /** How long an fsync takes. */
   sync: 9,
-  /** A Byzantine node's random choices of how to misbehave. */
   strategy: 10,
-  /** The secret keys for simulated signatures and encryption. */
   secret: 11,
-  /** The keystream of the simulated cipher. */
   keystream: 12,
   /** The latencies that are sampled to estimate how stale a quorum store's reads are. */
   staleness: 13,
@@ -31,16 +24,10 @@ export const RANDOM_STREAM_IDS = {
 
 const words = new Uint32Array(4)
 
-/**
- * The id of the sequence of random numbers that belongs to the link, node or message with this name. The id is a hash
- * of the name, and each sequence is independent of all others.
- */
+/** Each link, node or message has its own independent sequence of random numbers, selected by its name. */
 export const randomSubstreamIdOf = (name: string): Word64 => fnv1a64(name)
 
-/**
- * Writes 128 random bits to `out`. They depend only on the seed, their purpose (`stream`), the link, node or message
- * that they are for (`substream`), and a counter (`ordinal`).
- */
+/** Writes 128 random bits to `out`. The other parameters are those of `sampleUniform`. */
 export const sampleRandomBits = (
   seed: number,
   stream: number,

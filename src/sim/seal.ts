@@ -6,8 +6,7 @@ import { RANDOM_STREAM_IDS, randomSubstreamIdOf, sampleRandomBits } from './rand
 import { sipHash } from './siphash.ts'
 
 /**
- * Derives a 128-bit secret key from the run's seed, for a purpose such as `sign n1`. The simulated nodes see neither
- * the key nor the seed, even if they are Byzantine.
+ * A 128-bit key for a purpose such as `sign n1`. Nodes see neither the key nor the seed, even if they are Byzantine.
  */
 const secretOf = (seed: number, purpose: string): [Word64, Word64] => {
   const words = new Uint32Array(4)
@@ -28,30 +27,21 @@ const bytesOf = (text: string): number[] => {
 const tagOf = (seed: number, purpose: string, text: string): string =>
   word64ToHex(sipHash(secretOf(seed, purpose), bytesOf(text)))
 
-/**
- * Signs a payload as `signer`, with a secret key that is derived from the run's `seed`. Nodes cannot forge signatures,
- * because they can sign only through their outbox, which always passes their own id.
- */
+/** Nodes cannot forge signatures, because they can sign only through their outbox, which always passes their own id. */
 export const signPayload = <P extends Json>(seed: number, signer: NodeId, payload: P): Signed<P> => ({
   signer,
   payload,
   tag: tagOf(seed, `sign ${signer}`, canonicalJson(payload)),
 })
 
-/**
- * Whether the node named in `signed` really signed exactly this payload. The signing keys are derived from the run's
- * `seed`. Never throws.
- */
+/** Never throws. */
 export const verifySignature = (seed: number, signed: Signed<Json>): boolean =>
   typeof signed === 'object' &&
   signed !== null &&
   typeof signed.signer === 'string' &&
   signed.tag === tagOf(seed, `sign ${signed.signer}`, canonicalJson(signed.payload))
 
-/**
- * Encrypts or decrypts UTF-16 code units by XORing them with the output of the Philox generator in counter mode. This
- * toy cipher only has to hide data from other simulated nodes. A nonce must never be reused.
- */
+/** Philox in counter mode. This toy cipher only has to hide data from other simulated nodes. Never reuse a nonce. */
 const xorKeystream = (seed: number, nonce: string, units: readonly number[]): number[] => {
   const substream = randomSubstreamIdOf(nonce)
   const [encryptionKey] = secretOf(seed, 'box')
@@ -75,10 +65,7 @@ const hexOfUnits = (units: readonly number[]): string => units.map(unit => unit.
 const boxTag = (seed: number, readers: readonly NodeId[], nonce: string, cipher: string): string =>
   tagOf(seed, 'box tag', canonicalJson([readers, nonce, cipher]))
 
-/**
- * Encrypts and authenticates a payload for the given readers. `nonce` must be unique within the run, so the outbox
- * builds it from the node's id and a counter.
- */
+/** `nonce` must be unique within the run. */
 export const sealPayload = <P extends Json>(
   seed: number,
   readers: readonly NodeId[],
@@ -91,10 +78,7 @@ export const sealPayload = <P extends Json>(
   return { readers: [...readers], box: [nonce, cipher, boxTag(seed, readers, nonce, cipher)].join(' ') }
 }
 
-/**
- * Decrypts a sealed payload. Returns undefined if `reader` is not among its readers, or if the readers or the content
- * were tampered with.
- */
+/** Undefined if `reader` is not among the readers, or if the readers or the content were tampered with. */
 export const openSealed = <P extends Json>(seed: number, reader: NodeId, sealed: Sealed<P>): P | undefined => {
   if (typeof sealed !== 'object' || sealed === null || !Array.isArray(sealed.readers)) return undefined
   if (typeof sealed.box !== 'string' || !sealed.readers.includes(reader)) return undefined

@@ -9,10 +9,7 @@ const add = (v: SipState, to: number, from: number): void => {
   v[to + 1] = low
 }
 
-/**
- * Rotates the 64-bit word at `index` left by `bits`, and then XORs it with the word at `xorIndex`. An `xorIndex` of -1
- * skips the XOR.
- */
+/** An `xorIndex` of -1 skips the XOR. */
 const rotateThenXor = (v: SipState, index: number, bits: number, xorIndex: number): void => {
   const high = v[index] as number
   const low = v[index + 1] as number

@@ -33,11 +33,11 @@ export interface LinkSpec {
   readonly reorderMs: number
   /** Whether messages arrive in the order in which they were sent, as on a TCP connection. */
   readonly fifo: boolean
-  /** The bandwidth in bytes per second; null for no limit. Messages are transmitted one after the other. */
+  /** In bytes per second; null for no limit. Messages are transmitted one after the other. */
   readonly bandwidth: number | null
-  /** The capacity of the link's queue; null for no limit. A message that does not fit is lost (`queue-full`). */
+  /** Null for no limit. A message that does not fit is lost (`queue-full`). */
   readonly queueBytes: number | null
-  /** The largest message that the link carries, in bytes; null for no limit. A larger message is lost (`too-big`). */
+  /** In bytes; null for no limit. A larger message is lost (`too-big`). */
   readonly mtu: number | null
   /**
    * The name of a physical line, such as an office's uplink, whose bandwidth and queue this link shares with all links
@@ -55,22 +55,16 @@ export interface ClockSpec {
   readonly ratePpm: number
 }
 
-/** A node as it is set up at the start of a run. */
 export interface NodeSpec {
   readonly id: NodeId
   readonly protocol: AnyProtocol
   readonly config: Json
-  /**
-   * The other nodes to which the lab file assigns the same `role`. That role is fixed, unlike a protocol's role such as
-   * leader.
-   */
+  /** The other nodes to which the lab file assigns the same `role`. */
   readonly peers: readonly NodeId[]
-  /** Whether the node provides the service or invokes operations on it. The stage draws the two kinds separately. */
   readonly kind: 'server' | 'client'
   readonly clock: ClockSpec
   /**
-   * How long an fsync takes. With 0, the usual idealised model, all of the node's disk is durable at the end of every
-   * event.
+   * How long an fsync takes. With 0, the usual idealised model, the whole disk is durable at the end of every event.
    */
   readonly syncMs: DurationDistributionMs
   /** How many messages may wait while the node is paused or busy. Further ones are lost. */
@@ -81,19 +75,12 @@ export interface NodeSpec {
 export interface SimSpec {
   readonly seed: number
   readonly nodes: readonly NodeSpec[]
-  /** The properties of every link, unless `links` overrides them. */
   readonly network: LinkSpec
   /** Overrides of `network` for single directed links, keyed like `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
-  /**
-   * Movable addresses to which nodes can send, like virtual IPs, each with the node that it points to at the start. An
-   * `address` action can point an address at another node.
-   */
+  /** Movable addresses, like virtual IPs, each with the node that it points to at the start. */
   readonly addresses: { readonly [address: string]: NodeId }
-  /**
-   * How long after its invocation each client operation reaches its deadline, in microseconds. If no reply has come by
-   * then, the client gives up and the outcome is `unknown`.
-   */
+  /** How long after an invocation the client gives up, leaving the outcome `unknown`. */
   readonly deadlineUs: number
   /** Strategies that a `byzantine` action can name, in addition to the generic ones in `strategies.ts`. */
   readonly strategies?: readonly ByzantineStrategy[]
@@ -111,14 +98,13 @@ export type SimAction =
   | { readonly act: 'cut'; readonly from: readonly NodeId[]; readonly to: readonly NodeId[]; readonly oneWay: boolean }
   /** Heals the given links, or all cut links. */
   | { readonly act: 'heal'; readonly links?: readonly (readonly [NodeId, NodeId])[] }
-  /** Changes properties of these directed links, from now on. */
   | { readonly act: 'link'; readonly links: readonly (readonly [NodeId, NodeId])[]; readonly set: Partial<LinkSpec> }
   | { readonly act: 'crash'; readonly node: NodeId }
   | { readonly act: 'restart'; readonly node: NodeId; readonly disk: 'kept' | 'lost' }
   /** The node handles nothing until it is resumed, by a resume action or after `forUs`. */
   | { readonly act: 'pause'; readonly node: NodeId; readonly forUs?: number }
   | { readonly act: 'resume'; readonly node: NodeId }
-  /** Adds this much CPU time to every event of the node, in microseconds; 0 undoes it. */
+  /** Adds this much CPU time to every event of the node; 0 undoes it. */
   | { readonly act: 'slow'; readonly node: NodeId; readonly costUs: number }
   /** An omission fault: the node loses messages that it sends or receives, with a probability from 0 to 1. */
   | {
@@ -127,7 +113,7 @@ export type SimAction =
       readonly direction: 'send' | 'receive'
       readonly probability: number
     }
-  /** A clock fault: makes the wall clock jump by `stepUs` microseconds, changes the clock's rate, or both. */
+  /** Makes the wall clock jump by `stepUs`, changes the clock's rate, or both. */
   | { readonly act: 'clock'; readonly node: NodeId; readonly stepUs?: number; readonly ratePpm?: number }
   /** Overwrites a field of the node's state, for example `['memory', 'values', 'x', 'value']`. */
   | {
@@ -143,13 +129,12 @@ export type SimAction =
       readonly path: readonly (string | number)[]
       readonly bit: number
     }
-  /** Makes the node Byzantine, with the named strategy; null makes it honest again. */
+  /** A null strategy makes the node honest again. */
   | { readonly act: 'byzantine'; readonly node: NodeId; readonly strategy: string | null }
   /** Changes the node's config, as a knob does. Unless the node is down, its protocol gets a `configured` event. */
   | { readonly act: 'configure'; readonly node: NodeId; readonly config: Json }
-  /** Makes the node invoke a client operation. */
   | { readonly act: 'request'; readonly node: NodeId; readonly request: Omit<ClientRequest, 'id'> }
-  /** Interferes with a message in flight. `deliver` makes it arrive now, and `garble` flips a bit in it. */
+  /** `deliver` makes the message arrive now, and `garble` flips a bit in it. */
   | {
       readonly act: 'message'
       readonly message: MessageId
@@ -158,7 +143,7 @@ export type SimAction =
   /** Points an address at a node. With null, messages to that address are lost. */
   | { readonly act: 'address'; readonly address: string; readonly node: NodeId | null }
 
-/** The result of an action that could not be performed. Such an action changes nothing. */
+/** A refused action changes nothing. */
 export interface ActionRefusal {
   readonly refusalReason: string
 }

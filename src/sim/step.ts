@@ -5,10 +5,7 @@ import { heapPush, heapReplaceFirst } from './queue.ts'
 import type { SimSpec } from './spec.ts'
 import type { NodeState, ScheduledEvent, World } from './world.ts'
 
-/**
- * The context of one simulation step, in which a single event is processed. It holds the world that the step mutates,
- * and the effects that the step has had so far.
- */
+/** A step processes a single event. It mutates `world`, and collects its `effects`. */
 export interface StepContext {
   readonly spec: SimSpec
   readonly compiledSpec: CompiledSpec
@@ -23,7 +20,6 @@ export const createStepContext = (spec: SimSpec, world: World): StepContext => (
   effects: [],
 })
 
-/** Finishes a simulation step, and returns the trace event that records the step's cause and effects. */
 export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   const { world } = step
   // Postponing a timer does not reorder the queue, so make sure that the first entry is really the next event to run.
@@ -31,21 +27,19 @@ export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   return { index: world.nextIndex++, atUs: world.nowUs, cause, effects: step.effects }
 }
 
-/** A node's specification, with the values derived from it. Throws if the run has no such node. */
 export const compiledNodeOf = (step: StepContext, id: NodeId): CompiledNode => {
   const compiledNode = step.compiledSpec.nodes.get(id)
   if (compiledNode === undefined) throw new Error(`no node ${id} in this run`)
   return compiledNode
 }
 
-/** Throws if the run has no such node. */
 export const nodeStateOf = (step: StepContext, id: NodeId): NodeState => {
   const node = step.world.nodes[id]
   if (node === undefined) throw new Error(`no node ${id} in this run`)
   return node
 }
 
-/** Queues an event for the global simulation time `us`, after the events already queued for that time. */
+/** `us` is global simulation time. The event runs after those already queued for that time. */
 export const scheduleEvent = (step: StepContext, us: number, event: ScheduledEvent): void =>
   heapPush(step.world.queue, { us, seq: step.world.nextSeq++, event })
 
@@ -84,8 +78,8 @@ const refreshQueueHead = (step: StepContext): void => {
 }
 
 /**
- * Gives a timer a new sequence number when it is postponed until its node's CPU is idle. Ties in time are broken by
- * sequence number, so the timer then fires after the events already queued for that moment, such as a waiting message.
+ * Ties in time are broken by `seq`, so a timer that has waited for its node's CPU fires after the events already queued
+ * for that moment, such as a waiting message.
  */
 const renumberTimer = (step: StepContext, id: NodeId, name: string): number => {
   const seq = step.world.nextSeq++

@@ -3,15 +3,10 @@ import type { JsonObject } from '../kernel/json.ts'
 import { copyJson, type Json } from '../kernel/json.ts'
 import type { ByzantineContext, ByzantineStrategy, MutableJsonObject, OutgoingMessage } from './strategy.ts'
 
-/**
- * The names of the message fields that a Byzantine node falsifies. It leaves other fields (terms, versions, ids) alone.
- */
+/** A Byzantine node leaves other fields (terms, versions, ids) alone. */
 const PAYLOAD_FIELDS = new Set(['value', 'values', 'decision', 'vote', 'order', 'input', 'output'])
 
-/**
- * Returns a different value of the same type (0 for null). It swaps the Byzantine generals' orders, `attack` and
- * `retreat`, and alters arrays and objects item by item.
- */
+/** A different value of the same type, or 0 for null. */
 const alterValue = (value: Json): Json => {
   if (typeof value === 'boolean') return !value
   if (typeof value === 'number') return value + 1
@@ -25,10 +20,7 @@ const mapFields = (fields: JsonObject, change: (value: Json, name: string) => Js
     Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [[name, change(value, name)]])),
   )
 
-/**
- * Alters the payload of a message. A part that this node signed is altered and signed again. A part that another node
- * signed cannot be changed, and is passed on as it is.
- */
+/** A part that this node signed is altered and signed again. A part that another node signed cannot be changed. */
 const falsify = (context: ByzantineContext, message: Json): Json => {
   if (message === null || typeof message !== 'object') return message
   if (Array.isArray(message)) return message.map(item => falsify(context, item))
@@ -67,14 +59,12 @@ const equivocate: ByzantineStrategy = {
 }
 
 /**
- * Byzantine nodes split the others into two audiences, `group-a` and `group-b`, and tell them different things. This
- * returns the audience of `node`. A node that has none yet joins the smaller one, or `group-a` in a tie. Colluding
- * nodes share the assignment, so they never contradict each other.
+ * Byzantine nodes split the others into two audiences, and tell them different things. Colluding nodes share the
+ * assignment, so they never contradict each other.
  */
 const audienceOf = (context: ByzantineContext, node: NodeId): Json => {
   const entryName = `side of ${node}`
   if (context.sharedState[entryName] === undefined) {
-    // Assign nodes to the two groups alternately. `sharedState` has one key for each node assigned so far.
     const assignedCount = Object.keys(context.sharedState).length
     context.sharedState[entryName] = assignedCount % 2 === 0 ? 'group-a' : 'group-b'
   }
@@ -91,10 +81,7 @@ const corruptValues: ByzantineStrategy = {
   },
 }
 
-/**
- * How many of its most recently sent messages a Byzantine node with the `delay-replay` strategy keeps for resending.
- * The limit stops the node's state from growing throughout a run.
- */
+/** Stops the node's state from growing throughout a run. */
 const MAX_REPLAYABLE_MESSAGES = 16
 
 const delayAndReplay: ByzantineStrategy = {
@@ -134,7 +121,6 @@ const twins: ByzantineStrategy = {
   },
 }
 
-/** Returns the audience (`group-a` or `group-b`) of the peer `node`, or undefined if that peer is a Byzantine ally. */
 const audienceUnlessColluder = (context: ByzantineContext, node: NodeId): Json | undefined =>
   context.colluders.includes(node) ? undefined : audienceOf(context, node)
 
@@ -147,10 +133,6 @@ const sendToAudience = (
     if ((audienceUnlessColluder(context, outgoing.to) ?? audience) === audience) context.send(outgoing)
 }
 
-/**
- * In the `twins` strategy, a Byzantine node runs two copies of itself that tell their peers different things. This
- * function calls `run` with the second copy's state swapped in.
- */
 const runAsSecondTwin = (context: ByzantineContext, run: () => void): void => {
   const { disk, memory } = context.state
   const twin = context.strategyState.twin as { disk: Json; memory: Json }

@@ -2,17 +2,15 @@ import type { NodeId } from '../kernel/ids.ts'
 import type { Json } from '../kernel/json.ts'
 import type { NodeEvent, Outbox, ProtocolState } from '../kernel/protocol.ts'
 
-/** A message that a node intends to send. It is held back for `delayUs` before it enters the network. */
+/** The message is held back for `delayUs` before it enters the network. */
 export interface OutgoingMessage {
   readonly to: NodeId
   readonly message: Json
   readonly delayUs?: number
 }
 
-/** A JSON object that a Byzantine strategy may change in place. */
 export type MutableJsonObject = { [key: string]: Json | undefined }
 
-/** What a Byzantine node's strategy can see and do while it handles one event. */
 export interface ByzantineContext {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
@@ -25,10 +23,7 @@ export interface ByzantineContext {
   readonly strategyState: MutableJsonObject
   /** State that all colluding nodes read and write instantly, without any messages. */
   readonly sharedState: MutableJsonObject
-  /**
-   * The node's outbox, limited to cryptography and trace notes. It can sign only as this node, and decrypt (`open`)
-   * only what was encrypted for this node.
-   */
+  /** Can sign only as this node, and decrypt only what was encrypted for this node. */
   readonly out: Pick<Outbox<Json, string>, 'sign' | 'verify' | 'seal' | 'open' | 'note'>
   /** The next number between 0 and 1 in this node's own deterministic random stream. */
   random(): number

@@ -6,32 +6,23 @@ import { RANDOM_STREAM_IDS, sampleUniform } from './random.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { NodeState, TimerState } from './world.ts'
 
-/**
- * The length of `NodeState.timerSampleCounts`.
- *
- * A timer's random delay is computed from the seed, the node, the timer's name and a counter, which is incremented so
- * that the next delay differs. Timer names are hashed onto this fixed number of counters, because a counter per name
- * could make the node's state grow without bound.
- */
+/** Timer names are hashed onto a fixed number of counters, because one per name could grow the state without bound. */
 export const TIMER_SAMPLE_COUNTERS_PER_NODE = 32
 
-/** Rounds a range to integer microseconds. An inverted or negative range is clamped rather than rejected. */
+/** An inverted or negative range is clamped rather than rejected. */
 const normalizeRange = (range: TimerRange): TimerRange => {
   const minUs = Math.max(0, Math.round(range.minUs))
   return { minUs, maxUs: Math.max(minUs, Math.round(range.maxUs)) }
 }
 
-/** Converts a timer's range from the node's clock, which drifts by `ratePpm` parts per million, to simulation time. */
+/** `range` is on the node's clock, which drifts by `ratePpm` parts per million. */
 export const toSimulationTimeRange = (range: TimerRange, ratePpm: number): TimerRange => {
   const { minUs, maxUs } = normalizeRange(range)
   const rate = 1 + ratePpm / 1e6
   return { minUs: Math.ceil(minUs / rate), maxUs: Math.ceil(maxUs / rate) }
 }
 
-/**
- * Sets or resets a node's timer. The delay is chosen uniformly at random from `range`, and is measured on the node's
- * own monotonic clock, which may drift from the simulation time.
- */
+/** The delay is measured on the node's own monotonic clock, which may drift from the simulation time. */
 export const setTimer = (step: StepContext, id: NodeId, name: string, range: TimerRange): void => {
   const { world } = step
   const node = nodeStateOf(step, id)
@@ -57,8 +48,7 @@ export const setTimer = (step: StepContext, id: NodeId, name: string, range: Tim
 }
 
 /**
- * Moves the queue entry of a timer that was reset to an earlier time. An entry that is already early enough can stay,
- * because `refreshQueueHead` postpones it when it reaches the front.
+ * An entry that is already early enough can stay, because `refreshQueueHead` postpones it when it reaches the front.
  */
 const moveEntryEarlier = (step: StepContext, id: NodeId, timer: TimerState): void => {
   const at = queueIndexOf(step, id, timer.name)
@@ -71,11 +61,6 @@ const moveEntryEarlier = (step: StepContext, id: NodeId, timer: TimerState): voi
 const queueIndexOf = (step: StepContext, id: NodeId, name: string): number =>
   step.world.queue.findIndex(({ event }) => event.type === 'timer' && event.timer === name && event.node === id)
 
-/**
- * A uniform random number for a timer's delay. It is a hash of the seed, the node, the timer's name and a counter. The
- * counter goes up with each call, so that a timer gets a fresh number every time. Several names may share a counter,
- * which keeps the node's state small.
- */
 const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: string): number => {
   const substream = compiledNodeOf(step, id).timerRandomSubstream(name)
   const bucket = substream.lo % TIMER_SAMPLE_COUNTERS_PER_NODE
@@ -84,7 +69,6 @@ const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: st
   return sampleUniform(step.spec.seed, RANDOM_STREAM_IDS.timer, substream, counter)
 }
 
-/** Removes a timer from its node and from the queue. It does nothing if the timer is not set. */
 export const cancelTimer = (step: StepContext, id: NodeId, name: string): void => {
   const { timers } = nodeStateOf(step, id)
   const at = timers.findIndex(timer => timer.name === name)
@@ -94,11 +78,11 @@ export const cancelTimer = (step: StepContext, id: NodeId, name: string): void =
   if (entry >= 0) heapRemoveAt(step.world.queue, entry)
 }
 
-/** Takes a node's timers out of the queue, so that none fires. They stay in `NodeState.timers`, for `resumeTimers`. */
+/** The timers stay in `NodeState.timers`, for `resumeTimers`. */
 export const suspendTimers = (step: StepContext, id: NodeId): void =>
   heapRemoveAll(step.world.queue, due => due.type === 'timer' && due.node === id)
 
-/** Puts a node's timers back into the queue. Overdue ones fire now, in the order in which they were due. */
+/** Overdue timers fire now, in the order in which they were due. */
 export const resumeTimers = (step: StepContext, id: NodeId): void => {
   const { world } = step
   const timers = nodeStateOf(step, id).timers

@@ -5,15 +5,12 @@ import type { ProtocolState } from '../kernel/protocol.ts'
 import type { MessageRecord, NodeStatus } from '../kernel/trace.ts'
 import type { LinkSpec } from './spec.ts'
 
-/** A message in flight. */
 export interface Envelope {
   readonly record: MessageRecord
   readonly content: Json
-  /** How many duplicates of this message have been made so far. */
   readonly duplicateCount: number
 }
 
-/** An event that waits in the simulator's queue. */
 export type ScheduledEvent =
   | { readonly type: 'start'; readonly node: NodeId; readonly restarted: boolean; readonly diskKept: boolean }
   | { readonly type: 'deliver'; readonly node: NodeId; readonly envelope: Envelope }
@@ -30,17 +27,13 @@ export type ScheduledEvent =
   /** The client stops waiting for its operation, whose outcome is then `unknown`. */
   | { readonly type: 'deadline'; readonly node: NodeId; readonly op: RequestId }
 
-/**
- * An entry of the event queue: `event` happens at the simulation time `us`. Entries with the same time go in the order
- * of `seq`, which counts up as they are scheduled. Entries are never mutated, only replaced.
- */
+/** Entries with the same time `us` go in the order of `seq`. They are never mutated, only replaced. */
 export interface QueueEntry {
   readonly us: number
   readonly seq: number
   readonly event: ScheduledEvent
 }
 
-/** A pending timer. */
 export interface TimerState {
   readonly name: string
   /** What the node's own monotonic clock will read when the timer is due. */
@@ -69,10 +62,9 @@ export type InboxItem =
   | { readonly type: 'configured'; readonly config: Json }
   | { readonly type: 'synced' }
 
-/** Everything that changes about a node during a run: the protocol's state, and the simulator's bookkeeping. */
 export interface NodeState {
   status: NodeStatus
-  /** The protocol's own data on this node, such as a Raft server's log. Null while the node is down. */
+  /** Null while the node is down. */
   state: ProtocolState<Json, Json> | null
   /**
    * The disk contents with which the node would restart, as of the last finished fsync. With `syncMs: 0` the whole disk
@@ -84,9 +76,8 @@ export interface NodeState {
   clock: ClockState
   timers: TimerState[]
   /**
-   * Counters that are fed to the random generator, so that a timer gets a new random delay each time. A timer uses the
-   * counter that its name hashes to, and increments that counter with each delay. Two timers may safely share a
-   * counter, because the generator is given the timer's name too.
+   * Counters for the random generator, so that a timer gets a new delay each time. Two timers may safely share one,
+   * because the generator is given the timer's name too.
    */
   timerSampleCounts: number[]
   /** The events that wait because the node is paused or busy, oldest first. */
@@ -95,33 +86,27 @@ export interface NodeState {
   busyUntilUs: number
   /** The CPU time that a `slow` fault adds to each event. */
   extraCpuUs: number
-  /** The probability of losing a message that the node sends. */
   sendOmissionProbability: number
-  /** The probability of losing a message that the node receives. */
   receiveOmissionProbability: number
-  /** How many operations this node has invoked as a client. The count gives each operation its id. */
+  /** Gives each of the node's client operations its id. */
   invocationCount: number
-  /** How many fsyncs the node has requested. The n-th fsync gets the n-th of the node's random sync durations. */
+  /** The n-th fsync gets the n-th of the node's random sync durations. */
   syncCount: number
   /** When the most recently requested sync finishes. Syncs finish in the order in which they were requested. */
   syncDoneUs: number
-  /** How many payloads the node has encrypted with `Outbox.seal`. The count makes each nonce unique. */
+  /** Makes the nonce of each `Outbox.seal` unique. */
   sealCount: number
-  /** For a Byzantine node: the name of its strategy, the strategy's state, and how many random numbers it has used. */
+  /** `samples` counts the random numbers that the strategy has used. */
   byzantine?: { readonly strategy: string; strategyState: Json; samples: number }
 }
 
-/** The state of one direction of a link. */
 export interface LinkState {
   /** How many messages have been handed to the link, which is also the ordinal of the last one. */
   sent: number
   cut: boolean
   /** When the link will have finished transmitting its queue. Used only with a `bandwidth`. */
   busyUntilUs: number
-  /**
-   * The latest arrival time of any message sent on the link so far. With `fifo`, no further message may arrive before
-   * that time.
-   */
+  /** With `fifo`, no further message may arrive before this time. */
   lastArrivalUs: number
   /** The properties that have been changed during the run. They replace those in the link's specification. */
   overrides?: Partial<LinkSpec>
@@ -142,13 +127,13 @@ export interface World {
   nowUs: number
   /** The `TraceEvent.index` of the next event. */
   nextIndex: number
-  /** The next `seq` for an entry of the queue. It breaks ties between entries that are due at the same time. */
+  /** Breaks ties between entries of the queue that are due at the same time. */
   nextSeq: number
   queue: QueueEntry[]
   nodes: { [node: string]: NodeState }
-  /** The state of each link that has been used or changed, keyed by sender and then by receiver. */
+  /** Only the links that have been used or changed. */
   links: { [from: string]: { [to: string]: LinkState } }
-  /** The messages that a `hold` action has stopped in mid-flight. They are not in `queue`. */
+  /** Held messages are not in `queue`. */
   held: HeldMessage[]
   /**
    * Every operation so far, in order of invocation. A completed operation replaces the pending one rather than mutating
@@ -157,18 +142,13 @@ export interface World {
   history: Operation[]
   /** Movable addresses, like virtual IPs, each with the node that it now points to, or null if it points nowhere. */
   addresses: { [address: string]: NodeId | null }
-  /**
-   * Several links can share one physical line, such as an office's uplink. For each such line, this is the time at
-   * which it will have sent all its queued messages. Absent until a shared line is used.
-   */
+  /** When each shared physical line will have sent all its queued messages. Absent until one is used. */
   lineBusyUntilUs?: { [line: string]: number }
-  /** The state that colluding Byzantine nodes share, by the name of the strategy that they follow. */
   sharedStateByStrategy: { [strategy: string]: Json }
 }
 
-/** A message in flight, as panels see it. */
 export interface InFlightMessage {
   readonly message: MessageRecord
-  /** When it arrives; null while a `hold` command keeps it from arriving. */
+  /** Null while the message is held. */
   readonly arrivesUs: number | null
 }
